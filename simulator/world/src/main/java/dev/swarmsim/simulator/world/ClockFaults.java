@@ -91,7 +91,7 @@ public final class ClockFaults {
   private Supplier<String> effect(String name, LongSupplier wrongNanos) {
     return () -> {
       long wrong = wrongNanos.getAsLong();
-      boolean seen = world.machine(name).daemon().isPresent();
+      boolean seen = world.daemon(name).isPresent();
       return wrong == 0 || !seen
           ? ""
           : "the clock of %s went %s %s"
@@ -104,7 +104,7 @@ public final class ClockFaults {
   }
 
   private void changed(String name) {
-    world.machine(name).daemon().ifPresent(daemon -> daemon.process().clockChanged());
+    world.daemon(name).ifPresent(daemon -> daemon.process().clockChanged());
     world.changed();
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.simulator.container.Life;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.MachineGround;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

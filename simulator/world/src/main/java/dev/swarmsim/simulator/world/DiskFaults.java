@@ -4,6 +4,7 @@ import dev.swarmsim.raft.storage.LogDump;
 import dev.swarmsim.simulator.disk.DiskIlls;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.DiskFault;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,9 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.text.Sizes;
+import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.simulator.world.node.DaemonProcess;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +112,7 @@ public final class Faults {
   public Supplier<String> pause(List<String> names) {
     var frozen = new ArrayList<Supplier<String>>();
     for (String name : names) {
-      Optional<Daemon> daemon = world.machine(name).daemon();
+      Optional<Daemon> daemon = world.daemon(name);
       if (daemon.isEmpty()) {
         miss(name + " cannot be paused: its Engine does not run");
         continue;
@@ -136,7 +139,7 @@ public final class Faults {
   public void resume(List<String> names) {
     overlaps.release(NodeFault.Pause.class, names);
     for (String name : names) {
-      Optional<Daemon> daemon = world.machine(name).daemon();
+      Optional<Daemon> daemon = world.daemon(name);
       if (daemon.isEmpty() || !daemon.get().process().paused()) {
         miss(name + " is not paused");
         continue;
@@ -233,7 +236,7 @@ public final class Faults {
       machine.disk().ills().cured();
       machine.containers().ground().slow(1);
       machine.containers().ground().registryDown(false);
-      Optional<Daemon> daemon = world.machine(name).daemon();
+      Optional<Daemon> daemon = world.daemon(name);
       if (daemon.isEmpty()) {
         restart(List.of(name));
       } else if (daemon.get().process().paused()) {
@@ -256,6 +259,7 @@ public final class Faults {
       var now = old.with(nanoCpus.orElse(old.nanoCpus()), memoryBytes.orElse(old.memoryBytes()));
       if (!now.equals(old)) {
         machine.resize(now);
+        world.daemon(name).ifPresent(Daemon::resized);
         String has =
             "%s has %s processors and %s of memory"
                 .formatted(

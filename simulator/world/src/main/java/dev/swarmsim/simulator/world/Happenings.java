@@ -1,12 +1,6 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.raft.Effect;
-import dev.swarmsim.raft.Entry;
-import dev.swarmsim.raft.Input;
-import dev.swarmsim.scheduler.model.NodeStatus;
-import dev.swarmsim.scheduler.model.SwarmMessage;
-import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.check.AgentTalk;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
@@ -15,12 +9,14 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.time.VirtualClock;
-import java.util.List;
+import dev.swarmsim.simulator.world.node.DaemonListener;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What happens in a world, as it happens: told to its trace, to its checks and to its observer. */
-final class Happenings {
+final class Happenings implements DaemonListener {
   private final Trace trace = new Trace();
-  private final RaftGroups groups = new RaftGroups();
+
   private final VirtualClock clock;
   private final Checks checks;
   private final Storyteller story;
@@ -46,10 +42,6 @@ final class Happenings {
     return observer;
   }
 
-  RaftGroups groups() {
-    return groups;
-  }
-
   Storyteller story() {
     return story;
   }
@@ -60,80 +52,57 @@ final class Happenings {
     observer.delivered(timeNanos, from, to);
   }
 
-  void memberStarted(MemberStart start) {
+  @Override
+  public void memberStarted(MemberStart start) {
     trace.record(start.timeNanos(), start.node(), "starts", start.durable().entries().size());
     checks.started(start);
     observer.started(start);
   }
 
-  void memberStepped(Daemon daemon, Manager manager, Input input, List<Effect> effects) {
-    long now = clock.nowNanos();
+  @Override
+  public void memberStepped(MemberStep step, Supplier<String> leader) {
+    RaftNode raft = step.raft();
     trace.record(
-        now,
-        daemon.hostname(),
-        TraceWords.of(input),
-        manager.raft().term() * 31 + manager.raft().log().lastIndex());
-    var step =
-        new MemberStep(now, daemon.hostname(), manager.group(), manager.raft(), input, effects);
+        step.timeNanos(),
+        step.node(),
+        TraceWords.of(step.input()),
+        raft.term() * 31 + raft.log().lastIndex());
     checks.stepped(step);
     observer.stepped(step);
     step.roleChange()
         .ifPresent(
-            changed -> story.roleChanged(now, daemon.hostname(), changed, leaderName(manager)));
+            changed -> story.roleChanged(step.timeNanos(), step.node(), changed, leader.get()));
   }
 
-  void memberSynced(Daemon daemon, Manager manager, long number) {
-    checks.synced(manager.group(), daemon.hostname(), number);
+  @Override
+  public void memberSynced(String group, String node, long number) {
+    checks.synced(group, node, number);
   }
 
-  private static String leaderName(Manager manager) {
-    return manager.leaderAddress().map(World::hostOf).orElse("");
-  }
-
-  private static boolean isReady(Daemon daemon, Manager manager) {
-    return daemon
-        .machine()
-        .saved()
-        .flatMap(saved -> manager.store().get(ObjectKind.NODE, saved.nodeId()))
-        .filter(node -> node.getStatus().getState() == NodeStatus.State.READY)
-        .isPresent();
-  }
-
-  void committed(Daemon daemon, Manager manager, Entry entry, List<StoreEvent<?>> events) {
-    long now = clock.nowNanos();
-    daemon.events().committed(events, () -> isReady(daemon, manager));
-    if (!groups.firstToCommit(manager.group(), entry.index())) {
-      return;
-    }
-    trace.record(now, daemon.hostname(), "commits", entry.index());
-    var commit =
-        new StoreCommit(
-            now, daemon.hostname(), entry.index(), entry.term(), events, manager.store());
-    checks.committed(manager.group(), commit);
+  @Override
+  public void committed(String group, StoreCommit commit) {
+    trace.record(commit.timeNanos(), commit.node(), "commits", commit.index());
+    checks.committed(group, commit);
     observer.committed(commit);
-    story.committed(now, events, manager.store());
+    story.committed(commit.timeNanos(), commit.events(), commit.store());
   }
 
-  /** An Engine answered; what became another group's meanwhile is nobody's promise. */
-  void controlled(ControlCall call, boolean sameGroup) {
+  @Override
+  public void controlled(ControlCall call, boolean sameGroup) {
     if (sameGroup) {
       checks.controlled(call);
     }
     observer.controlled(call);
   }
 
-  /** The dispatcher of an office of that term heard an agent, or said something to it. */
-  void talked(Daemon daemon, Manager manager, long term, String nodeId, SwarmMessage message) {
-    checks.talked(
-        new AgentTalk(clock.nowNanos(), daemon.hostname(), manager.group(), term, nodeId, message));
+  @Override
+  public void talked(AgentTalk talk) {
+    checks.talked(talk);
   }
 
-  void leaderChanged(Daemon daemon) {
-    trace.record(
-        clock.nowNanos(),
-        daemon.hostname(),
-        "leader",
-        daemon.manager().flatMap(Manager::leaderAddress).map(String::hashCode).orElse(0));
+  @Override
+  public void leaderChanged(String node, Optional<String> leaderAddress) {
+    trace.record(clock.nowNanos(), node, "leader", leaderAddress.map(String::hashCode).orElse(0));
   }
 
   /** Nodes or links changed. */

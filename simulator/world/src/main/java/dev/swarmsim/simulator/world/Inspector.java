@@ -14,6 +14,13 @@ import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.inspect.StorePage;
 import dev.swarmsim.simulator.net.NetCounters;
+import dev.swarmsim.simulator.world.daemon.AgentHost;
+import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.manager.Office;
+import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.MachineState;
+import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +59,7 @@ public final class Inspector {
    */
   public NodePage page(String node) {
     Machine machine = world.machine(node);
-    Optional<Daemon> daemon = machine.daemon();
+    Optional<Daemon> daemon = world.daemons().on(machine);
     Optional<Manager> manager = daemon.flatMap(Daemon::manager);
     return new NodePage(
         node,
@@ -80,7 +87,7 @@ public final class Inspector {
    * @throws IllegalArgumentException if there is no machine of that name
    */
   public Optional<RaftPage> raft(String node) {
-    return world.machine(node).daemon().flatMap(Daemon::manager).map(this::raft);
+    return world.daemon(node).flatMap(Daemon::manager).map(this::raft);
   }
 
   private static NodePage.Membership membership(SavedNode saved, Optional<Daemon> daemon) {

@@ -4,6 +4,9 @@ import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.mesh.RoutingMesh;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.Machines;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -17,22 +20,13 @@ import java.util.TreeSet;
  * <p>Whatever runs in a container, it answers on every port of its service.
  */
 public final class Mesh {
-  private final World world;
+  private final Machines machines;
   private final Gossip gossip;
   private final TreeMap<String, RoutingMesh> balancers = new TreeMap<>();
 
-  Mesh(World world) {
-    this.world = world;
-    this.gossip = new Gossip(world);
-  }
-
-  /** Machines or links may have changed. */
-  void look() {
-    gossip.look();
-  }
-
-  Gossip gossip() {
-    return gossip;
+  Mesh(Machines machines, Gossip gossip) {
+    this.machines = machines;
+    this.gossip = gossip;
   }
 
   /**
@@ -41,7 +35,7 @@ public final class Mesh {
    * @param node the machine's name; it is reached as long as it has power
    */
   public Answer request(String node, PortConfig.Protocol protocol, int port) {
-    Machine entry = world.machine(node);
+    Machine entry = machines.named(node);
     if (!entry.powered()) {
       return new Answer.Silent(node + " has no power");
     }
@@ -102,7 +96,7 @@ public final class Mesh {
 
   /** The TCP ports at which a node answers for services, as far as it knows of their tasks. */
   public SortedSet<Integer> ports(String node) {
-    Machine entry = world.machine(node);
+    Machine entry = machines.named(node);
     var ports = new TreeSet<Integer>();
     if (entry.powered()) {
       gossip
@@ -121,7 +115,7 @@ public final class Mesh {
 
   /** Whether a request to that port of that node is answered now, whoever's turn it is. */
   public boolean answers(String node, PortConfig.Protocol protocol, int port) {
-    Machine entry = world.machine(node);
+    Machine entry = machines.named(node);
     if (!entry.powered()) {
       return false;
     }
@@ -144,7 +138,7 @@ public final class Mesh {
    * @throws IllegalArgumentException if no such container runs on the node
    */
   public List<String> resolve(String node, String asker, String name) {
-    Machine machine = world.machine(node);
+    Machine machine = machines.named(node);
     Task task =
         Gossip.serving(machine).stream()
             .filter(own -> (Dns.containerName(own) + ".").startsWith(asker + "."))

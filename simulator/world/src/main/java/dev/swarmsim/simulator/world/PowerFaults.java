@@ -2,7 +2,9 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.simulator.disk.CrashMode;
 import dev.swarmsim.simulator.disk.CrashReport;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,8 +39,7 @@ public final class PowerFaults {
         continue;
       }
       boolean led = world.leader().equals(Optional.of(name));
-      machine.daemon().ifPresent(Daemon::die);
-      machine.daemon(Optional.empty());
+      world.daemons().kill(machine);
       int ended = machine.containers().powerOff();
       machine.powered(false);
       world.wires().crash(name);
@@ -105,7 +106,7 @@ public final class PowerFaults {
     var effects = new ArrayList<String>();
     for (String name : names) {
       Machine machine = world.machine(name);
-      if (machine.daemon().isEmpty()) {
+      if (machine.process().isEmpty()) {
         world.faults().miss("no Engine runs on " + name);
         continue;
       }
@@ -118,21 +119,17 @@ public final class PowerFaults {
   }
 
   private void killed(Machine machine) {
-    machine.daemon().ifPresent(Daemon::die);
-    machine.daemon(Optional.empty());
+    world.daemons().kill(machine);
     world.wires().kill(machine.hostname());
     world.story().forget(machine.hostname());
   }
 
   /** An Engine cannot go on and ends; containers go on. */
-  void engineFails(Daemon daemon, String why) {
-    Machine machine = daemon.machine();
-    if (machine.daemon().equals(Optional.of(daemon))) {
-      killed(machine);
-      failed.add(machine.hostname());
-      world.faults().tell("the Engine on %s stops: %s".formatted(machine.hostname(), why));
-      world.changed();
-    }
+  void engineFails(Machine machine, String why) {
+    killed(machine);
+    failed.add(machine.hostname());
+    world.faults().tell("the Engine on %s stops: %s".formatted(machine.hostname(), why));
+    world.changed();
   }
 
   /** Starts Engines that could not go on. */
@@ -148,7 +145,7 @@ public final class PowerFaults {
     boolean any = false;
     for (String name : names) {
       Machine machine = world.machine(name);
-      if (machine.daemon().isEmpty()) {
+      if (machine.process().isEmpty()) {
         any = true;
         failed.remove(name);
         boolean powerLost = !machine.powered();
@@ -176,8 +173,7 @@ public final class PowerFaults {
     var effects = new ArrayList<String>();
     for (String name : names) {
       Machine machine = world.machine(name);
-      machine.daemon().ifPresent(Daemon::die);
-      machine.daemon(Optional.empty());
+      world.daemons().kill(machine);
       String bytes = Words.count(machine.disk().usedBytes(), "byte");
       effects.add("%s lost %s".formatted(name, bytes));
       failed.remove(name);

@@ -1,13 +1,6 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.host.TaskBehaviours;
 
-/** What simulated containers do: how long they take to come, and how they go. */
-public interface Workload {
-  /** What the containers of a task do. */
-  Behaviour of(Task task);
-
-  /** What runs in the container, as `docker ps` shows it. */
-  String command(Task task);
-}
+/** The behaviour of all containers in a {@link WorldPlan}. */
+public interface Workload extends TaskBehaviours {}

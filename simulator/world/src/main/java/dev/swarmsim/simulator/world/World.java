@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.world;
 
+import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.leader.LoopFactory;
@@ -15,7 +16,18 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
-import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.simulator.world.daemon.Daemons;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.DaemonListener;
+import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.MachineState;
+import dev.swarmsim.simulator.world.node.Machines;
+import dev.swarmsim.simulator.world.node.RaftGroups;
+import dev.swarmsim.simulator.world.node.SavedNode;
+import dev.swarmsim.simulator.world.node.Transactions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,12 +37,14 @@ import java.util.random.RandomGenerator;
  * Everything there is: machines, the network between them, one clock and one queue of events. What
  * happens in it is told to its {@link Happenings}.
  */
-public final class World implements Connectivity, VirtualClock {
+public final class World implements Connectivity, Environment {
   private final EventQueue queue = new EventQueue();
   private final Machines machines = new Machines();
   private final Transactions transactions = new Transactions();
   private final RandomStreams streams;
-  private final RandomGenerator memberIds;
+  private final RaftGroups groups;
+  private final Daemons daemons = new Daemons();
+  private final Gossip gossip;
   private final Settings settings;
   private final SimNetwork network;
   private final Wires wires;
@@ -45,7 +59,7 @@ public final class World implements Connectivity, VirtualClock {
 
   private World(WorldPlan plan, Checks checks) {
     this.streams = new RandomStreams(plan.seed());
-    this.memberIds = streams.stream("member-ids");
+    this.groups = new RaftGroups(streams.stream("member-ids"));
     this.settings = plan.settings();
     this.members = plan.members();
     this.loops = plan.loops();
@@ -56,9 +70,10 @@ public final class World implements Connectivity, VirtualClock {
     this.happenings = new Happenings(this, checks);
     this.names = plan.nodes().stream().map(NodePlan::name).toList();
     this.faults = new Faults(this);
-    this.mesh = new Mesh(this);
+    this.gossip = new Gossip(machines, network, this);
+    this.mesh = new Mesh(machines, gossip);
     for (NodePlan node : plan.nodes()) {
-      machines.add(Machine.built(plan, node, queue, streams));
+      machines.add(plan.machine(node, queue, streams));
       long drift = plan.clocks().drift(streams.stream("clock", node.name()));
       network.clock(node.name()).drift(drift);
     }
@@ -84,7 +99,7 @@ public final class World implements Connectivity, VirtualClock {
     for (String name : names) {
       boot(machine(name), 0);
     }
-    mesh.look();
+    gossip.look();
     happenings.observer().machinesChanged();
   }
 
@@ -94,76 +109,100 @@ public final class World implements Connectivity, VirtualClock {
    * @param lostContainers with what exit code containers are found that ended meanwhile
    */
   void boot(Machine machine, int lostContainers) {
-    machine.powered(true);
-    var daemon = new Daemon(this, machine);
-    machine.daemon(Optional.of(daemon));
-    daemon.start(lostContainers);
+    daemons.start(this, machine, lostContainers);
   }
 
-  // ---- What its parts use
-
-  /** Its one queue of events. */
+  @Override
   public EventQueue queue() {
     return queue;
   }
 
-  /** Its dice. */
+  @Override
   public RandomStreams streams() {
     return streams;
   }
 
-  Settings settings() {
+  @Override
+  public Settings settings() {
     return settings;
   }
 
-  MemberFactory members() {
-    return members;
-  }
-
-  /** The loops of a leader besides its dispatcher. */
-  List<LoopFactory> loops() {
+  @Override
+  public List<LoopFactory> loops() {
     return loops;
   }
 
-  Wires wires() {
+  @Override
+  public Wires wires() {
     return wires;
   }
 
-  SimNetwork network() {
+  @Override
+  public SimNetwork network() {
     return network;
   }
 
-  Transactions transactions() {
+  @Override
+  public Machines machines() {
+    return machines;
+  }
+
+  @Override
+  public Gossip gossip() {
+    return gossip;
+  }
+
+  @Override
+  public Transactions transactions() {
     return transactions;
+  }
+
+  @Override
+  public RaftGroups groups() {
+    return groups;
+  }
+
+  @Override
+  public RaftNode newMember(
+      MemberId id, DurableState state, RandomGenerator random, long nowNanos) {
+    return members.make(id, settings.raft(), state, random, nowNanos);
+  }
+
+  @Override
+  public DaemonListener listener() {
+    return happenings;
+  }
+
+  @Override
+  public void daemonFailed(Machine machine, String reason) {
+    faults.power().engineFails(machine, reason);
+  }
+
+  Daemons daemons() {
+    return daemons;
+  }
+
+  /** Returns the daemon on a machine, also while it is paused. */
+  Optional<Daemon> daemon(String name) {
+    return daemons.on(machine(name));
   }
 
   Storyteller story() {
     return happenings.story();
   }
 
-  /** Draws a Raft id, 63 bits and never 0, as SwarmKit does. */
-  MemberId newMemberId() {
-    return new MemberId((memberIds.nextLong() >>> 1) | 1);
-  }
-
-  RaftGroups groups() {
-    return happenings.groups();
-  }
-
-  // ---- What happens in it
-
   /** Told what happens, by the parts it happens in. */
   Happenings happenings() {
     return happenings;
   }
 
-  /** Tells the checks that nodes or links changed. */
+  @Override
   public void changed() {
-    mesh.look();
+    gossip.look();
     happenings.changed(this);
   }
 
-  /** Something failed that no node may fail in; the run ends with it. */
+  @Override
   public void fail(Throwable thrown) {
     if (failure == null) {
       failure = thrown;
@@ -207,8 +246,8 @@ public final class World implements Connectivity, VirtualClock {
   /** The Raft member on a machine, to be looked at; empty if none runs there. */
   public Optional<RaftNode> member(String name) {
     Machine machine = machine(name);
-    return machine
-        .daemon()
+    return daemons
+        .on(machine)
         .filter(daemon -> machine.up())
         .flatMap(Daemon::manager)
         .map(Manager::raft);
@@ -247,17 +286,17 @@ public final class World implements Connectivity, VirtualClock {
 
   /** The swarm's objects as that machine's manager has them; empty if none runs there. */
   public Optional<StoreView> objects(String name) {
-    return machine(name).daemon().flatMap(Daemon::manager).map(Manager::store);
+    return daemon(name).flatMap(Daemon::manager).map(Manager::store);
   }
 
   /** The Engine on a machine; empty while it does not run or is paused. */
   public Optional<Engine> engine(String name) {
-    return machine(name).daemon().filter(daemon -> !daemon.process().paused()).map(Daemon::engine);
+    return daemon(name).filter(daemon -> !daemon.process().paused()).map(Daemon::engine);
   }
 
   /** Whether an Engine runs on a machine; a paused one does, but answers nothing. */
   public boolean runs(String name) {
-    return machine(name).daemon().isPresent();
+    return daemon(name).isPresent();
   }
 
   /** The machine of that name. */
@@ -267,17 +306,7 @@ public final class World implements Connectivity, VirtualClock {
 
   /** The manager that leads in the highest term, whether or not it still hears a quorum. */
   public Optional<String> leader() {
-    return machines.leader();
-  }
-
-  /** Where the daemon is reached that people know by this host name or advertised address. */
-  String daemonAt(String address) {
-    return machines.address(address);
-  }
-
-  /** Whether a name leads anywhere. */
-  boolean resolves(String host) {
-    return machines.resolves(host);
+    return daemons.leader();
   }
 
   @Override
@@ -294,7 +323,7 @@ public final class World implements Connectivity, VirtualClock {
 
   @Override
   public List<String> liveManagers() {
-    return machines.liveManagers();
+    return daemons.liveManagers();
   }
 
   @Override

@@ -12,6 +12,9 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -258,7 +261,7 @@ public final class WorldFacts implements Facts {
   }
 
   private Optional<Manager> manager(String name) {
-    return world.machine(name).daemon().flatMap(Daemon::manager);
+    return world.daemon(name).flatMap(Daemon::manager);
   }
 
   private static boolean leads(Manager manager) {

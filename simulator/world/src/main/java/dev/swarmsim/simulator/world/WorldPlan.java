@@ -3,6 +3,10 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
+import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.host.MachineGround;
 import dev.swarmsim.simulator.net.DatagramModel;
 import dev.swarmsim.simulator.net.DatagramWires;
 import dev.swarmsim.simulator.net.DirectWires;
@@ -15,6 +19,10 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.List;
 import java.util.Optional;
 
@@ -113,6 +121,15 @@ public record WorldPlan(
             .map(given -> new DatagramModel(given.loss(), given.duplicate(), given.reorder())),
         members,
         loops);
+  }
+
+  /** Builds one of the machines, powered off. */
+  Machine machine(NodePlan node, EventQueue queue, RandomStreams streams) {
+    return new Machine(
+        node,
+        new SimDisk(sync::draw, streams.stream("disk", node.name())),
+        new ContainerRuntime(new MachineGround(queue, workload, streams, node)),
+        new LocalNetworks(streams.stream("networks", node.name())));
   }
 
   Wires wires(SimNetwork network) {

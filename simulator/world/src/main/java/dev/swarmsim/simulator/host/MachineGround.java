@@ -1,0 +1,187 @@
+package dev.swarmsim.simulator.host;
+
+import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.Ground;
+import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the containers of one machine stand on: its size, images, time and dice. It may be slow, and
+ * out of reach of every registry.
+ */
+public final class MachineGround implements Grounds {
+  private final EventQueue queue;
+  private final TaskBehaviours workload;
+  private final RandomStreams streams;
+  private final ImageStore images = new ImageStore();
+  private NodePlan plan;
+  private double slowness = 1;
+  private long slowed;
+  private boolean registryDown;
+  private long pullsFailed;
+
+  public MachineGround(EventQueue queue, TaskBehaviours workload, RandomStreams streams, NodePlan plan) {
+    this.queue = queue;
+    this.workload = workload;
+    this.streams = streams;
+    this.plan = plan;
+  }
+
+  ImageStore images() {
+    return images;
+  }
+
+  long nowNanos() {
+    return queue.nowNanos();
+  }
+
+  /** The machine has other resources from now on. */
+  public void resize(NodePlan changed) {
+    plan = changed;
+  }
+
+  /** Lets everything take longer from now on; 1 is the usual speed. */
+  public void slow(double factor) {
+    slowness = factor;
+  }
+
+  /** How many pieces of work took longer than they would have. */
+  public long slowed() {
+    return slowed;
+  }
+
+  /** Whether no registry can be reached from now on. */
+  public void registryDown(boolean down) {
+    registryDown = down;
+  }
+
+  /** Whether no registry can be reached now. */
+  public boolean registryIsDown() {
+    return registryDown;
+  }
+
+  /** How many pulls have failed because no registry could be reached. */
+  public long pullsFailed() {
+    return pullsFailed;
+  }
+
+  /** Begins to pull an image that somebody wants without a container. */
+  public ImageStore.Pull pull(Behaviour.Image image, RandomGenerator dice) {
+    return ground(event -> {}, task -> {}, task -> Map.of()).pull(image, dice);
+  }
+
+  /** What the scenario says of the containers of an image. */
+  public Behaviour behaviour(String image) {
+    Task.Builder task = Task.newBuilder();
+    task.getSpecBuilder().getContainerBuilder().setImage(image);
+    return behaviour(task.build());
+  }
+
+  @Override
+  public Behaviour behaviour(Task task) {
+    return workload.of(task);
+  }
+
+  @Override
+  public String command(Task task) {
+    return workload.command(task);
+  }
+
+  @Override
+  public EventQueue.Scheduled after(long nanos, Runnable action) {
+    return queue.after(nanos, action);
+  }
+
+  @Override
+  public RandomGenerator dice(String purpose) {
+    return stream(purpose, "");
+  }
+
+  private RandomGenerator stream(String purpose, String names) {
+    return streams.stream("container", plan.name(), purpose, names);
+  }
+
+  @Override
+  public Ground ground(
+      Consumer<ContainerEvent> events,
+      Consumer<Task> runs,
+      Function<Task, Map<String, String>> payloads) {
+    return new Place(events, runs, payloads);
+  }
+
+  /** The machine as some of its containers see it. */
+  private final class Place implements Ground {
+    private final Consumer<ContainerEvent> events;
+    private final Consumer<Task> runs;
+    private final Function<Task, Map<String, String>> payloads;
+
+    private Place(
+        Consumer<ContainerEvent> events,
+        Consumer<Task> runs,
+        Function<Task, Map<String, String>> payloads) {
+      this.events = events;
+      this.runs = runs;
+      this.payloads = payloads;
+    }
+
+    @Override
+    public long nowNanos() {
+      return queue.nowNanos();
+    }
+
+    @Override
+    public EventQueue.Scheduled after(long nanos, Runnable action) {
+      return queue.after(nanos, action);
+    }
+
+    @Override
+    public long slowed(long nanos) {
+      slowed += slowness > 1 ? 1 : 0;
+      return (long) (nanos * slowness);
+    }
+
+    @Override
+    public void tell(ContainerEvent event) {
+      events.accept(event);
+    }
+
+    @Override
+    public void running(Task task) {
+      runs.accept(task);
+    }
+
+    @Override
+    public RandomGenerator dice(String purpose, String... names) {
+      return stream(purpose, String.join(" ", names));
+    }
+
+    @Override
+    public boolean pullRefused() {
+      pullsFailed += registryDown ? 1 : 0;
+      return registryDown;
+    }
+
+    @Override
+    public Map<String, String> payloads(Task task) {
+      return payloads.apply(task);
+    }
+
+    @Override
+    public ImageStore images() {
+      return images;
+    }
+
+    @Override
+    public NodePlan plan() {
+      return plan;
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.swarmsim.simulator.host;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A signal as the first process of a container meets it: one that it has no handler for, the kernel
+ * keeps from it, but for KILL and STOP.
+ *
+ * @param number its number on Linux
+ * @param meaning what it does
+ */
+public record Signal(int number, Meaning meaning) {
+  private static final int KILL = 9;
+
+  /** By number, from 1. */
+  private static final List<String> NAMES =
+      List.of(
+          "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2",
+          "PIPE", "ALRM", "TERM", "STKFLT", "CHLD", "CONT", "STOP", "TSTP", "TTIN", "TTOU", "URG",
+          "XCPU", "XFSZ", "VTALRM", "PROF", "WINCH", "IO", "PWR", "SYS");
+
+  public enum Meaning {
+    KILL,
+    END,
+    STAND_STILL,
+    GO_ON,
+    NOTHING
+  }
+
+  /** Reads {@code KILL}, {@code SIGTERM} or {@code 9}; nothing means KILL. */
+  public static Optional<Signal> of(String text) {
+    String bare = text.toUpperCase(Locale.ROOT);
+    bare = bare.startsWith("SIG") ? bare.substring("SIG".length()) : bare;
+    if (bare.isEmpty()) {
+      return Optional.of(of(KILL));
+    }
+    if (bare.matches("[0-9]{1,2}")) {
+      int number = Integer.parseInt(bare);
+      return number >= 1 && number <= 64 ? Optional.of(of(number)) : Optional.empty();
+    }
+    int number = NAMES.indexOf(bare) + 1;
+    return number == 0 ? Optional.empty() : Optional.of(of(number));
+  }
+
+  private static Signal of(int number) {
+    String name = number <= NAMES.size() ? NAMES.get(number - 1) : "";
+    return new Signal(
+        number,
+        switch (name) {
+          case "KILL" -> Meaning.KILL;
+          case "INT", "QUIT", "TERM" -> Meaning.END;
+          case "STOP" -> Meaning.STAND_STILL;
+          case "CONT" -> Meaning.GO_ON;
+          default -> Meaning.NOTHING;
+        });
+  }
+}

@@ -1,0 +1,124 @@
+package dev.swarmsim.simulator.host;
+
+import dev.swarmsim.simulator.container.LineTaker;
+import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.Typing;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What stands between somebody who sends text and a process that reads lines. A terminal shows what
+ * is typed, and knows three keys: backspace, Ctrl-C, and Ctrl-D on an empty line.
+ */
+public final class Terminal implements Typing {
+  private static final char INTERRUPT = 3;
+  private static final char END = 4;
+  private static final char BACKSPACE = 8;
+  private static final char DELETE = 127;
+
+  private final LineTaker process;
+  private final boolean shows;
+  private final ExecReader screen;
+  private final StringBuilder line = new StringBuilder();
+
+  /**
+   * @param shows whether it is a terminal, not a plain stream
+   */
+  public Terminal(LineTaker process, boolean shows, ExecReader screen) {
+    this.process = process;
+    this.shows = shows;
+    this.screen = screen;
+  }
+
+  /** What is printed on a terminal begins its lines at the left, and has no errors apart. */
+  public static ExecReader output(ExecReader screen) {
+    return new ExecReader() {
+      @Override
+      public void printed(String text, boolean error) {
+        screen.printed(text.replace("\n", "\r\n"), false);
+      }
+
+      @Override
+      public void ended(int exitCode) {
+        screen.ended(exitCode);
+      }
+    };
+  }
+
+  @Override
+  public void type(String text) {
+    if (shows) {
+      text.chars().forEach(key -> key((char) key));
+    } else {
+      pass(text);
+    }
+  }
+
+  /**
+   * What comes in at once is handed on at once: a process begins anew with all that it has read.
+   */
+  private void pass(String text) {
+    var lines = new ArrayList<String>();
+    int from = 0;
+    for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
+      lines.add(line.append(text, from, end).toString());
+      line.setLength(0);
+      from = end + 1;
+    }
+    line.append(text, from, text.length());
+    if (!lines.isEmpty()) {
+      process.lines(lines);
+    }
+  }
+
+  private void key(char key) {
+    switch (key) {
+      case INTERRUPT -> {
+        show("^C\r\n");
+        line.setLength(0);
+        process.interrupt();
+      }
+      case END -> {
+        if (line.isEmpty()) {
+          process.endInput();
+        }
+      }
+      case BACKSPACE, DELETE -> {
+        if (!line.isEmpty()) {
+          line.setLength(line.length() - 1);
+          show("\b \b");
+        }
+      }
+      case '\r', '\n' -> {
+        show("\r\n");
+        enter();
+      }
+      default -> {
+        if (key >= ' ' || key == '\t') {
+          show(Character.toString(key));
+          line.append(key);
+        }
+      }
+    }
+  }
+
+  private void show(String text) {
+    if (!process.over()) {
+      screen.printed(text, false);
+    }
+  }
+
+  private void enter() {
+    String text = line.toString();
+    line.setLength(0);
+    process.lines(List.of(text));
+  }
+
+  @Override
+  public void end() {
+    if (!line.isEmpty()) {
+      enter();
+    }
+    process.endInput();
+  }
+}

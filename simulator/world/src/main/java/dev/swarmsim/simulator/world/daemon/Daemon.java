@@ -1,0 +1,267 @@
+package dev.swarmsim.simulator.world.daemon;
+
+import dev.swarmsim.raft.transport.Transport;
+import dev.swarmsim.scheduler.dispatcher.NotLeading;
+import dev.swarmsim.scheduler.leader.Incumbent;
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.world.engine.EngineHost;
+import dev.swarmsim.simulator.world.manager.ControlGateway;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.manager.Office;
+import dev.swarmsim.simulator.world.membership.Enrolment;
+import dev.swarmsim.simulator.world.membership.MembershipContext;
+import dev.swarmsim.simulator.world.node.DaemonProcess;
+import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.NodeCodec;
+import dev.swarmsim.simulator.world.node.NodeMessage;
+import dev.swarmsim.simulator.world.node.SavedNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The Engine's process on one machine: its place in the network, its agent, its manager if it is
+ * one. It hands each message to the part that it is for.
+ */
+public final class Daemon implements MembershipContext, Transport.Listener<NodeMessage> {
+  /** Whoever speaks otherwise is no node of a simulated swarm. */
+  private static final String CLUSTER_TAG = "swarmsim";
+
+  private final Environment world;
+  private final Machine machine;
+  private final DaemonProcess process;
+  private final ControlGateway gateway;
+  private final Enrolment enrolment;
+  private final NodeEngine engine;
+  private final EngineHost host;
+  private Transport<NodeMessage> transport;
+  private Optional<Manager> manager = Optional.empty();
+  private Optional<AgentHost> agent = Optional.empty();
+
+  Daemon(Environment world, Machine machine) {
+    this.world = world;
+    this.machine = machine;
+    this.process =
+        new DaemonProcess(
+            world.queue(),
+            world.network().clock(machine.hostname()),
+            world.wires().start(machine.hostname()));
+    this.gateway = new ControlGateway(this);
+    this.enrolment = new Enrolment(this);
+    this.host = new DaemonEngineHost(this);
+    this.engine = new NodeEngine(this, host);
+  }
+
+  /**
+   * Starts with what the machine's disk holds.
+   *
+   * @param lostContainers with what exit code containers are found that ended without the daemon
+   */
+  void start(int lostContainers) {
+    open();
+    process.run(
+        () -> {
+          enrolment.resume(lostContainers);
+          engine.started();
+        });
+  }
+
+  private void open() {
+    transport =
+        world.wires().open(machine.hostname(), machine.port(), CLUSTER_TAG, new NodeCodec(), this);
+  }
+
+  @Override
+  public void listen(int port) {
+    int wanted = port == 0 ? Machine.SWARM_PORT : port;
+    if (wanted != machine.port()) {
+      transport.close();
+      machine.listensOn(wanted);
+      open();
+    }
+  }
+
+  /** Ends at once, as if killed; its wires are cut by whoever kills it. */
+  void die() {
+    engine.gone();
+    manager.ifPresent(Manager::drop);
+    manager = Optional.empty();
+    agent = Optional.empty();
+    machine.containers().daemonGone();
+  }
+
+  @Override
+  public void fail(String reason) {
+    world
+        .queue()
+        .after(
+            0,
+            () -> {
+              if (machine.process().equals(Optional.of(process))) {
+                world.daemonFailed(machine, reason);
+              }
+            });
+  }
+
+  /** Restarts the agent, so that it reports the machine's new resources. */
+  public void resized() {
+    process.run(
+        () -> {
+          if (agent.isPresent()) {
+            stopAgent();
+            startAgent(0);
+          }
+        });
+  }
+
+  @Override
+  public Environment world() {
+    return world;
+  }
+
+  @Override
+  public Machine machine() {
+    return machine;
+  }
+
+  @Override
+  public DaemonProcess process() {
+    return process;
+  }
+
+  public Engine engine() {
+    return engine;
+  }
+
+  @Override
+  public ControlGateway gateway() {
+    return gateway;
+  }
+
+  public Enrolment enrolment() {
+    return enrolment;
+  }
+
+  @Override
+  public Optional<Manager> manager() {
+    return manager;
+  }
+
+  @Override
+  public void setManager(Optional<Manager> now) {
+    manager = now;
+  }
+
+  public Optional<AgentHost> agent() {
+    return agent;
+  }
+
+  @Override
+  public void startAgent(int lostContainers) {
+    var started = new AgentHost(this, host, enrolment::roleChanged, lostContainers);
+    agent = Optional.of(started);
+    started.start();
+  }
+
+  @Override
+  public void stopAgent() {
+    agent.ifPresent(AgentHost::stop);
+    agent = Optional.empty();
+  }
+
+  @Override
+  public boolean agentWasInSession() {
+    return agent.filter(AgentHost::wasInSession).isPresent();
+  }
+
+  @Override
+  public Incumbent leaderSettings() {
+    SavedNode saved = machine.saved().orElseThrow();
+    var founding = enrolment.founding();
+    return new Incumbent(
+        saved.nodeId(), saved.clusterId(), founding.availability(), founding.beginning());
+  }
+
+  @Override
+  public void send(String to, NodeMessage message) {
+    if (to.equals(machine.address())) {
+      // A daemon talks to itself without a network, but not before it has finished what it does.
+      process.after(0, () -> received(to, message));
+    } else {
+      transport.send(to, message);
+    }
+  }
+
+  @Override
+  public void applied(StoreView store, List<StoreEvent<?>> events) {
+    host.events().committed(events, () -> isReady(store));
+  }
+
+  private boolean isReady(StoreView store) {
+    return store
+        .get(ObjectKind.NODE, nodeId())
+        .filter(node -> node.getStatus().getState() == NodeStatus.State.READY)
+        .isPresent();
+  }
+
+  // ---- What arrives
+
+  @Override
+  public void received(String from, NodeMessage message) {
+    switch (message) {
+      case NodeMessage.Raft(var envelope) -> {
+        enrolment.takeSeatFor(envelope);
+        manager.ifPresent(member -> member.received(from, envelope));
+      }
+      case NodeMessage.Swarm(var swarm) -> received(from, swarm);
+      case NodeMessage.Removed(var member) -> enrolment.removed(member);
+    }
+  }
+
+  private void received(String from, SwarmMessage message) {
+    switch (message.getBodyCase()) {
+      case JOIN_REQUEST -> enrolment.askedToJoin(from, message.getJoinRequest());
+      case RAFT_JOIN_REQUEST -> enrolment.askedForSeat(from, message.getRaftJoinRequest());
+      case JOIN_REPLY -> enrolment.joined(message.getJoinReply());
+      case RAFT_JOIN_REPLY -> enrolment.seated(message.getRaftJoinReply());
+      case SESSION_REQUEST, HEARTBEAT_REQUEST, TASK_STATUS_REQUEST, ASSIGNMENTS_ACK ->
+          fromAgent(from, message);
+      case SESSION_REPLY, HEARTBEAT_REPLY, ASSIGNMENTS, SESSION_UPDATE, TASK_STATUS_REPLY ->
+          agent.ifPresent(running -> running.fromManager(from, message));
+      case FORWARDED_REQUEST -> gateway.forwarded(from, message.getForwardedRequest());
+      case FORWARDED_REPLY -> gateway.answered(message.getForwardedReply());
+      case BODY_NOT_SET -> throw new IllegalStateException("an empty message from " + from);
+    }
+  }
+
+  private void fromAgent(String from, SwarmMessage message) {
+    Optional<Office> office = manager.flatMap(Manager::office).filter(Office::open);
+    if (office.isPresent()) {
+      office.get().fromAgent(from, message);
+    } else {
+      NotLeading.answer(message, manager.flatMap(Manager::leaderAddress).filter(this::elsewhere))
+          .ifPresent(answer -> send(from, new NodeMessage.Swarm(answer)));
+    }
+  }
+
+  @Override
+  public void reachable(String peer) {
+    manager.ifPresent(member -> member.reachable(peer));
+  }
+
+  @Override
+  public void unreachable(String peer) {
+    manager.ifPresent(member -> member.unreachable(peer));
+    agent.ifPresent(running -> running.unreachable(peer));
+    enrolment.unreachable(peer);
+  }
+
+  private boolean elsewhere(String address) {
+    return !address.equals(machine.address());
+  }
+}

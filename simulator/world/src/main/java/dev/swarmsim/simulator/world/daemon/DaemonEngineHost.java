@@ -1,0 +1,108 @@
+package dev.swarmsim.simulator.world.daemon;
+
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.world.engine.EngineHost;
+import dev.swarmsim.simulator.world.engine.EventLog;
+import dev.swarmsim.simulator.world.engine.KnownTask;
+import dev.swarmsim.simulator.world.manager.ManagerContext;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Gives the local parts of an Engine access to their daemon process and to other machines. */
+final class DaemonEngineHost implements EngineHost {
+  private final ManagerContext daemon;
+  private final EventLog events;
+
+  DaemonEngineHost(ManagerContext daemon) {
+    this.daemon = daemon;
+    this.events = new EventLog(daemon.world());
+  }
+
+  @Override
+  public String hostname() {
+    return daemon.hostname();
+  }
+
+  @Override
+  public long nowNanos() {
+    return daemon.nowNanos();
+  }
+
+  @Override
+  public ContainerRuntime containers() {
+    return daemon.machine().containers();
+  }
+
+  @Override
+  public LocalNetworks networks() {
+    return daemon.machine().networks();
+  }
+
+  @Override
+  public EventLog events() {
+    return events;
+  }
+
+  @Override
+  public RandomStreams streams() {
+    return daemon.world().streams();
+  }
+
+  @Override
+  public void run(Runnable work) {
+    daemon.process().run(work);
+  }
+
+  @Override
+  public EventQueue.Scheduled after(long delayNanos, Runnable work) {
+    return daemon.process().after(delayNanos, work);
+  }
+
+  @Override
+  public CompletableFuture<Void> sleep(long nanos) {
+    return daemon.world().sleep(nanos);
+  }
+
+  @Override
+  public boolean inSwarm() {
+    return daemon.machine().saved().isPresent();
+  }
+
+  @Override
+  public boolean isManager() {
+    return daemon.isManager();
+  }
+
+  @Override
+  public boolean managerRuns() {
+    return daemon.manager().isPresent();
+  }
+
+  @Override
+  public List<Container> containersEverywhere() {
+    return daemon.world().machines().all().stream()
+        .flatMap(machine -> machine.containers().all().stream())
+        .toList();
+  }
+
+  @Override
+  public List<String> peersOn(String networkId) {
+    return daemon.world().machines().all().stream()
+        .filter(machine -> machine.up() && machine.networks().overlay(networkId).isPresent())
+        .filter(machine -> daemon.world().gossip().connected(daemon.machine(), machine))
+        .map(Machine::hostname)
+        .toList();
+  }
+
+  @Override
+  public List<KnownTask> knownTasks() {
+    return daemon.world().gossip().known(daemon.machine()).stream()
+        .map(known -> new KnownTask(known.task(), known.owner().hostname()))
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.swarmsim.simulator.world.daemon;
+
+import dev.swarmsim.scheduler.model.Peer;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.EngineInfo;
+import dev.swarmsim.simulator.engine.Refusals;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.SavedNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What a daemon says of itself and its swarm, as {@code docker info} asks it. */
+final class NodeInfo {
+  private NodeInfo() {}
+
+  static EngineInfo of(Daemon daemon) {
+    return daemon.enrolment().isLocked() ? locked(daemon) : open(daemon);
+  }
+
+  private static EngineInfo open(Daemon daemon) {
+    Optional<SavedNode> saved = daemon.machine().saved();
+    Optional<Manager> manager = daemon.manager();
+    boolean leaderless = daemon.gateway().leaderless();
+    Optional<Manager> led = leaderless ? Optional.empty() : manager;
+    return new EngineInfo(
+        state(daemon),
+        saved.map(SavedNode::nodeId).orElse(""),
+        saved.isEmpty() ? "" : daemon.machine().advertised(),
+        manager.isPresent(),
+        leaderless ? Optional.of(Refusals.noLeader().getMessage()) : Optional.empty(),
+        led.flatMap(known -> known.store().cluster())
+            .map(cluster -> cluster.toBuilder().clearUnlockKey().build()),
+        led.map(known -> known.members().size()).orElse(0),
+        led.map(known -> known.store().all(ObjectKind.NODE).size()).orElse(0),
+        saved.map(known -> managers(daemon.world(), known)).orElse(List.of()),
+        AgentHost.description(daemon.machine().plan()),
+        EngineInfo.SERVER_VERSION,
+        running(daemon),
+        stopped(daemon));
+  }
+
+  private static String state(Daemon daemon) {
+    if (daemon.machine().saved().isEmpty()) {
+      return "inactive";
+    }
+    return daemon.enrolment().isActive() ? "active" : "pending";
+  }
+
+  /** The managers at the addresses that they advertise: docker tells others to join there. */
+  private static List<Peer> managers(Environment world, SavedNode saved) {
+    return saved.managers().stream()
+        .map(
+            peer ->
+                peer.toBuilder()
+                    .setAddress(world.machines().asAdvertised(peer.getAddress()))
+                    .build())
+        .sorted(Comparator.comparing(Peer::getAddress))
+        .toList();
+  }
+
+  private static EngineInfo locked(Daemon daemon) {
+    return new EngineInfo(
+        daemon.machine().saved().isEmpty() ? "inactive" : "locked",
+        "",
+        daemon.machine().advertised(),
+        false,
+        Optional.of(Refusals.LOCKED),
+        Optional.empty(),
+        0,
+        0,
+        List.of(),
+        AgentHost.description(daemon.machine().plan()),
+        EngineInfo.SERVER_VERSION,
+        running(daemon),
+        stopped(daemon));
+  }
+
+  private static int running(Daemon daemon) {
+    List<Container> all = daemon.machine().containers().all();
+    return (int) all.stream().filter(container -> container.state().alive()).count();
+  }
+
+  private static int stopped(Daemon daemon) {
+    return daemon.machine().containers().all().size() - running(daemon);
+  }
+}

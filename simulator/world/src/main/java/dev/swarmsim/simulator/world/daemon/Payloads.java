@@ -1,0 +1,46 @@
+package dev.swarmsim.simulator.world.daemon;
+
+import dev.swarmsim.scheduler.agent.Agent;
+import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.scheduler.model.ConfigReference;
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Secret;
+import dev.swarmsim.scheduler.model.SecretReference;
+import dev.swarmsim.scheduler.model.Task;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The secrets and configs of a task as files: texts by path. */
+final class Payloads {
+  private static final String SECRETS = "/run/secrets/";
+
+  private Payloads() {}
+
+  /** Those that an agent has got for a task. */
+  static Map<String, String> of(Task task, Agent agent) {
+    var files = new TreeMap<String, String>();
+    ContainerSpec spec = task.getSpec().getContainer();
+    for (SecretReference reference : spec.getSecretsList()) {
+      for (Secret secret : agent.secrets()) {
+        if (secret.getId().equals(reference.getSecretId())) {
+          files.put(
+              path(SECRETS, reference.getFile().getName()),
+              secret.getSpec().getData().toStringUtf8());
+        }
+      }
+    }
+    for (ConfigReference reference : spec.getConfigsList()) {
+      for (Config config : agent.configs()) {
+        if (reference.hasFile() && config.getId().equals(reference.getConfigId())) {
+          files.put(
+              path("/", reference.getFile().getName()), config.getSpec().getData().toStringUtf8());
+        }
+      }
+    }
+    return files;
+  }
+
+  private static String path(String directory, String name) {
+    return name.startsWith("/") ? name : directory + name;
+  }
+}

@@ -1,0 +1,224 @@
+package dev.swarmsim.simulator.world.engine;
+
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.model.Endpoint;
+import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.scheduler.model.NetworkAttachment;
+import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.NetworkInfo;
+import dev.swarmsim.simulator.host.Addresses;
+import dev.swarmsim.simulator.host.HostPorts;
+import dev.swarmsim.simulator.host.OwnContainer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Where a daemon's own containers are reached: networks, addresses, ports of the host. */
+final class ContainerEndpoints {
+  private static final String SHARED = "container:";
+
+  private final EngineHost host;
+  private final NodeNetworks networks;
+  private final NodeVolumes volumes;
+
+  ContainerEndpoints(EngineHost host, NodeNetworks networks, NodeVolumes volumes) {
+    this.host = host;
+    this.networks = networks;
+    this.volumes = volumes;
+  }
+
+  // ---- Before it is made
+
+  /** The wish with its networks found, and with names for the volumes that were given none. */
+  CompletableFuture<ContainerPlan> planned(ContainerPlan plan) {
+    Task.Builder task = plan.task().toBuilder();
+    for (Mount.Builder mount : task.getSpecBuilder().getContainerBuilder().getMountsBuilderList()) {
+      if (mount.getType() == Mount.Type.VOLUME) {
+        mount.setSource(volume(mount.getSource()));
+      }
+    }
+    CompletableFuture<Task.Builder> found = CompletableFuture.completedFuture(task);
+    for (String name : plan.networkNames()) {
+      if (!name.startsWith(SHARED)) {
+        found =
+            found.thenCombine(
+                network(name),
+                (made, network) -> made.addNetworks(attachment(network, endpoint(plan, name))));
+      }
+    }
+    return found.thenApply(
+        made ->
+            new ContainerPlan(
+                plan.name(),
+                made.build(),
+                plan.networks(),
+                plan.restart(),
+                plan.autoRemove(),
+                plan.config(),
+                plan.host()));
+  }
+
+  private String volume(String name) {
+    return volumes.create(name, "", Map.of(), Map.of()).name();
+  }
+
+  private static Map<?, ?> endpoint(ContainerPlan plan, String network) {
+    return plan.networks().get(network) instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  private CompletableFuture<NetworkInfo> network(String reference) {
+    String name = reference.isEmpty() || reference.equals("default") ? "bridge" : reference;
+    return networks.find(name, false);
+  }
+
+  private static NetworkAttachment attachment(NetworkInfo network, Map<?, ?> endpoint) {
+    var attachment = NetworkAttachment.newBuilder().setNetwork(network.network());
+    if (endpoint.get("Aliases") instanceof List<?> aliases) {
+      aliases.forEach(alias -> attachment.addAliases(String.valueOf(alias)));
+    }
+    if (endpoint.get("IPAMConfig") instanceof Map<?, ?> ipam
+        && ipam.get("IPv4Address") instanceof String wanted
+        && !wanted.isEmpty()) {
+      // Without its prefix length until it is taken.
+      attachment.addAddresses(wanted);
+    }
+    return attachment.build();
+  }
+
+  // ---- When it starts
+
+  /**
+   * Gives a container its addresses and its host's ports.
+   *
+   * @throws EngineException if one is not to be had
+   */
+  void take(OwnContainer own) {
+    Container container = own.container();
+    Task.Builder task = container.task().toBuilder();
+    task.getNetworksList().forEach(attachment -> requireAttachable(attachment.getNetwork()));
+    for (NetworkAttachment.Builder attachment : task.getNetworksBuilderList()) {
+      String address = address(attachment.build(), container);
+      attachment.clearAddresses();
+      if (!address.isEmpty()) {
+        attachment.addAddresses(address);
+      }
+    }
+    task.setEndpoint(ports(container));
+    own.edit(known -> known.with(task.build()));
+  }
+
+  /** The swarm is asked only when a container is to be on its network, not when it is made. */
+  private void requireAttachable(Network network) {
+    boolean ofMachine =
+        host.networks().own().stream().anyMatch(own -> own.getId().equals(network.getId()));
+    if (!ofMachine && !network.getSpec().getAttachable()) {
+      throw ContainerRefusals.notAttachable(network.getSpec().getAnnotations().getName());
+    }
+  }
+
+  private String address(NetworkAttachment attachment, Container container) {
+    String before = attachment.getAddressesCount() == 0 ? "" : attachment.getAddresses(0);
+    String wanted = before.contains("/") ? "" : before;
+    return Addresses.next(
+            attachment.getNetwork(),
+            taken(attachment.getNetwork().getId(), container),
+            wanted,
+            Networks.OVERLAY.equals(attachment.getNetwork().getDriverState().getName()))
+        .orElseThrow(
+            () ->
+                ContainerRefusals.noAddress(
+                    attachment.getNetwork().getSpec().getAnnotations().getName()));
+  }
+
+  /** What other containers that run have there, on all machines. */
+  private SortedSet<String> taken(String networkId, Container except) {
+    var taken = new TreeSet<String>();
+    for (Container container : host.containersEverywhere()) {
+      boolean holds = container.state().alive() && !container.id().equals(except.id());
+      for (NetworkAttachment at : container.task().getNetworksList()) {
+        if (holds && at.getNetwork().getId().equals(networkId) && at.getAddressesCount() > 0) {
+          taken.add(at.getAddresses(0).split("/", 2)[0]);
+        }
+      }
+    }
+    return taken;
+  }
+
+  private Endpoint ports(Container container) {
+    List<Container> others =
+        host.containers().all().stream()
+            .filter(other -> !other.id().equals(container.id()))
+            .toList();
+    var free = new HostPorts(others);
+    Endpoint.Builder endpoint = Endpoint.newBuilder();
+    List<PortConfig> wanted =
+        container.own().orElseThrow().task().getEndpoint().getSpec().getPortsList();
+    for (PortConfig port : wanted) {
+      endpoint.addPorts(
+          free.give(port)
+              .orElseThrow(() -> ContainerRefusals.portTaken(container, port.getPublishedPort())));
+    }
+    return endpoint.setSpec(container.own().orElseThrow().task().getEndpoint().getSpec()).build();
+  }
+
+  // ---- While it is there
+
+  CompletableFuture<Void> connect(String network, OwnContainer own, Map<String, Object> endpoint) {
+    return network(network)
+        .thenAccept(
+            found -> {
+              requireAttachable(found.network());
+              if (on(own, found).isPresent()) {
+                throw ContainerRefusals.onNetwork(own.container().name(), found.name());
+              }
+              NetworkAttachment.Builder attachment = attachment(found, endpoint).toBuilder();
+              if (own.container().state().alive()) {
+                String address = address(attachment.build(), own.container());
+                attachment.clearAddresses().addAddresses(address);
+              }
+              own.edit(
+                  known -> known.with(known.task().toBuilder().addNetworks(attachment).build()));
+              tell("connect", found, own);
+            });
+  }
+
+  CompletableFuture<Void> disconnect(String network, OwnContainer own) {
+    return networks
+        .find(network, false)
+        .thenAccept(
+            found -> {
+              NetworkAttachment attachment =
+                  on(own, found)
+                      .orElseThrow(
+                          () -> ContainerRefusals.notOnNetwork(own.container().id(), found.name()));
+              Task.Builder task = own.container().task().toBuilder();
+              task.removeNetworks(task.getNetworksList().indexOf(attachment));
+              own.edit(known -> known.with(task.build()));
+              tell("disconnect", found, own);
+            });
+  }
+
+  private static Optional<NetworkAttachment> on(OwnContainer own, NetworkInfo network) {
+    return own.container().task().getNetworksList().stream()
+        .filter(attachment -> attachment.getNetwork().getId().equals(network.id()))
+        .findFirst();
+  }
+
+  private void tell(String action, NetworkInfo network, OwnContainer own) {
+    var attributes = new TreeMap<String, String>();
+    attributes.put("container", own.container().id());
+    attributes.put("name", network.name());
+    attributes.put("type", network.driver());
+    host.events().tell("local", "network", action, network.id(), attributes);
+  }
+}

@@ -1,0 +1,197 @@
+package dev.swarmsim.simulator.world.engine;
+
+import dev.swarmsim.simulator.container.ExecProcess;
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.EngineExecs;
+import dev.swarmsim.simulator.engine.Exec;
+import dev.swarmsim.simulator.engine.ExecPlan;
+import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.host.HostContainer;
+import dev.swarmsim.simulator.host.Terminal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** The commands that a daemon runs in containers. It forgets them some time after their end. */
+public final class NodeExecs implements EngineExecs {
+  private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long FIRST_PID = 20_000;
+
+  /** What something ends with that cannot be started. */
+  private static final int CANNOT_START = 126;
+
+  private final EngineHost host;
+  private final OwnContainerEvents events;
+  private final Turns turns;
+  private final TreeMap<String, Entry> entries = new TreeMap<>();
+  private final RandomGenerator ids;
+  private long started;
+
+  /** One of them. */
+  private static final class Entry {
+    private final String id;
+    private final String container;
+    private final ExecPlan plan;
+    private Optional<Terminal> terminal = Optional.empty();
+    private OptionalInt exitCode = OptionalInt.empty();
+    private long pid;
+    private long endedAtNanos;
+
+    private Entry(String id, String container, ExecPlan plan) {
+      this.id = id;
+      this.container = container;
+      this.plan = plan;
+    }
+
+    private boolean begun() {
+      return pid > 0;
+    }
+  }
+
+  public NodeExecs(EngineHost host, Turns turns) {
+    this.host = host;
+    this.events = new OwnContainerEvents(host);
+    this.turns = turns;
+    this.ids = host.streams().stream("execs", host.hostname(), Long.toString(host.nowNanos()));
+  }
+
+  @Override
+  public CompletableFuture<String> create(String container, ExecPlan plan) {
+    return turns.takeAtOnce(
+        () -> {
+          Container found = running(container).container();
+          entries
+              .values()
+              .removeIf(
+                  old ->
+                      old.exitCode.isPresent() && host.nowNanos() - old.endedAtNanos > KEPT_NANOS);
+          String id =
+              String.format(
+                  Locale.ROOT,
+                  "%016x%016x%016x%016x",
+                  ids.nextLong(),
+                  ids.nextLong(),
+                  ids.nextLong(),
+                  ids.nextLong());
+          entries.put(id, new Entry(id, found.id(), plan));
+          tell(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
+          return id;
+        });
+  }
+
+  private HostContainer running(String reference) {
+    HostContainer found = host.containers().find(reference);
+    Container now = found.container();
+    return switch (now.state()) {
+      case RUNNING -> found;
+      case PAUSED -> throw ContainerRefusals.entersPaused(reference);
+      case RESTARTING -> throw ContainerRefusals.entersRestarting(now);
+      case CREATED, EXITED -> throw ContainerRefusals.notRunning(now);
+    };
+  }
+
+  private void tell(Container container, String action, String id, Map<String, String> more) {
+    var attributes = new TreeMap<>(more);
+    attributes.put("execID", id);
+    events.tell(container, action, attributes);
+  }
+
+  private Entry entry(String id) {
+    return Optional.ofNullable(entries.get(id)).orElseThrow(() -> ContainerRefusals.noSuchExec(id));
+  }
+
+  @Override
+  public Exec find(String id) {
+    Entry entry = entry(id);
+    return new Exec(
+        id,
+        entry.container,
+        entry.plan,
+        entry.begun() && entry.exitCode.isEmpty(),
+        entry.exitCode,
+        entry.pid);
+  }
+
+  @Override
+  public CompletableFuture<Void> start(String id, ExecReader reader) {
+    return turns.takeAtOnce(
+        () -> {
+          Entry entry = entry(id);
+          if (entry.begun()) {
+            throw ContainerRefusals.execBegun(id, entry.exitCode.isPresent());
+          }
+          HostContainer container = running(entry.container);
+          started++;
+          entry.pid = FIRST_PID + started;
+          tell(
+              container.container(),
+              "exec_start: " + String.join(" ", entry.plan.command()),
+              id,
+              Map.of());
+          begin(entry, container, reader);
+          return null;
+        });
+  }
+
+  private void begin(Entry entry, HostContainer container, ExecReader reader) {
+    String program = entry.plan.command().getFirst();
+    if (!Shell.isProgram(program)) {
+      ended(entry, CANNOT_START);
+      reader.printed(
+          ("OCI runtime exec failed: exec failed: unable to start container process: exec: \"%s\":"
+                  + " executable file not found in $PATH: unknown\r\n")
+              .formatted(program),
+          false);
+      reader.ended(CANNOT_START);
+      return;
+    }
+    var output = entry.plan.terminal() ? Terminal.output(reader) : reader;
+    ExecReader watching =
+        new ExecReader() {
+          @Override
+          public void printed(String text, boolean error) {
+            output.printed(text, error);
+          }
+
+          @Override
+          public void ended(int exitCode) {
+            NodeExecs.this.ended(entry, exitCode);
+            tell(
+                container.container(),
+                "exec_die",
+                entry.id,
+                Map.of("exitCode", Integer.toString(exitCode)));
+            output.ended(exitCode);
+          }
+        };
+    ExecProcess process = container.life().enter(entry.plan, watching);
+    entry.terminal = Optional.of(new Terminal(process, entry.plan.terminal(), reader));
+  }
+
+  private void ended(Entry entry, int exitCode) {
+    entry.exitCode = OptionalInt.of(exitCode);
+    entry.endedAtNanos = host.nowNanos();
+  }
+
+  @Override
+  public void type(String id, String text) {
+    entered(id, terminal -> terminal.type(text));
+  }
+
+  @Override
+  public void endInput(String id) {
+    entered(id, Terminal::end);
+  }
+
+  private void entered(String id, Consumer<Terminal> action) {
+    Optional.ofNullable(entries.get(id)).flatMap(entry -> entry.terminal).ifPresent(action);
+  }
+}

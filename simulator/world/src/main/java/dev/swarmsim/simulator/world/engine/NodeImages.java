@@ -1,0 +1,210 @@
+package dev.swarmsim.simulator.world.engine;
+
+import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.EngineImages;
+import dev.swarmsim.simulator.engine.ImageInfo;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The images that a daemon answers for: its machine's, and a registry's that has all there are. */
+public final class NodeImages implements EngineImages {
+  /** How long a daemon waits for a registry that nobody answers for. */
+  private static final long REGISTRY_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  /** How long a registry takes to answer a question. */
+  private static final long REGISTRY_ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final EngineHost host;
+  private final Turns turns;
+
+  public NodeImages(EngineHost host, Turns turns) {
+    this.host = host;
+    this.turns = turns;
+  }
+
+  private ContainerRuntime containers() {
+    return host.containers();
+  }
+
+  private ImageStore store() {
+    return containers().images();
+  }
+
+  @Override
+  public List<ImageInfo> list() {
+    return store().images(host.nowNanos()).stream().map(this::info).toList();
+  }
+
+  @Override
+  public Optional<ImageInfo> find(String reference) {
+    return store().find(reference, host.nowNanos()).map(this::info);
+  }
+
+  private ImageInfo info(ImageStore.Image image) {
+    return new ImageInfo(
+        image.id(),
+        List.copyOf(image.tags()),
+        List.of(image.content().repository() + "@" + image.content().manifestDigest()),
+        image.sinceNanos(),
+        image.content().sizeBytes(),
+        users(image).size());
+  }
+
+  private List<Container> users(ImageStore.Image image) {
+    return containers().all().stream()
+        .filter(
+            container ->
+                store()
+                    .find(container.task().getSpec().getContainer().getImage(), host.nowNanos())
+                    .filter(used -> used.id().equals(image.id()))
+                    .isPresent())
+        .toList();
+  }
+
+  @Override
+  public Pull pull(String reference) {
+    ImageName name = ImageName.of(reference);
+    Behaviour.Image image = containers().ground().behaviour(name.tagged()).image();
+    boolean here = store().find(name.tagged(), host.nowNanos()).isPresent();
+    if (here && !containers().ground().registryIsDown() && !image.missing()) {
+      return new Pull(
+          true, Optional.empty(), after(REGISTRY_ANSWER_NANOS, () -> pulled(name, reference)));
+    }
+    var dice =
+        host.streams().stream(
+            "pull", host.hostname(), name.tagged(), Long.toString(host.nowNanos()));
+    ImageStore.Pull pull =
+        here
+            ? new ImageStore.Pull(host.nowNanos() + REGISTRY_ANSWER_NANOS, false)
+            : store()
+                .fetch(
+                    name.tagged(), host.nowNanos(), () -> containers().ground().pull(image, dice));
+    Optional<EngineException> refusal =
+        pull.succeeds() ? Optional.empty() : Optional.of(refusal(name, image));
+    return new Pull(
+        here,
+        refusal,
+        after(
+            Math.max(0, pull.readyNanos() - host.nowNanos()),
+            () -> {
+              if (refusal.isPresent()) {
+                throw refusal.get();
+              }
+              return pulled(name, reference);
+            }));
+  }
+
+  private ImageInfo pulled(ImageName name, String reference) {
+    var attributes = new TreeMap<String, String>();
+    attributes.put("name", name.repository());
+    host.events().tell("local", "image", "pull", reference, attributes);
+    return find(name.tagged()).orElseThrow(() -> ContainerRefusals.noSuchImage(name.tagged()));
+  }
+
+  private EngineException refusal(ImageName name, Behaviour.Image image) {
+    if (containers().ground().registryIsDown()) {
+      return ContainerRefusals.registryUnreachable();
+    }
+    return image
+        .pulling()
+        .error()
+        .filter(words -> !image.missing())
+        .map(words -> new EngineException(500, words))
+        .orElseGet(() -> ContainerRefusals.pullDenied(name.repository()));
+  }
+
+  private <T> CompletableFuture<T> after(long nanos, Supplier<T> what) {
+    return turns.take(() -> host.sleep(nanos).thenApply(slept -> what.get()));
+  }
+
+  @Override
+  public CompletableFuture<String> digest(String reference) {
+    ImageName name = ImageName.of(reference);
+    if (containers().ground().registryIsDown()) {
+      return after(
+          REGISTRY_PATIENCE_NANOS,
+          () -> {
+            throw ContainerRefusals.registryUnreachable();
+          });
+    }
+    return after(
+        REGISTRY_ANSWER_NANOS,
+        () -> {
+          if (containers().ground().behaviour(name.tagged()).image().missing()) {
+            throw ContainerRefusals.distributionDenied();
+          }
+          return name.manifestDigest();
+        });
+  }
+
+  @Override
+  public void tag(String source, String target) {
+    ImageStore.Image image =
+        store()
+            .find(source, host.nowNanos())
+            .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(source).tagged()));
+    store().tag(image, target, host.nowNanos());
+    tell("tag", image.id(), ImageName.of(target).tagged());
+  }
+
+  private void tell(String action, String id, String name) {
+    var attributes = new TreeMap<String, String>();
+    attributes.put("name", name);
+    host.events().tell("local", "image", action, id, attributes);
+  }
+
+  @Override
+  public List<Removal> remove(String reference, boolean force) {
+    ImageStore.Image image =
+        store()
+            .find(reference, host.nowNanos())
+            .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(reference).tagged()));
+    String tag = ImageName.of(reference).tagged();
+    boolean byTag = image.tags().contains(tag);
+    List<Container> users = users(image);
+    boolean last = !byTag || image.tags().size() == 1;
+    boolean used = force ? users.stream().anyMatch(c -> c.state().alive()) : !users.isEmpty();
+    if (last && used) {
+      throw ContainerRefusals.imageInUse(tag, users.getFirst().id(), image.id());
+    }
+    var removed = new ArrayList<Removal>();
+    for (String name : byTag ? List.of(tag) : List.copyOf(image.tags())) {
+      store().untag(name);
+      removed.add(new Removal("Untagged", name));
+      tell("untag", image.id(), image.id());
+    }
+    if (last) {
+      removed.add(
+          new Removal(
+              "Untagged", image.content().repository() + "@" + image.content().manifestDigest()));
+      removed.add(new Removal("Deleted", image.id()));
+      tell("delete", image.id(), image.id());
+    }
+    return removed;
+  }
+
+  @Override
+  public List<Removal> prune(boolean all, Predicate<ImageInfo> chosen) {
+    var removed = new ArrayList<Removal>();
+    if (all) {
+      for (ImageStore.Image image : store().images(host.nowNanos())) {
+        if (users(image).isEmpty() && chosen.test(info(image))) {
+          removed.addAll(remove(image.id(), false));
+        }
+      }
+    }
+    return removed;
+  }
+}

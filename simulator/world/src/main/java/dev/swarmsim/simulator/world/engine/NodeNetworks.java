@@ -1,0 +1,346 @@
+package dev.swarmsim.simulator.world.engine;
+
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.mesh.Dns;
+import dev.swarmsim.scheduler.model.ControlReply;
+import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.scheduler.model.NetworkAttachment;
+import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.EngineNetworks;
+import dev.swarmsim.simulator.engine.NetworkInfo;
+import dev.swarmsim.simulator.engine.Refusals;
+import dev.swarmsim.simulator.host.Addresses;
+import dev.swarmsim.simulator.host.LocalNetworks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The networks that an Engine answers for: its machine's, and its swarm's if it is a manager. */
+public final class NodeNetworks implements EngineNetworks {
+  /** How long an Engine looks for a driver that nobody has. */
+  private static final long DRIVER_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  private static final int NOT_FOUND = 404;
+
+  private final EngineHost host;
+  private final Function<ControlRequest, CompletableFuture<ControlReply>> swarm;
+
+  public NodeNetworks(EngineHost host, Function<ControlRequest, CompletableFuture<ControlReply>> swarm) {
+    this.host = host;
+    this.swarm = swarm;
+  }
+
+  private LocalNetworks local() {
+    return host.networks();
+  }
+
+  // ---- Reading
+
+  @Override
+  public CompletableFuture<List<NetworkInfo>> list() {
+    return ofSwarm().thenApply(this::merged);
+  }
+
+  /** The swarm's networks by the managers; none where they do not answer. */
+  private CompletableFuture<List<Network>> ofSwarm() {
+    if (!host.managerRuns()) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    return swarm
+        .apply(
+            ControlRequest.newBuilder()
+                .setListNetworks(ControlRequest.ListNetworks.getDefaultInstance())
+                .build())
+        .handle(
+            (reply, failure) ->
+                failure == null ? reply.getNetworks().getNetworksList() : List.<Network>of())
+        .thenApply(all -> all.stream().filter(network -> !Networks.isPredefined(network)).toList());
+  }
+
+  /** What the managers say of the swarm's networks; beside it what only this node can say. */
+  private List<NetworkInfo> merged(List<Network> ofSwarm) {
+    var all = new ArrayList<NetworkInfo>();
+    ofSwarm.forEach(network -> all.add(new NetworkInfo(network, true, Optional.empty())));
+    for (LocalNetworks.Overlay overlay : local().overlays()) {
+      if (all.stream().noneMatch(known -> known.id().equals(overlay.network().getId()))) {
+        all.add(here(overlay, false));
+      }
+    }
+    local().own().forEach(network -> all.add(here(network)));
+    return List.copyOf(all);
+  }
+
+  @Override
+  public CompletableFuture<NetworkInfo> find(String reference, boolean verbose) {
+    return ofSwarm()
+        .thenApply(
+            all -> {
+              NetworkInfo found = search(merged(all), reference);
+              return local().overlay(found.id()).map(here -> here(here, verbose)).orElse(found);
+            });
+  }
+
+  private static NetworkInfo search(List<NetworkInfo> all, String reference) {
+    List<Predicate<NetworkInfo>> rules =
+        List.of(
+            network -> network.id().equals(reference),
+            network -> network.name().equals(reference),
+            network -> !reference.isEmpty() && network.id().startsWith(reference));
+    for (Predicate<NetworkInfo> rule : rules) {
+      List<NetworkInfo> found = all.stream().filter(rule).toList();
+      if (found.size() > 1) {
+        throw Refusals.ambiguousNetwork(reference, found.size());
+      }
+      if (found.size() == 1) {
+        return found.getFirst();
+      }
+    }
+    throw Refusals.noSuchNetwork(reference);
+  }
+
+  private NetworkInfo here(Network own) {
+    var attachments = new ArrayList<>(attached(own.getId(), ""));
+    if (own.getSpec().getAnnotations().getName().equals(LocalNetworks.GATEWAY_BRIDGE)
+        && local().overlays().stream().anyMatch(known -> Networks.isIngress(known.network()))) {
+      attachments.add(sandboxOfIngress(own));
+    }
+    return new NetworkInfo(
+        own,
+        false,
+        Optional.of(
+            new NetworkInfo.Presence(
+                own.getMeta().getCreatedAt(), attachments, List.of(), List.of())));
+  }
+
+  /** The routing mesh of a node reaches the outside over its bridge, as the first that does. */
+  private static NetworkInfo.Attachment sandboxOfIngress(Network bridge) {
+    return new NetworkInfo.Attachment(
+        "ingress-sbox",
+        "gateway_ingress-sbox",
+        Addresses.next(bridge, new TreeSet<>(), "", false).orElse(""));
+  }
+
+  /**
+   * The containers that run here and are on a network.
+   *
+   * @param prefix the prefix length that addresses of tasks lack
+   */
+  private List<NetworkInfo.Attachment> attached(String networkId, String prefix) {
+    var attachments = new ArrayList<NetworkInfo.Attachment>();
+    for (Container container : host.containers().all()) {
+      String address = Dns.address(container.task(), networkId);
+      if (container.state().alive() && (container.isOwn() || !address.isEmpty())) {
+        for (NetworkAttachment at : container.task().getNetworksList()) {
+          if (at.getNetwork().getId().equals(networkId)) {
+            attachments.add(
+                new NetworkInfo.Attachment(
+                    container.id(),
+                    container.name(),
+                    container.isOwn() || prefix.isEmpty()
+                        ? at.getAddressesList().stream().findFirst().orElse("")
+                        : address + prefix));
+          }
+        }
+      }
+    }
+    return attachments;
+  }
+
+  private NetworkInfo here(LocalNetworks.Overlay overlay, boolean verbose) {
+    Network network = overlay.network();
+    var attachments = new ArrayList<>(attached(network.getId(), prefix(overlay.balancer())));
+    String name = network.getSpec().getAnnotations().getName();
+    attachments.add(
+        new NetworkInfo.Attachment(
+            Networks.isIngress(network) ? "ingress-sbox" : "lb-" + name,
+            name + "-endpoint",
+            overlay.balancer()));
+    return new NetworkInfo(
+        network,
+        true,
+        Optional.of(
+            new NetworkInfo.Presence(
+                overlay.createdAtNanos(),
+                attachments,
+                host.peersOn(network.getId()),
+                verbose ? services(network.getId()) : List.of())));
+  }
+
+  private static String prefix(String address) {
+    int slash = address.indexOf('/');
+    return slash < 0 ? "" : address.substring(slash);
+  }
+
+  private List<NetworkInfo.ServiceOnNetwork> services(String networkId) {
+    var services = new TreeMap<String, NetworkInfo.ServiceOnNetwork>();
+    for (KnownTask known : host.knownTasks()) {
+      String address = Dns.address(known.task(), networkId);
+      if (!address.isEmpty()) {
+        String name = known.task().getServiceAnnotations().getName();
+        var tasks = new ArrayList<NetworkInfo.Backend>();
+        Optional.ofNullable(services.get(name)).ifPresent(before -> tasks.addAll(before.tasks()));
+        tasks.add(
+            new NetworkInfo.Backend(Dns.containerName(known.task()), address, known.hostname()));
+        services.put(
+            name,
+            new NetworkInfo.ServiceOnNetwork(
+                name, Dns.vip(known.task(), networkId).orElse(""), tasks));
+      }
+    }
+    return List.copyOf(services.values());
+  }
+
+  // ---- Making
+
+  @Override
+  public CompletableFuture<String> create(NetworkSpec spec, boolean swarmWide) {
+    String name = spec.getAnnotations().getName();
+    String driver = spec.getDriver().getName();
+    if (LocalNetworks.isPredefined(name)) {
+      return CompletableFuture.failedFuture(Refusals.predefinedName(name));
+    }
+    return list()
+        .thenCompose(
+            all -> {
+              if (all.stream().anyMatch(network -> network.name().equals(name))) {
+                return CompletableFuture.failedFuture(Refusals.networkExists(name));
+              }
+              if (!driver.isEmpty() && !Networks.isKnownDriver(driver)) {
+                return noSuchDriver(driver);
+              }
+              return swarmWide || driver.equals(Networks.OVERLAY)
+                  ? createInSwarm(spec)
+                  : createHere(spec);
+            });
+  }
+
+  private CompletableFuture<String> noSuchDriver(String driver) {
+    return host.sleep(DRIVER_SEARCH_NANOS)
+        .thenCompose(unused -> CompletableFuture.failedFuture(Refusals.noSuchDriver(driver)));
+  }
+
+  private CompletableFuture<String> createInSwarm(NetworkSpec spec) {
+    if (!host.inSwarm()) {
+      return CompletableFuture.failedFuture(Refusals.overlayWithoutSwarm());
+    }
+    if (!host.isManager()) {
+      return CompletableFuture.failedFuture(Refusals.overlayFromWorker());
+    }
+    return swarm
+        .apply(
+            ControlRequest.newBuilder()
+                .setCreateNetwork(ControlRequest.CreateNetwork.newBuilder().setSpec(spec))
+                .build())
+        .thenApply(reply -> reply.getNetwork().getId());
+  }
+
+  private CompletableFuture<String> createHere(NetworkSpec spec) {
+    return local()
+        .create(host.nowNanos(), spec)
+        .map(
+            id -> {
+              tell("create", id, spec.getAnnotations().getName(), spec.getDriver().getName());
+              return CompletableFuture.completedFuture(id);
+            })
+        .orElseGet(
+            () ->
+                CompletableFuture.failedFuture(
+                    Refusals.noLocalSubnet(
+                        spec.getIpam().getConfigsCount() == 0
+                            ? ""
+                            : spec.getIpam().getConfigs(0).getSubnet())));
+  }
+
+  // ---- Removing
+
+  @Override
+  public CompletableFuture<Void> remove(String reference) {
+    return ofSwarm().thenCompose(all -> remove(search(merged(all), reference)));
+  }
+
+  private CompletableFuture<Void> remove(NetworkInfo network) {
+    if (network.swarm()) {
+      return swarm
+          .apply(
+              ControlRequest.newBuilder()
+                  .setRemoveNetwork(ControlRequest.RemoveNetwork.newBuilder().setId(network.id()))
+                  .build())
+          .<Void>thenApply(unused -> null)
+          .exceptionallyCompose(
+              failure -> CompletableFuture.failedFuture(goneOr(failure, network.id())));
+    }
+    return refusal(network)
+        .<CompletableFuture<Void>>map(CompletableFuture::failedFuture)
+        .orElseGet(
+            () -> {
+              local().remove(network.name());
+              tell("destroy", network.id(), network.name(), network.driver());
+              return CompletableFuture.completedFuture(null);
+            });
+  }
+
+  /** The Engine looks for the swarm's network before it asks for its removal, in its own words. */
+  private static Throwable goneOr(Throwable failure, String id) {
+    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    boolean gone = cause instanceof EngineException refusal && refusal.status() == NOT_FOUND;
+    return gone ? Refusals.networkGone(id) : cause;
+  }
+
+  private void tell(String action, String id, String name, String driver) {
+    var attributes = new TreeMap<String, String>();
+    attributes.put("name", name);
+    attributes.put("type", driver.isEmpty() ? "bridge" : driver);
+    host.events().tell("local", "network", action, id, attributes);
+  }
+
+  private Optional<EngineException> refusal(NetworkInfo own) {
+    if (LocalNetworks.isPredefined(own.name())) {
+      return Optional.of(Refusals.predefinedNetwork(own.name()));
+    }
+    boolean gateway = own.name().equals(LocalNetworks.GATEWAY_BRIDGE);
+    boolean used = !attached(own.id(), "").isEmpty();
+    return used || (gateway && !local().overlays().isEmpty())
+        ? Optional.of(Refusals.networkHasEndpoints(own.name()))
+        : Optional.empty();
+  }
+
+  @Override
+  public CompletableFuture<List<String>> prune(Predicate<NetworkInfo> chosen) {
+    return ofSwarm()
+        .thenCompose(
+            all -> {
+              var removed = new ArrayList<String>();
+              CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+              for (NetworkInfo network : prunable(all).stream().filter(chosen).toList()) {
+                done =
+                    done.thenCompose(unused -> remove(network))
+                        .handle(
+                            (unused, failure) -> {
+                              if (failure == null) {
+                                removed.add(network.name());
+                              }
+                              return null;
+                            });
+              }
+              return done.thenApply(unused -> List.copyOf(removed));
+            });
+  }
+
+  private List<NetworkInfo> prunable(List<Network> ofSwarm) {
+    var prunable = new ArrayList<NetworkInfo>();
+    local().own().stream().map(this::here).forEach(prunable::add);
+    ofSwarm.stream()
+        .filter(network -> !Networks.isIngress(network))
+        .forEach(network -> prunable.add(new NetworkInfo(network, true, Optional.empty())));
+    return prunable;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.swarmsim.simulator.world.engine;
+
+import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.EngineVolumes;
+import dev.swarmsim.simulator.engine.VolumeInfo;
+import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.host.Volumes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The volumes that a daemon answers for: its machine's. */
+public final class NodeVolumes implements EngineVolumes {
+  private static final String LOCAL = "local";
+  private static final int ID_DIGITS = 64;
+
+  private final EngineHost host;
+
+  public NodeVolumes(EngineHost host) {
+    this.host = host;
+  }
+
+  private Volumes volumes() {
+    return host.containers().volumes();
+  }
+
+  @Override
+  public List<VolumeInfo> list() {
+    return volumes().all().stream().map(this::counted).toList();
+  }
+
+  private VolumeInfo counted(VolumeInfo volume) {
+    return new VolumeInfo(
+        volume.name(),
+        volume.driver(),
+        volume.labels(),
+        volume.options(),
+        volume.anonymous(),
+        volume.createdAtNanos(),
+        users(host.containers(), volume.name()).size());
+  }
+
+  private static List<Container> users(ContainerRuntime containers, String name) {
+    return containers.all().stream().filter(container -> mounts(container).contains(name)).toList();
+  }
+
+  private static List<String> mounts(Container container) {
+    return container.task().getSpec().getContainer().getMountsList().stream()
+        .filter(mount -> mount.getType() == Mount.Type.VOLUME)
+        .map(Mount::getSource)
+        .toList();
+  }
+
+  @Override
+  public VolumeInfo find(String name) {
+    return volumes()
+        .of(name)
+        .map(this::counted)
+        .orElseThrow(() -> ContainerRefusals.noSuchVolume(name));
+  }
+
+  @Override
+  public VolumeInfo create(
+      String name, String driver, Map<String, String> labels, Map<String, String> options) {
+    boolean anonymous = name.isEmpty();
+    String chosen = anonymous ? volumes().freeName() : name;
+    if (!driver.isEmpty() && !driver.equals(LOCAL)) {
+      throw ContainerRefusals.noVolumeDriver(chosen, driver);
+    }
+    var wanted = new VolumeInfo(chosen, LOCAL, labels, options, anonymous, host.nowNanos(), 0);
+    VolumeInfo kept = volumes().keep(wanted);
+    if (kept.equals(wanted)) {
+      tell("create", chosen);
+    }
+    return counted(kept);
+  }
+
+  private void tell(String action, String name) {
+    var attributes = new TreeMap<String, String>();
+    attributes.put("driver", LOCAL);
+    host.events().tell(LOCAL, "volume", action, name, attributes);
+  }
+
+  @Override
+  public void remove(String name, boolean force) {
+    if (volumes().of(name).isEmpty()) {
+      if (force) {
+        return;
+      }
+      throw ContainerRefusals.noSuchVolume(name);
+    }
+    List<Container> users = users(host.containers(), name);
+    if (!users.isEmpty()) {
+      throw ContainerRefusals.volumeInUse(name, users.getFirst().id());
+    }
+    volumes().remove(name);
+    tell("destroy", name);
+  }
+
+  @Override
+  public List<String> prune(boolean all, Predicate<VolumeInfo> chosen) {
+    var removed = new ArrayList<String>();
+    for (VolumeInfo volume : list()) {
+      if (volume.users() == 0 && (all || volume.anonymous()) && chosen.test(volume)) {
+        volumes().remove(volume.name());
+        tell("destroy", volume.name());
+        removed.add(volume.name());
+      }
+    }
+    return removed;
+  }
+
+  /** A container is gone, and with it the volumes without a name that were made for it. */
+  static void removeAnonymous(ContainerRuntime containers, Container gone) {
+    Volumes volumes = containers.volumes();
+    for (String name : mounts(gone)) {
+      boolean unnamed = name.length() == ID_DIGITS && name.matches("[0-9a-f]+");
+      if (unnamed && users(containers, name).isEmpty()) {
+        volumes.remove(name);
+      }
+    }
+  }
+}

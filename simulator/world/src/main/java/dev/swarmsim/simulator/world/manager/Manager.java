@@ -1,0 +1,371 @@
+package dev.swarmsim.simulator.world.manager;
+
+import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Entry;
+import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.storage.DiskException;
+import dev.swarmsim.raft.transport.RaftEnvelope;
+import dev.swarmsim.scheduler.leader.Member;
+import dev.swarmsim.scheduler.leader.MemberList;
+import dev.swarmsim.scheduler.model.Peer;
+import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.simulator.check.MemberStep;
+import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.NodeMessage;
+import dev.swarmsim.simulator.world.node.SavedNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The manager in a daemon: a member of the Raft group with its {@link Replica} of the store, and
+ * while it leads an {@link Office}.
+ */
+public final class Manager implements RaftHost.Application, MemberList {
+  private final ManagerContext daemon;
+  private final MemberId id;
+  private final String group;
+  private final RaftHost host;
+  private final Neighbours neighbours;
+  private final Replica replica;
+  private Optional<Office> office = Optional.empty();
+  private boolean leaderKnown;
+  private boolean wasMember;
+  private boolean seated;
+  private long leaderlessSinceNanos;
+
+  public Manager(ManagerContext daemon, MemberSeat seat) {
+    this.daemon = daemon;
+    this.id = seat.id();
+    this.group = seat.group();
+    this.leaderlessSinceNanos = daemon.nowNanos();
+    this.host =
+        new RaftHost(seat.raft(), seat.log(), daemon.machine().disk(), daemon.process(), this);
+    this.replica =
+        new Replica(
+            daemon.world().transactions(),
+            seat.raft().log().snapshotPosition().index(),
+            daemon.world().settings().snapshotEvery(),
+            cluster -> daemon.machine().updateSaved(saved -> saved.withLockOf(cluster)));
+    this.neighbours =
+        new Neighbours(daemon.machine().saved().map(SavedNode::removed).orElse(List.of()));
+    this.wasMember = seat.raft().configuration().member(id).isPresent();
+  }
+
+  /** The Raft ids of all members but this one. */
+  public List<Long> otherMembers() {
+    return Neighbours.ids(raft().configuration()).stream()
+        .filter(member -> member != id.value())
+        .toList();
+  }
+
+  private void membershipChanged(Configuration now) {
+    wasMember |= now.member(id).isPresent();
+    daemon.machine().saveManagers(peers());
+    office.ifPresent(Office::membershipChanged);
+  }
+
+  /**
+   * Remembers who was removed: their messages are not listened to any more, as in SwarmKit. A
+   * removal that is not committed may yet be taken back, and its member must go on until then.
+   */
+  private void membershipCommitted(Configuration committed) {
+    seated |= committed.member(id).isPresent();
+    List<Long> removed = neighbours.removed(committed);
+    daemon.machine().updateSaved(saved -> saved.withRemoved(removed));
+  }
+
+  /** Begins: a sole voter leads at once, and what is known to be committed is applied. */
+  public void start() {
+    host.input(new Input.Woken());
+  }
+
+  /** Ends at once, without a last word to anybody. */
+  public void drop() {
+    host.stop();
+  }
+
+  /** Ends for good. */
+  public void stop() {
+    leaveOffice();
+    host.stop();
+  }
+
+  public RaftNode raft() {
+    return host.raft();
+  }
+
+  public Store store() {
+    return replica.store();
+  }
+
+  public MemberId id() {
+    return id;
+  }
+
+  public String group() {
+    return group;
+  }
+
+  /** The office, while this manager leads and has taken it. */
+  public Optional<Office> office() {
+    return office;
+  }
+
+  /** Where the leader is reached, if one is known. */
+  public Optional<String> leaderAddress() {
+    return raft().leader().flatMap(this::addressOf);
+  }
+
+  /** For how long no leader has been known, in virtual nanoseconds; 0 if one is. */
+  long leaderlessNanos() {
+    return raft().leader().isPresent() ? 0 : daemon.nowNanos() - leaderlessSinceNanos;
+  }
+
+  @Override
+  public List<Member> members() {
+    var leader = raft().leader();
+    return raft().configuration().voters().stream()
+        .map(
+            voter ->
+                new Member(
+                    voter.id().value(),
+                    voter.name(),
+                    voter.address(),
+                    leader.equals(Optional.of(voter.id())),
+                    voter.id().equals(id) || neighbours.isReachable(voter.address())))
+        .toList();
+  }
+
+  /** Whether one of the voters has that address. */
+  boolean isMember(String address) {
+    for (dev.swarmsim.raft.Member voter : raft().configuration().voters()) {
+      if (voter.address().equals(address)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The managers, as agents and joiners are told of them. */
+  List<Peer> peers() {
+    return members().stream().map(Member::peer).toList();
+  }
+
+  // ---- Raft
+
+  public void received(String from, RaftEnvelope envelope) {
+    if (!envelope.to().equals(id)) {
+      return;
+    }
+    if (isRemoved(envelope.from())) {
+      refuse(from, envelope.from());
+      return;
+    }
+    neighbours.heardFrom(envelope.from(), from);
+    host.input(new Input.Received(envelope.from(), envelope.message()));
+  }
+
+  private boolean isRemoved(MemberId member) {
+    Optional<SavedNode> saved = daemon.machine().saved();
+    return saved.isPresent()
+        && !saved.get().removed().isEmpty()
+        && saved.get().removed().contains(member.value());
+  }
+
+  /**
+   * Tells one who speaks as a member that it is none any more. A node that was removed from the
+   * swarm, too, shows a certificate that is good for nothing, and is told nothing.
+   */
+  private void refuse(String address, MemberId removed) {
+    if (replica.knowsNodeAt(address)) {
+      daemon.send(address, new NodeMessage.Removed(removed));
+    }
+  }
+
+  /**
+   * A connection was made. A leader goes by answers alone: a node that left the swarm without being
+   * demoted still takes connections here, and is listed unreachable all the same.
+   */
+  public void reachable(String address) {
+    if (raft().role() != Effect.Role.LEADER) {
+      neighbours.reachable(address);
+    }
+  }
+
+  public void unreachable(String address) {
+    neighbours.unreachable(address);
+    raft().configuration().members().stream()
+        .filter(member -> member.address().equals(address))
+        .forEach(member -> host.input(new Input.Unreachable(member.id())));
+  }
+
+  /** Hands Raft a wish of the office. */
+  void input(Input input) {
+    host.input(input);
+  }
+
+  @Override
+  public void send(MemberId to, Message message) {
+    addressOf(to)
+        .ifPresent(
+            address ->
+                daemon.send(address, new NodeMessage.Raft(new RaftEnvelope(id, to, message))));
+  }
+
+  private Optional<String> addressOf(MemberId member) {
+    return raft()
+        .configuration()
+        .member(member)
+        .map(dev.swarmsim.raft.Member::address)
+        .or(() -> neighbours.addressOf(member));
+  }
+
+  @Override
+  public void stepped(Input input, List<Effect> effects) {
+    daemon
+        .world()
+        .listener()
+        .memberStepped(
+            new MemberStep(
+                daemon.world().nowNanos(), daemon.hostname(), group, raft(), input, effects),
+            this::leaderName);
+  }
+
+  private String leaderName() {
+    return leaderAddress()
+        .map(address -> address.substring(0, address.lastIndexOf(':')))
+        .orElse("");
+  }
+
+  @Override
+  public void synced(long number) {
+    daemon.world().listener().memberSynced(group, daemon.hostname(), number);
+  }
+
+  @Override
+  public void perform(Effect effect) {
+    switch (effect) {
+      case Effect.Apply(var entries) -> {
+        entries.forEach(this::apply);
+        takeOfficeWhenReady();
+        replica.snapshotDue(raft().appliedIndex()).ifPresent(host::input);
+      }
+      case Effect.Restore(var snapshot) -> {
+        replica.restore(snapshot);
+        membershipCommitted(snapshot.configuration());
+      }
+      case Effect.Accepted accepted -> office.ifPresent(held -> held.accepted(accepted));
+      case Effect.Refused refused -> office.ifPresent(held -> held.refused(refused));
+      case Effect.RoleChanged changed -> roleChanged(changed);
+      case Effect.MembershipChanged(var now) -> membershipChanged(now);
+      case Effect.ReadReady ready -> throw new IllegalStateException("nobody asked to read");
+      case Effect.TransferEnded ended -> {
+        // What matters of it, the end of the office, is told by its own effect.
+      }
+      case Effect.Persist persist -> throw new IllegalStateException("the host writes");
+      case Effect.Send send -> throw new IllegalStateException("the host sends");
+    }
+  }
+
+  @Override
+  public void diskFailed(DiskException failure) {
+    daemon.fail(failure.getMessage());
+  }
+
+  @Override
+  public boolean passes(NodeFault.Point point) {
+    return daemon.machine().tripwire().passes(point);
+  }
+
+  private void roleChanged(Effect.RoleChanged changed) {
+    if (leaderKnown && changed.leader().isEmpty()) {
+      leaderlessSinceNanos = daemon.nowNanos();
+    }
+    leaderKnown = changed.leader().isPresent();
+    if (changed.role() != Effect.Role.LEADER) {
+      leaveOffice();
+    }
+    takeOfficeWhenReady();
+    daemon.world().listener().leaderChanged(daemon.hostname(), leaderAddress());
+  }
+
+  // ---- The store
+
+  private void publishCommit(Entry entry, List<StoreEvent<?>> events) {
+    daemon.applied(store(), events);
+    Environment world = daemon.world();
+    if (world.groups().firstToCommit(group, entry.index())) {
+      world
+          .listener()
+          .committed(
+              group,
+              new StoreCommit(
+                  world.nowNanos(),
+                  daemon.hostname(),
+                  entry.index(),
+                  entry.term(),
+                  events,
+                  store()));
+    }
+  }
+
+  private void apply(Entry entry) {
+    switch (entry.payload()) {
+      case Entry.Command(var data) -> {
+        List<StoreEvent<?>> events = replica.apply(data);
+        publishCommit(entry, events);
+        office.ifPresent(held -> held.applied(entry, events));
+      }
+      case Entry.Membership(var committed) -> {
+        membershipCommitted(committed);
+        office.ifPresent(held -> held.applied(entry, List.of()));
+      }
+      case Entry.Noop() -> {
+        // It only tells the leader what is committed.
+      }
+    }
+  }
+
+  /**
+   * Whether this manager knows that a quorum has agreed to have it. One that only holds the entry
+   * that makes it a member may go by what no other manager will ever know.
+   */
+  public boolean isSeated() {
+    return seated;
+  }
+
+  /** Whether this manager was a member and is none any more. */
+  public boolean wasRemoved() {
+    return wasMember && raft().configuration().member(id).isEmpty();
+  }
+
+  // ---- The office
+
+  /** SwarmKit: a leader starts its loops only when it has applied all of its log. */
+  private void takeOfficeWhenReady() {
+    boolean ready =
+        raft().role() == Effect.Role.LEADER
+            && office.isEmpty()
+            && raft().log().termAt(raft().appliedIndex()) == raft().term()
+            && raft().appliedIndex() == raft().log().lastIndex();
+    if (ready) {
+      var taken = new Office(daemon, this);
+      office = Optional.of(taken);
+      taken.start();
+      daemon.world().listener().leaderChanged(daemon.hostname(), leaderAddress());
+    }
+  }
+
+  private void leaveOffice() {
+    Optional<Office> left = office;
+    office = Optional.empty();
+    left.ifPresent(Office::stop);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.swarmsim.simulator.world.manager;
+
+import dev.swarmsim.scheduler.leader.Incumbent;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.world.node.NodeContext;
+import java.util.List;
+import java.util.Optional;
+
+/** What a {@link Manager} needs from the daemon that runs it. */
+public interface ManagerContext extends NodeContext {
+  /** Returns the running manager; empty on a worker or a locked node. */
+  Optional<Manager> manager();
+
+  /** Returns the settings with which this node starts a term as leader. */
+  Incumbent leaderSettings();
+
+  /** Called after the manager has applied a transaction to its store. */
+  void applied(StoreView store, List<StoreEvent<?>> events);
+}

@@ -1,0 +1,30 @@
+package dev.swarmsim.simulator.world.manager;
+
+import dev.swarmsim.scheduler.model.ControlError;
+import dev.swarmsim.scheduler.model.ControlReply;
+import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.container.TemplateCheck;
+import java.util.Optional;
+
+/** A leader takes no service whose containers could not be made for their templates. */
+final class TemplateRule {
+  private TemplateRule() {}
+
+  /** The refusal; empty for a request that has nothing of the kind. */
+  static Optional<ControlReply> refusal(ControlRequest request) {
+    TaskSpec spec =
+        request.hasCreateService()
+            ? request.getCreateService().getSpec().getTask()
+            : request.getUpdateService().getSpec().getTask();
+    return TemplateCheck.complaint(spec)
+        .map(
+            message ->
+                ControlReply.newBuilder()
+                    .setError(
+                        ControlError.newBuilder()
+                            .setCode(ControlError.Code.INVALID_ARGUMENT)
+                            .setMessage(message))
+                    .build());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.swarmsim.simulator.world.membership;
+
+import dev.swarmsim.scheduler.JoinToken;
+import dev.swarmsim.scheduler.model.ControlError;
+import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.Refusals;
+import dev.swarmsim.simulator.engine.SwarmJoin;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.Calls;
+import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.NodeMessage;
+import dev.swarmsim.simulator.world.node.SavedNode;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A node's way into a swarm that is there: it shows a token and gets what the token is good for.
+ */
+final class Joining {
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+  /** A join that cannot work is tried for this long before its refusal is told (recorded: 10 s). */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private final MembershipContext daemon;
+  private final Seating seating;
+  private final Calls<SwarmMessage.JoinReply> calls;
+
+  Joining(MembershipContext daemon, Seating seating) {
+    this.daemon = daemon;
+    this.seating = seating;
+    this.calls = new Calls<>(daemon.process());
+  }
+
+  /**
+   * Joins; a token that is none and a host that nobody knows are refused at once, everything else
+   * only after 10 s.
+   */
+  CompletableFuture<NodeSpec.Role> join(SwarmJoin wanted) {
+    if (daemon.machine().saved().isPresent()) {
+      return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
+    }
+    if (!wanted.token().isEmpty() && JoinToken.parse(wanted.token()).isEmpty()) {
+      return CompletableFuture.failedFuture(Refusals.invalidToken());
+    }
+    String told = wanted.remote();
+    String remote = told.contains(":") ? told : told + ":" + Machine.SWARM_PORT;
+    String host = remote.substring(0, remote.lastIndexOf(':'));
+    if (!daemon.world().machines().resolves(host)) {
+      return CompletableFuture.failedFuture(Refusals.noSuchHost(host));
+    }
+    daemon.listen(wanted.listenPort());
+    long started = daemon.nowNanos();
+    long number = calls.open(PATIENCE_NANOS, () -> Refusals.cannotConnect(remote));
+    CompletableFuture<SwarmMessage.JoinReply> answer = calls.future(number);
+    daemon.send(
+        daemon.world().machines().address(remote),
+        new NodeMessage.Swarm(
+            SwarmMessage.newBuilder()
+                .setJoinRequest(
+                    SwarmMessage.JoinRequest.newBuilder()
+                        .setRequest(number)
+                        .setToken(wanted.token())
+                        .setHostname(daemon.hostname())
+                        .setAvailability(wanted.availability()))
+                .build()));
+    var done = new CompletableFuture<NodeSpec.Role>();
+    CompletableFuture<?> unused =
+        answer.whenComplete((reply, failure) -> answered(reply, failure, started, done));
+    return done;
+  }
+
+  private void answered(
+      SwarmMessage.JoinReply reply,
+      Throwable failure,
+      long started,
+      CompletableFuture<NodeSpec.Role> done) {
+    if (failure != null) {
+      done.completeExceptionally(failure);
+    } else if (reply.hasError()) {
+      long told = started + PATIENCE_NANOS;
+      daemon.process().at(told, () -> done.completeExceptionally(refusal(reply.getError())));
+    } else {
+      enter(reply, done);
+    }
+  }
+
+  /** The leader answered. */
+  void answered(SwarmMessage.JoinReply reply) {
+    calls.answer(reply.getRequest(), reply);
+  }
+
+  private static EngineException refusal(ControlError error) {
+    // The digest is compared by the joining node itself, so gRPC's words are not around it.
+    return error.getMessage().startsWith("remote CA")
+        ? new EngineException(500, error.getMessage())
+        : Refusals.control(error);
+  }
+
+  private void enter(SwarmMessage.JoinReply reply, CompletableFuture<NodeSpec.Role> done) {
+    daemon
+        .machine()
+        .saved(
+            Optional.of(
+                SavedNode.admitted(
+                    reply.getNodeId(),
+                    reply.getClusterId(),
+                    reply.getRole(),
+                    reply.getManagersList())));
+    if (reply.getRole() == NodeSpec.Role.MANAGER) {
+      seating.want();
+      daemon.world().changed();
+    }
+    daemon.startAgent(0);
+    awaitSeat(reply.getRole(), done, daemon.nowNanos() + TIMEOUT_NANOS);
+  }
+
+  private void awaitSeat(
+      NodeSpec.Role role, CompletableFuture<NodeSpec.Role> done, long deadlineNanos) {
+    boolean seated =
+        role == NodeSpec.Role.WORKER
+            || (!seating.isWanted()
+                && daemon.manager().flatMap(Manager::leaderAddress).isPresent());
+    if (seated) {
+      done.complete(role);
+    } else if (daemon.nowNanos() >= deadlineNanos) {
+      done.completeExceptionally(Refusals.joinTimeout());
+    } else {
+      daemon.process().after(LOOK_NANOS, () -> awaitSeat(role, done, deadlineNanos));
+    }
+  }
+}

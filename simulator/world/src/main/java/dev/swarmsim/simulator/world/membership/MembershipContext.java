@@ -1,0 +1,32 @@
+package dev.swarmsim.simulator.world.membership;
+
+import dev.swarmsim.simulator.world.manager.ControlGateway;
+import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.manager.ManagerContext;
+import java.util.Optional;
+
+/** What joining and leaving a swarm need from the daemon. */
+public interface MembershipContext extends ManagerContext {
+  /** Sets the manager that receives Raft messages and control requests. */
+  void setManager(Optional<Manager> manager);
+
+  /**
+   * Starts the agent.
+   *
+   * @param lostContainers exit code of containers that ended while the daemon was down; 0 if there
+   *     can be none
+   */
+  void startAgent(int lostContainers);
+
+  /** Stops the agent, if one runs. */
+  void stopAgent();
+
+  /** Returns whether the running agent has had a session with a dispatcher. */
+  boolean agentWasInSession();
+
+  /** Moves the swarm's listener to another port; 0 means Docker's default. */
+  void listen(int port);
+
+  /** Returns the gateway for control requests to the leader. */
+  ControlGateway gateway();
+}

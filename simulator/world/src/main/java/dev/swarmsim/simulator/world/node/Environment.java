@@ -1,0 +1,56 @@
+package dev.swarmsim.simulator.world.node;
+
+import dev.swarmsim.raft.DurableState;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.simulator.net.SimNetwork;
+import dev.swarmsim.simulator.net.Wires;
+import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** The simulation as a daemon sees it: time, network, settings and the other machines. */
+public interface Environment extends VirtualClock {
+  EventQueue queue();
+
+  RandomStreams streams();
+
+  Settings settings();
+
+  SimNetwork network();
+
+  /** Returns the factory for connections between machines. */
+  Wires wires();
+
+  Machines machines();
+
+  /** Returns each node's knowledge of the tasks on other nodes. */
+  Gossip gossip();
+
+  /** Returns the control loops that a leader runs besides its dispatcher. */
+  List<LoopFactory> loops();
+
+  /** Returns the cache of parsed log entries that all managers share. */
+  Transactions transactions();
+
+  RaftGroups groups();
+
+  /** Creates a Raft member that starts from the given state. */
+  RaftNode newMember(MemberId id, DurableState state, RandomGenerator random, long nowNanos);
+
+  /** Returns the listener that passes a daemon's events to trace, checks and observers. */
+  DaemonListener listener();
+
+  /** Notifies checks and observers that machines, links, roles or locks changed. */
+  void changed();
+
+  /** Stops the daemon on a machine after a fatal error; its containers keep running. */
+  void daemonFailed(Machine machine, String reason);
+
+  /** Ends the run because of a bug in the simulator. */
+  void fail(Throwable thrown);
+}

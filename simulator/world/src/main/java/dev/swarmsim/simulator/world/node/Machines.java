@@ -1,0 +1,63 @@
+package dev.swarmsim.simulator.world.node;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The machines of a world, by name, and how they stand together. */
+public final class Machines {
+  private final Map<String, Machine> machines = new TreeMap<>();
+
+  private final List<Machine> inPlanOrder = new ArrayList<>();
+
+  public void add(Machine machine) {
+    inPlanOrder.add(machine);
+    machines.put(machine.hostname(), machine);
+  }
+
+  /** Returns all machines in the order of the plan. */
+  public List<Machine> all() {
+    return Collections.unmodifiableList(inPlanOrder);
+  }
+
+  /**
+   * The machine of that name.
+   *
+   * @throws IllegalArgumentException if none has it
+   */
+  public Machine named(String name) {
+    Machine machine = machines.get(name);
+    if (machine == null) {
+      throw new IllegalArgumentException(
+          "no machine is called " + name + "; there are " + machines.keySet());
+    }
+    return machine;
+  }
+
+  /**
+   * The address among machines of what others were told: an advertised host is a machine's name.
+   */
+  public String address(String told) {
+    int port = told.lastIndexOf(':');
+    return machines.values().stream()
+        .filter(machine -> machine.advertised().equals(told.substring(0, port)))
+        .findFirst()
+        .map(machine -> machine.hostname() + told.substring(port))
+        .orElse(told);
+  }
+
+  /** Whether a host of that name, or address, can be looked up: addresses always can. */
+  public boolean resolves(String host) {
+    return host.matches("[0-9.]+|\\[.*")
+        || machines.containsKey(host)
+        || machines.values().stream().anyMatch(machine -> machine.advertised().equals(host));
+  }
+
+  /** Returns a {@code host:port} with the host that its machine advertises. */
+  public String asAdvertised(String address) {
+    int port = address.lastIndexOf(':');
+    return named(address.substring(0, port)).advertised() + address.substring(port);
+  }
+}

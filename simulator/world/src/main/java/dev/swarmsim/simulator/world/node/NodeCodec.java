@@ -1,0 +1,102 @@
+package dev.swarmsim.simulator.world.node;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.transport.CorruptFrameException;
+import dev.swarmsim.raft.transport.RaftCodec;
+import dev.swarmsim.raft.transport.WireCodec;
+import dev.swarmsim.scheduler.model.SwarmMessage;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** One byte that tells the protocol, then that protocol's own bytes. */
+public final class NodeCodec implements WireCodec<NodeMessage> {
+  private static final int RAFT = 1;
+  private static final int SWARM = 2;
+  private static final int REMOVED = 3;
+
+  private final RaftCodec raft = new RaftCodec();
+
+  @Override
+  public void encode(NodeMessage message, ByteBuf out) {
+    switch (message) {
+      case NodeMessage.Raft(var envelope) -> {
+        out.writeByte(RAFT);
+        raft.encode(envelope, out);
+      }
+      case NodeMessage.Swarm(var swarm) -> {
+        out.writeByte(SWARM);
+        write(swarm, out);
+      }
+      case NodeMessage.Removed(var member) -> {
+        out.writeByte(REMOVED);
+        out.writeLong(member.value());
+      }
+    }
+  }
+
+  private static void write(SwarmMessage swarm, ByteBuf out) {
+    int length = swarm.getSerializedSize();
+    out.ensureWritable(length);
+    try {
+      var bytes = CodedOutputStream.newInstance(out.nioBuffer(out.writerIndex(), length));
+      swarm.writeTo(bytes);
+      bytes.flush();
+    } catch (IOException e) {
+      throw new IllegalStateException("a message is longer than it said", e);
+    }
+    out.writerIndex(out.writerIndex() + length);
+  }
+
+  @Override
+  public NodeMessage decode(ByteBuf in) {
+    int protocol = in.readByte();
+    return switch (protocol) {
+      case RAFT -> new NodeMessage.Raft(raft.decode(in));
+      case SWARM -> new NodeMessage.Swarm(read(in));
+      case REMOVED -> new NodeMessage.Removed(new MemberId(in.readLong()));
+      default -> throw new CorruptFrameException("no protocol has the number " + protocol);
+    };
+  }
+
+  private static SwarmMessage read(ByteBuf in) {
+    ByteBuffer bytes = in.nioBuffer();
+    in.skipBytes(in.readableBytes());
+    try {
+      return SwarmMessage.parseFrom(CodedInputStream.newInstance(bytes));
+    } catch (IOException e) {
+      throw new CorruptFrameException("the bytes are no message of the swarm", e);
+    }
+  }
+
+  @Override
+  public boolean awaitsReply(NodeMessage message) {
+    return switch (message) {
+      case NodeMessage.Raft(var envelope) -> raft.awaitsReply(envelope);
+      case NodeMessage.Removed removed -> false;
+      case NodeMessage.Swarm(var swarm) ->
+          switch (swarm.getBodyCase()) {
+            case HEARTBEAT_REQUEST, ASSIGNMENTS -> true;
+            // Answered when a transaction is committed, which may rightly take long.
+            case SESSION_REQUEST,
+                TASK_STATUS_REQUEST,
+                JOIN_REQUEST,
+                RAFT_JOIN_REQUEST,
+                FORWARDED_REQUEST ->
+                false;
+            case JOIN_REPLY,
+                RAFT_JOIN_REPLY,
+                SESSION_REPLY,
+                HEARTBEAT_REPLY,
+                ASSIGNMENTS_ACK,
+                SESSION_UPDATE,
+                TASK_STATUS_REPLY,
+                FORWARDED_REPLY,
+                BODY_NOT_SET ->
+                false;
+          };
+    };
+  }
+}
