@@ -19,7 +19,10 @@ class ArrowsTest {
       new SliceAssignment() {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass one) {
-          return SliceIdentifier.of(one.getPackageName());
+          // A deprecated shim keeps an old name working, and may have to point upwards for it.
+          return one.isAnnotatedWith(Deprecated.class)
+              ? SliceIdentifier.ignore()
+              : SliceIdentifier.of(one.getPackageName());
         }
 
         @Override
@@ -161,5 +164,12 @@ class ArrowsTest {
   @Test
   void packagesHaveNoCycles() {
     slices().assignedFrom(BY_PACKAGE).should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void noRingOfClassesInTheWorldIsLargerThan15() {
+    var ring = ClassRings.largest(classes, "dev.swarmsim.simulator.world");
+
+    assertTrue(ring.size() > 1 && ring.size() <= 15, ring.size() + " classes: " + ring);
   }
 }

@@ -16,14 +16,15 @@ class SourceRulesTest {
   @Test
   void everyPackageOfTheProductIntroducesItself() {
     var silent = new TreeSet<String>();
+    var introduced = new TreeSet<String>();
 
     for (Path source : SourceTree.javaSources()) {
-      Path folder = source.getParent();
-      if (folder.toString().contains("/src/main/")
-          && !Files.exists(folder.resolve("package-info.java"))) {
-        silent.add(SourceTree.root().relativize(folder).toString());
+      String[] parts = source.getParent().toString().split("/src/main/java/", 2);
+      if (parts.length == 2) {
+        (source.endsWith("package-info.java") ? introduced : silent).add(parts[1]);
       }
     }
+    silent.removeAll(introduced);
 
     assertEquals(new TreeSet<>(), silent, "packages without a package-info");
   }

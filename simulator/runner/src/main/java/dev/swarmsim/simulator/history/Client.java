@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.history;
 
 import dev.swarmsim.simulator.history.Registers.Sight;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 /** One client: does one thing after the other, with dice of its own. */
 final class Client {
   private final int number;
-  private final World world;
+  private final SimWorld world;
   private final ClientsPlan plan;
   private final Consumer<ClientOperation> log;
   private final RandomGenerator dice;
@@ -27,7 +27,7 @@ final class Client {
    * @param number from 1; it names the client's dice
    * @param log told what each operation came to
    */
-  Client(int number, World world, ClientsPlan plan, Consumer<ClientOperation> log) {
+  Client(int number, SimWorld world, ClientsPlan plan, Consumer<ClientOperation> log) {
     this.number = number;
     this.world = world;
     this.plan = plan;

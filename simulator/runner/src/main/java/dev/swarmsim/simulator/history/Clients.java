@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.history;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,7 +17,7 @@ public final class Clients {
    *
    * @param listener told of each operation when it has ended
    */
-  public Clients(World world, List<ClientsPlan> plans, Consumer<ClientOperation> listener) {
+  public Clients(SimWorld world, List<ClientsPlan> plans, Consumer<ClientOperation> listener) {
     this.listener = listener;
     for (ClientsPlan plan : plans) {
       for (int i = 0; i < plan.clients(); i++) {

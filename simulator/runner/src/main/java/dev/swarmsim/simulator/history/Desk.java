@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.TargetResolver;
 import dev.swarmsim.simulator.scenario.UnresolvedTargetException;
 import dev.swarmsim.simulator.time.EventQueue;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,12 +18,12 @@ import java.util.random.RandomGenerator;
 
 /** Where a client asks: each time another Engine, by chance, with the client's own patience. */
 final class Desk {
-  private final World world;
+  private final SimWorld world;
   private final ClientsPlan plan;
   private final RandomGenerator dice;
   private String asked = "";
 
-  Desk(World world, ClientsPlan plan, RandomGenerator dice) {
+  Desk(SimWorld world, ClientsPlan plan, RandomGenerator dice) {
     this.world = world;
     this.plan = plan;
     this.dice = dice;

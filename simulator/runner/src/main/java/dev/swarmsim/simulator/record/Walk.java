@@ -110,7 +110,7 @@ public final class Walk {
 
   /** Virtual time now, in nanoseconds. */
   public long nowNanos() {
-    return run.world().nowNanos();
+    return run.simWorld().nowNanos();
   }
 
   /** Whether the run is over. */
@@ -125,7 +125,7 @@ public final class Walk {
 
   /** The names of all machines. */
   public List<String> nodes() {
-    return run.world().names();
+    return run.simWorld().names();
   }
 
   /**
@@ -134,7 +134,7 @@ public final class Walk {
    * @throws IllegalArgumentException if there is none of that name
    */
   public NodePage page(String node) {
-    return new Inspector(run.world()).page(node);
+    return new Inspector(run.simWorld()).page(node);
   }
 
   /** The events from that number on, as far as they have happened. */

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.phrase.Phrase;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ final class DockerSteps {
   /** The same, if another command was typed in between. */
   private static final long CROSSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
   private final Ledger ledger;
   private final Workspace files;
@@ -36,7 +36,7 @@ final class DockerSteps {
   /** A command that was typed. */
   private record Asked(long atNanos, String node, String line) {}
 
-  DockerSteps(World world, Observers observers, Ledger ledger, Workspace files) {
+  DockerSteps(SimWorld world, Observers observers, Ledger ledger, Workspace files) {
     this.world = world;
     this.observers = observers;
     this.ledger = ledger;

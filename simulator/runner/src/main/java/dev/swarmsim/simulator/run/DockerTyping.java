@@ -6,20 +6,20 @@ import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Somebody who types docker commands on nodes of a world. */
 final class DockerTyping {
-  private final World world;
+  private final SimWorld world;
   private final Workspace files;
 
   /**
    * @param files what commands read
    */
-  DockerTyping(World world, Workspace files) {
+  DockerTyping(SimWorld world, Workspace files) {
     this.world = world;
     this.files = files;
   }

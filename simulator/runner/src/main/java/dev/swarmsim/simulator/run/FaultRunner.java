@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.world.ContainerFaults;
 import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.OngoingFaults.Ongoing;
 import dev.swarmsim.simulator.world.Overlaps;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 
 /** Lets faults begin and end, whose targets have been found. */
 final class FaultRunner {
-  private final World world;
+  private final SimWorld world;
   private final Faults faults;
   private final Overlaps overlaps;
 
-  FaultRunner(World world) {
+  FaultRunner(SimWorld world) {
     this.world = world;
     this.faults = world.faults();
     this.overlaps = faults.overlaps();

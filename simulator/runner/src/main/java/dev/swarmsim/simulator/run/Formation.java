@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Settings;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,13 +30,13 @@ final class Formation {
   private static final long JOIN_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LABEL_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final World world;
+  private final SimWorld world;
   private final Settings settings;
   private final List<NodePlan> managers;
   private final List<NodePlan> workers;
   private final Engine first;
 
-  Formation(World world, Settings settings, List<NodePlan> nodes) {
+  Formation(SimWorld world, Settings settings, List<NodePlan> nodes) {
     this.world = world;
     this.settings = settings;
     this.managers = part(nodes, NodePlan.Part.MANAGER);

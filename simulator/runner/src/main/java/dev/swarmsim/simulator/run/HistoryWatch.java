@@ -9,13 +9,13 @@ import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Expectations.History;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 
 /** Lets a scenario's clients work, and judges at the end what they saw. */
 final class HistoryWatch {
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
   private final Ledger ledger;
   private final Clients clients;
@@ -23,7 +23,7 @@ final class HistoryWatch {
   private final ControlHistory control = new ControlHistory();
 
   /** Clients whose history nobody asks about are held to what a swarm promises. */
-  HistoryWatch(World world, Observers observers, Ledger ledger, Scenario scenario) {
+  HistoryWatch(SimWorld world, Observers observers, Ledger ledger, Scenario scenario) {
     this.world = world;
     this.observers = observers;
     this.ledger = ledger;
@@ -51,7 +51,7 @@ final class HistoryWatch {
   void judge(boolean whole) {
     if (expected.isPresent()) {
       History history = expected.get();
-      int number = 
+      int number =
           ledger.enterNamed(
               ExpectedVerdict.HISTORY,
               "history linearizable: " + history.linearizable(),

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class LivenessWatch {
   /** A command that has no answer by then is typed anew, perhaps on another manager. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-  private final World world;
+  private final SimWorld world;
   private final Ledger ledger;
   private final StepRunner steps;
   private final LivenessPlan plan;
@@ -45,7 +45,7 @@ final class LivenessWatch {
   /**
    * @param core told of the members' steps from now on
    */
-  LivenessWatch(World world, Ledger ledger, StepRunner steps, LivenessPlan plan, Core core) {
+  LivenessWatch(SimWorld world, Ledger ledger, StepRunner steps, LivenessPlan plan, Core core) {
     this.world = world;
     this.ledger = ledger;
     this.steps = steps;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.world.Answer;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,10 +11,10 @@ import java.util.Optional;
 
 /** Steps that use the swarm's networks: requests to published ports, names in containers. */
 final class MeshSteps {
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
 
-  MeshSteps(World world, Observers observers) {
+  MeshSteps(SimWorld world, Observers observers) {
     this.world = world;
     this.observers = observers;
   }

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,25 +16,26 @@ import java.util.function.Consumer;
  * The observers of a world, told in the order in which they were added, and the listener of its
  * story, told last.
  */
-final class Observers implements WorldObserver {
-  private final World world;
+public final class Observers implements WorldObserver {
+  private final SimWorld world;
   private final Consumer<StoryLine> story;
   private final List<Observer> all = new ArrayList<>();
+  private final Observer broadcast = new ObserverList(all);
 
   /** Has itself told what happens in that world from now on. */
-  Observers(World world, Consumer<StoryLine> story) {
+  public Observers(SimWorld world, Consumer<StoryLine> story) {
     this.world = world;
     this.story = story;
     world.observedBy(this);
   }
 
-  void add(Observer observer) {
+  public void add(Observer observer) {
     if (observer.onlyRecords()) {
       world.trace().listen(observer::recorded);
       return;
     }
     if (all.isEmpty()) {
-      world.trace().listen(this::recorded);
+      world.trace().listen(broadcast::recorded);
     }
     all.add(observer);
   }
@@ -43,40 +44,34 @@ final class Observers implements WorldObserver {
     add(Observer.of(observer));
   }
 
-  private void recorded(
-      long number, long timeNanos, String node, String what, long detail, long hash) {
-    for (Observer observer : all) {
-      observer.recorded(number, timeNanos, node, what, detail, hash);
-    }
+  /** Returns one observer that passes events to all of them. */
+  public Observer broadcast() {
+    return broadcast;
   }
 
   @Override
   public void started(MemberStart start) {
-    all.forEach(observer -> observer.started(start));
+    broadcast.started(start);
   }
 
   @Override
   public void stepped(MemberStep step) {
-    for (Observer observer : all) {
-      observer.stepped(step);
-    }
+    broadcast.stepped(step);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    all.forEach(observer -> observer.committed(commit));
+    broadcast.committed(commit);
   }
 
   @Override
   public void controlled(ControlCall call) {
-    all.forEach(observer -> observer.controlled(call));
+    broadcast.controlled(call);
   }
 
   @Override
   public void delivered(long timeNanos, String from, String to) {
-    for (Observer observer : all) {
-      observer.delivered(timeNanos, from, to);
-    }
+    broadcast.delivered(timeNanos, from, to);
   }
 
   @Override
@@ -95,14 +90,14 @@ final class Observers implements WorldObserver {
   public void machinesChanged() {
     if (!all.isEmpty()) {
       WorldChange change = Views.machines(world);
-      all.forEach(observer -> observer.worldChanged(change));
+      broadcast.worldChanged(change);
     }
   }
 
   @Override
   public void faultEnded(long timeNanos, String id, String effect) {
     var fault = new FaultEnded(timeNanos, id, effect);
-    all.forEach(observer -> observer.faultEnded(fault));
+    broadcast.faultEnded(fault);
   }
 
   /** A line of the story that a step of the scenario tells, now. */
@@ -110,24 +105,24 @@ final class Observers implements WorldObserver {
     tell(new StoryLine(world.nowNanos(), kind, node, text));
   }
 
-  void tell(StoryLine line) {
-    all.forEach(observer -> observer.told(line));
+  public void tell(StoryLine line) {
+    broadcast.told(line);
     story.accept(line);
   }
 
   void clientEnded(ClientOperation operation) {
-    all.forEach(observer -> observer.clientEnded(operation));
+    broadcast.clientEnded(operation);
   }
 
   void faultBegan(FaultBegan fault) {
-    all.forEach(observer -> observer.faultBegan(fault));
+    broadcast.faultBegan(fault);
   }
 
   void dockerEnded(DockerEnd end) {
-    all.forEach(observer -> observer.dockerEnded(end));
+    broadcast.dockerEnded(end);
   }
 
   void fileRead(String path, String text) {
-    all.forEach(observer -> observer.fileRead(path, text));
+    broadcast.fileRead(path, text);
   }
 }

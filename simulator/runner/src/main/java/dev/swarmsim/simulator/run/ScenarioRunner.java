@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,7 @@ public final class ScenarioRunner {
   private ExpectationWatch expectations;
   private final Map<String, Integer> named = new TreeMap<>();
   private final WorldStage stage;
-  private final World world;
+  private final SimWorld world;
   private final long seed;
   private final long endsNanos;
   private final Optional<Reroll> reroll;
@@ -165,8 +166,18 @@ public final class ScenarioRunner {
   }
 
   /** The world that it happens in. */
-  public World world() {
+  public SimWorld simWorld() {
     return world;
+  }
+
+  /**
+   * Returns the world under its former type.
+   *
+   * @deprecated use {@link #simWorld}
+   */
+  @Deprecated
+  public World world() {
+    return (World) world;
   }
 
   /** When the next event is due, in virtual nanoseconds; empty if the run is over. */
@@ -275,8 +286,7 @@ public final class ScenarioRunner {
     return switch (scenario.verdict()) {
       case ExpectedVerdict.Holds() ->
           results.stream().allMatch(result -> result.outcome() == Outcome.HELD);
-      case ExpectedVerdict.Breaks(var check) ->
-ledger.onlyBroken(check);
+      case ExpectedVerdict.Breaks(var check) -> ledger.onlyBroken(check);
       case ExpectedVerdict.Fails(var signature) ->
           RunResult.failure(results, world.nowNanos())
               .filter(failure -> failure.signature().equals(signature))

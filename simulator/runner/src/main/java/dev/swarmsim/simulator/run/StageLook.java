@@ -3,15 +3,15 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.world.Inspector;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Optional;
 
 /** A look at a stage's world: its trace, its machines and links, its Raft members. */
 public final class StageLook {
-  private final World world;
+  private final SimWorld world;
   private final Inspector inspector;
 
-  StageLook(World world, long beganNanos) {
+  StageLook(SimWorld world, long beganNanos) {
     this.world = world;
     this.inspector = new Inspector(world, beganNanos);
   }

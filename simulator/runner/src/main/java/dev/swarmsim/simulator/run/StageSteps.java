@@ -3,19 +3,19 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.why.Accounts;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Takes steps in a world that somebody drives. */
 final class StageSteps {
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
   private final Accounts accounts;
   private final Workspace files;
 
-  StageSteps(World world, Observers observers, Accounts accounts, Workspace files) {
+  StageSteps(SimWorld world, Observers observers, Accounts accounts, Workspace files) {
     this.world = world;
     this.observers = observers;
     this.accounts = accounts;

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.scenario.UnresolvedTargetException;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.why.UnknownSubjectException;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  * Lets a scenario's steps happen. Targets are found out when a step comes, with dice of its own.
  */
 final class StepRunner {
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
   private final FaultRunner faults;
   private final DockerSteps docker;
@@ -34,7 +34,8 @@ final class StepRunner {
   private final List<Runnable> waiting = new ArrayList<>();
   private boolean frozen;
 
-  StepRunner(World world, Observers observers, Ledger ledger, Accounts accounts, Workspace files) {
+  StepRunner(
+      SimWorld world, Observers observers, Ledger ledger, Accounts accounts, Workspace files) {
     this.accounts = accounts;
     this.world = world;
     this.observers = observers;

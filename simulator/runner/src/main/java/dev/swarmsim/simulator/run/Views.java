@@ -3,16 +3,16 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** A world's machines as they look from outside. */
-final class Views {
+public final class Views {
   private Views() {}
 
-  static NodeView node(World world, String name) {
+  public static NodeView node(SimWorld world, String name) {
     Optional<RaftNode> member = world.member(name);
     return new NodeView(
         name,
@@ -25,7 +25,7 @@ final class Views {
   }
 
   /** How all machines and links stand now. */
-  static WorldChange machines(World world) {
+  public static WorldChange machines(SimWorld world) {
     var states = new TreeMap<String, MachineState>();
     world.names().forEach(name -> states.put(name, state(world, name)));
     return new WorldChange(
@@ -36,7 +36,7 @@ final class Views {
             .toList());
   }
 
-  private static MachineState state(World world, String name) {
+  private static MachineState state(SimWorld world, String name) {
     return switch (world.state(name)) {
       case UP -> MachineState.UP;
       case PAUSED -> MachineState.PAUSED;

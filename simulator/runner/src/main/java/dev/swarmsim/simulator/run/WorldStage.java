@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -18,6 +19,7 @@ import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.Faults;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
@@ -39,7 +41,7 @@ public final class WorldStage implements Stage {
   /** How long a docker process takes to start, so that no two commands are at one moment. */
   private static final long DOCKER_STARTS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
   private final Workspace files;
   private final DockerTyping typing;
@@ -63,6 +65,7 @@ public final class WorldStage implements Stage {
    * @param checks run on it
    * @param breaches where what they find broken may go
    */
+  @SuppressWarnings("deprecation") // ScenarioRunner.world() returns the deprecated subtype.
   WorldStage(
       Scenario scenario,
       List<NodePlan> nodes,
@@ -73,7 +76,7 @@ public final class WorldStage implements Stage {
       BreachDesk breaches) {
     this.breaches = breaches;
     this.chronicle = options.chronicle().orElseGet(Chronicle::new);
-    this.world =
+    World created =
         World.create(
             WorldPlan.of(
                 scenario,
@@ -83,8 +86,10 @@ public final class WorldStage implements Stage {
                 new ScenarioWorkload(scenario.containers()),
                 options.members(),
                 options.loops().orElseGet(() -> loops(explains))),
-            checks);
-    this.observers = new Observers(world, story);
+            checks,
+            story);
+    this.world = created;
+    this.observers = created.observers();
     options.trace().ifPresent(world.trace()::listen);
     if (explains) {
       observers.add(chronicle);
@@ -188,7 +193,7 @@ public final class WorldStage implements Stage {
   }
 
   /** The world underneath. */
-  World world() {
+  SimWorld world() {
     return world;
   }
 

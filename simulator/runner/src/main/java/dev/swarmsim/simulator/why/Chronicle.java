@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** What happened in a world and why. Told as things happen, asked at any time. */
-public final class Chronicle implements SwarmObserver {
+@SuppressWarnings("deprecation")
+public final class Chronicle implements SwarmObserver, ObserverShim {
   private final Map<String, Elections> elections = new TreeMap<>();
   private final TaskLives tasks = new TaskLives();
   private final ServiceLives services = new ServiceLives();

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +45,7 @@ record BenchmarkPass(
   }
 
   /** With all that has happened in one more world. */
-  BenchmarkPass plus(World world) {
+  BenchmarkPass plus(SimWorld world) {
     return new BenchmarkPass(
         cpuSeconds,
         virtualSeconds + world.nowNanos() / 1e9,

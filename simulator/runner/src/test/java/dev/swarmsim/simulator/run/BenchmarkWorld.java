@@ -19,7 +19,7 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.world.Faults;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,14 +60,14 @@ final class BenchmarkWorld {
     }
   }
 
-  private final World world;
+  private final SimWorld world;
   private final Observers observers;
   private final List<Violation> breaches = new ArrayList<>();
   private long written;
 
   private BenchmarkWorld(ClusterPlan cluster, Lane lane, long seed) {
     this.world =
-        World.create(
+        SimWorld.create(
             new WorldPlan(
                 seed,
                 cluster.nodes(),
@@ -96,7 +96,7 @@ final class BenchmarkWorld {
     return made;
   }
 
-  World world() {
+  SimWorld world() {
     return world;
   }
 

@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.MemberFactory;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,13 +49,13 @@ final class ChaosRun {
   private static final long AGREEMENT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final ChaosPlan plan;
-  private final World world;
+  private final SimWorld world;
   private final List<Violation> breaches = new ArrayList<>();
 
   private ChaosRun(ChaosPlan plan, MemberFactory members, List<String> checks) {
     this.plan = plan;
     this.world =
-        World.create(
+        SimWorld.create(
             new WorldPlan(
                 plan.seed(),
                 plan.cluster().nodes(),

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +26,12 @@ final class SwarmTrial {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final List<Violation> breaches = new ArrayList<>();
-  private final World world;
+  private final SimWorld world;
 
   private SwarmTrial(SwarmBug bug) {
     var cluster = new ClusterPlan(NodeGroup.of(1), NodeGroup.of(2), NodeGroup.of(0));
     this.world =
-        World.create(
+        SimWorld.create(
             new WorldPlan(
                 1,
                 cluster.nodes(),

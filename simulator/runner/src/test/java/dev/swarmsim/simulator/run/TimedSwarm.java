@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
-import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +85,7 @@ final class TimedSwarm {
     return this;
   }
 
-  World world() {
+  SimWorld world() {
     return stage.world();
   }
 

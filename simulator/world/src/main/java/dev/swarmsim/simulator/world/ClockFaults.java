@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 
 /** Does to the clocks of machines what a scenario's faults say. */
 public final class ClockFaults {
-  private final World world;
+  private final SimWorld world;
 
-  ClockFaults(World world) {
+  ClockFaults(SimWorld world) {
     this.world = world;
   }
 

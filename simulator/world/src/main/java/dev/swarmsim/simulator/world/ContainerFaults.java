@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  * found nothing running says that too.
  */
 public final class ContainerFaults {
-  private final World world;
+  private final SimWorld world;
 
-  ContainerFaults(World world) {
+  ContainerFaults(SimWorld world) {
     this.world = world;
   }
 
@@ -82,7 +82,7 @@ public final class ContainerFaults {
       effects.add(
           () -> {
             long failed = ground.pullsFailed() - before;
-            return failed == 0 ? "" : Words.count(failed, "pull") + " failed on " + name;
+            return failed == 0 ? "" : EffectText.count(failed, "pull") + " failed on " + name;
           });
     }
     world
@@ -113,7 +113,7 @@ public final class ContainerFaults {
       }
       hit.addAll(names);
     }
-    String counted = Words.count(hit.size(), "container");
+    String counted = EffectText.count(hit.size(), "container");
     return hit.isEmpty() ? "" : counted + " hit";
   }
 

@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 
 /** Does to datagrams what a scenario's faults say. */
 public final class DatagramFaults {
-  private record Garbled(LinkFault.How how, Link link) {}
+  private record Garbled(LinkFault.How how, DirectedLink link) {}
 
-  private final World world;
+  private final SimWorld world;
   private final Map<Garbled, List<Double>> chances = new HashMap<>();
 
-  DatagramFaults(World world) {
+  DatagramFaults(SimWorld world) {
     this.world = world;
   }
 
@@ -28,36 +28,36 @@ public final class DatagramFaults {
    */
   public Supplier<String> garble(
       LinkFault.How how, List<String> from, List<String> to, double chance) {
-    List<Link> links = links(from, to);
-    for (Link link : links) {
+    List<DirectedLink> links = links(from, to);
+    for (DirectedLink link : links) {
       chances(how, link).add(chance);
       set(how, link);
     }
     long before = sum(how, links);
     return () -> {
       long suffered = sum(how, links) - before;
-      String counted = Words.count(suffered, "message");
+      String counted = EffectText.count(suffered, "message");
       return suffered == 0 ? "" : counted + done(how);
     };
   }
 
   /** Ends what {@link #garble} began; where another fault goes on, its chance counts. */
   public void spare(LinkFault.How how, List<String> from, List<String> to, double chance) {
-    for (Link link : links(from, to)) {
+    for (DirectedLink link : links(from, to)) {
       chances(how, link).remove(chance);
       set(how, link);
     }
   }
 
-  private List<Link> links(List<String> from, List<String> to) {
+  private List<DirectedLink> links(List<String> from, List<String> to) {
     return world.faults().links().all(from, to, true, true);
   }
 
-  private List<Double> chances(LinkFault.How how, Link link) {
+  private List<Double> chances(LinkFault.How how, DirectedLink link) {
     return chances.computeIfAbsent(new Garbled(how, link), unused -> new ArrayList<>());
   }
 
-  private void set(LinkFault.How how, Link link) {
+  private void set(LinkFault.How how, DirectedLink link) {
     List<Double> all = chances(how, link);
     double newest = all.isEmpty() ? 0 : all.getLast();
     switch (how) {
@@ -67,7 +67,7 @@ public final class DatagramFaults {
     }
   }
 
-  private long sum(LinkFault.How how, List<Link> links) {
+  private long sum(LinkFault.How how, List<DirectedLink> links) {
     return links.stream().mapToLong(link -> count(how, fate(link))).sum();
   }
 
@@ -87,7 +87,7 @@ public final class DatagramFaults {
     };
   }
 
-  private DatagramFate fate(Link link) {
+  private DatagramFate fate(DirectedLink link) {
     return world.network().datagrams(link.from(), link.to());
   }
 }

@@ -24,9 +24,9 @@ public final class DiskFaults {
   /** A record ends with its newest bytes; this many of them belong to it in any case. */
   private static final int SHORTEST_RECORD_BYTES = 8;
 
-  private final World world;
+  private final SimWorld world;
 
-  DiskFaults(World world) {
+  DiskFaults(SimWorld world) {
     this.world = world;
   }
 

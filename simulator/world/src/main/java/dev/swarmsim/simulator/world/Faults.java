@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * do says that too.
  */
 public final class Faults {
-  private final World world;
+  private final SimWorld world;
   private final LinkFaults links;
   private final PowerFaults power;
   private final NetworkFaults network;
@@ -30,7 +30,7 @@ public final class Faults {
   private final List<String> misses = new ArrayList<>();
   private boolean hit;
 
-  Faults(World world) {
+  Faults(SimWorld world) {
     this.world = world;
     this.links = new LinkFaults(world);
     this.power = new PowerFaults(world);
@@ -83,12 +83,12 @@ public final class Faults {
   }
 
   /** The links on which everything takes longer now. */
-  List<Link> slowLinks() {
+  List<DirectedLink> slowLinks() {
     return links.slow();
   }
 
   /** The links on which nothing passes now. */
-  public List<Link> cutLinks() {
+  public List<DirectedLink> cutLinks() {
     return links.cut();
   }
 
@@ -128,7 +128,9 @@ public final class Faults {
       frozen.add(
           () -> {
             long now = process.heldUp() - before;
-            return now == 0 ? "" : "%s waited for %s".formatted(Words.count(now, "thing"), name);
+            return now == 0
+                ? ""
+                : "%s waited for %s".formatted(EffectText.count(now, "thing"), name);
           });
     }
     world.changed();
@@ -195,7 +197,7 @@ public final class Faults {
           () -> {
             long now =
                 machine.disk().ills().slowed() + machine.containers().ground().slowed() - before;
-            return now == 0 ? "" : Words.count(now, "thing") + " took longer on " + name;
+            return now == 0 ? "" : EffectText.count(now, "thing") + " took longer on " + name;
           });
       tell(
           factor == 1
@@ -229,7 +231,7 @@ public final class Faults {
     network.makeWhole(names);
     clocks.makeRight(names);
     // What waited for a disk goes on at once, and must not run into a fault that is over.
-    names.forEach(name -> world.machine(name).tripwire().clear());
+    names.forEach(name -> world.machine(name).crashPoint().clear());
     for (String name : names) {
       Machine machine = world.machine(name);
       machine.disk().slow(1);
@@ -291,11 +293,11 @@ public final class Faults {
   /** Tells that a fault found nothing to do. */
   void miss(String text) {
     misses.add(text);
-    world.story().fault(world.nowNanos(), text);
+    world.log().fault(world.nowNanos(), text);
   }
 
   void tell(String text) {
     hit = true;
-    world.story().fault(world.nowNanos(), text);
+    world.log().fault(world.nowNanos(), text);
   }
 }

@@ -16,8 +16,8 @@ import dev.swarmsim.simulator.inspect.StorePage;
 import dev.swarmsim.simulator.net.NetCounters;
 import dev.swarmsim.simulator.world.daemon.AgentHost;
 import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.manager.Office;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.MachineState;
 import dev.swarmsim.simulator.world.node.SavedNode;
@@ -29,11 +29,11 @@ import java.util.TreeMap;
 
 /** Lays open any node of a world as it stands now. Looking changes nothing. */
 public final class Inspector {
-  private final World world;
+  private final SimWorld world;
   private final long originNanos;
 
   /** An inspector of a world that began at virtual time 0. */
-  public Inspector(World world) {
+  public Inspector(SimWorld world) {
     this(world, 0);
   }
 
@@ -42,7 +42,7 @@ public final class Inspector {
    *
    * @param originNanos the virtual time that is told as 0
    */
-  public Inspector(World world, long originNanos) {
+  public Inspector(SimWorld world, long originNanos) {
     this.world = world;
     this.originNanos = originNanos;
   }
@@ -94,7 +94,7 @@ public final class Inspector {
     return new NodePage.Membership(
         saved.nodeId(),
         saved.manager() ? "manager" : "worker",
-        daemon.filter(running -> running.enrolment().isLocked()).isPresent(),
+        daemon.filter(running -> running.membership().isLocked()).isPresent(),
         saved.managers().stream().map(Peer::getAddress).toList());
   }
 
@@ -107,7 +107,7 @@ public final class Inspector {
         raft.term(),
         raft.votedFor().map(member -> name(raft, member)).orElse(""),
         raft.leader().map(member -> name(raft, member)).orElse(""),
-        manager.office().isPresent(),
+        manager.leadership().isPresent(),
         new RaftPage.LogPage(
             log.firstIndex(),
             log.lastIndex(),
@@ -130,11 +130,11 @@ public final class Inspector {
                         other.unanswered(),
                         told(other.heardNanos())))
             .toList(),
-        manager.office().map(office -> sessions(office)).orElse(List.of()));
+        manager.leadership().map(office -> sessions(office)).orElse(List.of()));
   }
 
   /** The hosts of the nodes in session; by its id, what is no machine's present node. */
-  private List<String> sessions(Office office) {
+  private List<String> sessions(Leadership office) {
     return office.nodesInSession().stream().map(this::host).sorted().toList();
   }
 
@@ -150,12 +150,12 @@ public final class Inspector {
     return raft.configuration()
         .member(member)
         .map(Member::address)
-        .map(World::hostOf)
+        .map(SimWorld::hostOf)
         .orElseGet(() -> Long.toHexString(member.value()));
   }
 
   private static List<String> hosts(List<Member> members) {
-    return members.stream().map(Member::address).map(World::hostOf).sorted().toList();
+    return members.stream().map(Member::address).map(SimWorld::hostOf).sorted().toList();
   }
 
   private static StorePage store(Store store) {
@@ -206,7 +206,7 @@ public final class Inspector {
     if (world.network().blocked(from, to)) {
       return "cut";
     }
-    return world.faults().slowLinks().contains(new Link(from, to)) ? "slow" : "open";
+    return world.faults().slowLinks().contains(new DirectedLink(from, to)) ? "slow" : "open";
   }
 
   private NodePage.ContainerPage container(Container container) {

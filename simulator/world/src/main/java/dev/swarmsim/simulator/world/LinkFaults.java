@@ -14,10 +14,10 @@ import java.util.function.BiPredicate;
 final class LinkFaults {
   private record Hit(String fault, Optional<Distribution> extraDelay) {}
 
-  private final World world;
-  private final TreeMap<Link, List<Hit>> hits = new TreeMap<>();
+  private final SimWorld world;
+  private final TreeMap<DirectedLink, List<Hit>> hits = new TreeMap<>();
 
-  LinkFaults(World world) {
+  LinkFaults(SimWorld world) {
     this.world = world;
   }
 
@@ -27,9 +27,9 @@ final class LinkFaults {
    * @param fault names the fault, so that it can be ended
    * @return how many links it cut that were whole
    */
-  int cut(String fault, List<Link> links) {
+  int cut(String fault, List<DirectedLink> links) {
     int cut = 0;
-    for (Link link : links) {
+    for (DirectedLink link : links) {
       if (!isCut(link)) {
         world.network().block(link.from(), link.to());
         cut++;
@@ -40,8 +40,8 @@ final class LinkFaults {
   }
 
   /** Lets everything on the links take longer. */
-  void delay(String fault, List<Link> links, Distribution by) {
-    for (Link link : links) {
+  void delay(String fault, List<DirectedLink> links, Distribution by) {
+    for (DirectedLink link : links) {
       add(link, new Hit(fault, Optional.of(by)));
       setDelay(link);
     }
@@ -61,9 +61,9 @@ final class LinkFaults {
     return heal((link, hit) -> names.contains(link.from()) && names.contains(link.to()));
   }
 
-  private int heal(BiPredicate<Link, Hit> healed) {
+  private int heal(BiPredicate<DirectedLink, Hit> healed) {
     int count = 0;
-    for (Link link : List.copyOf(hits.keySet())) {
+    for (DirectedLink link : List.copyOf(hits.keySet())) {
       boolean wasCut = isCut(link);
       List<Hit> left = hits.get(link).stream().filter(hit -> !healed.test(link, hit)).toList();
       if (left.size() == hits.get(link).size()) {
@@ -89,31 +89,31 @@ final class LinkFaults {
   }
 
   /** The links on which nothing passes now, in the order of their names. */
-  List<Link> cut() {
+  List<DirectedLink> cut() {
     return hits.keySet().stream().filter(this::isCut).toList();
   }
 
   /** Ends what one fault did to one link. */
-  void heal(String fault, Link link) {
+  void heal(String fault, DirectedLink link) {
     var unused = heal((at, hit) -> at.equals(link) && hit.fault().equals(fault));
   }
 
   /** The links on which everything takes longer now, in the order of their names. */
-  List<Link> slow() {
+  List<DirectedLink> slow() {
     return hits.keySet().stream()
         .filter(link -> hits.get(link).stream().anyMatch(hit -> hit.extraDelay().isPresent()))
         .toList();
   }
 
-  private void add(Link link, Hit hit) {
+  private void add(DirectedLink link, Hit hit) {
     hits.computeIfAbsent(link, unused -> new ArrayList<>()).add(hit);
   }
 
-  private boolean isCut(Link link) {
+  private boolean isCut(DirectedLink link) {
     return hits.getOrDefault(link, List.of()).stream().anyMatch(hit -> hit.extraDelay().isEmpty());
   }
 
-  private void setDelay(Link link) {
+  private void setDelay(DirectedLink link) {
     List<Distribution> extra =
         hits.getOrDefault(link, List.of()).stream()
             .flatMap(hit -> hit.extraDelay().stream())

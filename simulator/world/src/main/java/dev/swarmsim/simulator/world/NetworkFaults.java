@@ -15,16 +15,16 @@ import java.util.random.RandomGenerator;
  * has done so far, in words; empty for nothing.
  */
 public final class NetworkFaults {
-  private final World world;
+  private final SimWorld world;
   private final LinkFaults links;
 
   /** How many faults refuse connections on a link. */
-  private final TreeMap<Link, Integer> refusing = new TreeMap<>();
+  private final TreeMap<DirectedLink, Integer> refusing = new TreeMap<>();
 
   /** Faults that go on by themselves, as long as they are here. */
   private final TreeSet<String> running = new TreeSet<>();
 
-  NetworkFaults(World world, LinkFaults links) {
+  NetworkFaults(SimWorld world, LinkFaults links) {
     this.world = world;
     this.links = links;
   }
@@ -37,7 +37,7 @@ public final class NetworkFaults {
    */
   public Supplier<String> partition(
       String fault, List<List<String>> groups, boolean in, boolean out) {
-    var cut = new ArrayList<Link>();
+    var cut = new ArrayList<DirectedLink>();
     for (List<String> group : groups) {
       for (List<String> other : groups) {
         boolean first = group.equals(groups.getFirst());
@@ -60,12 +60,12 @@ public final class NetworkFaults {
   public Supplier<String> ring(String fault, List<String> names) {
     int nodes = names.size();
     int reach = (nodes / 2 + 1) / 2;
-    var cut = new ArrayList<Link>();
+    var cut = new ArrayList<DirectedLink>();
     for (int i = 0; i < nodes; i++) {
       for (int j = 0; j < nodes; j++) {
         int apart = Math.abs(i - j);
         if (Math.min(apart, nodes - apart) > reach) {
-          cut.add(new Link(names.get(i), names.get(j)));
+          cut.add(new DirectedLink(names.get(i), names.get(j)));
         }
       }
     }
@@ -100,7 +100,7 @@ public final class NetworkFaults {
         "%s %s %s".formatted(String.join(", ", names), names.size() == 1 ? "is" : "are", way));
   }
 
-  private Supplier<String> cut(String fault, List<Link> cut, String text) {
+  private Supplier<String> cut(String fault, List<DirectedLink> cut, String text) {
     Supplier<String> effect = effect(cut);
     int count = links.cut(fault, cut);
     world.faults().tell("%s (%s)".formatted(text, count(count)));
@@ -111,7 +111,7 @@ public final class NetworkFaults {
   /** Makes links slower. */
   public Supplier<String> delay(
       String fault, List<String> from, List<String> to, Distribution by, boolean in, boolean out) {
-    List<Link> slow = all(from, to, in, out);
+    List<DirectedLink> slow = all(from, to, in, out);
     Supplier<String> effect = effect(slow);
     links.delay(fault, slow, by);
     world.faults().tell("messages of %s take %s longer".formatted(String.join(", ", from), by));
@@ -120,10 +120,10 @@ public final class NetworkFaults {
 
   /** Attempts to connect are refused, or taken again if no other fault refuses them. */
   public Supplier<String> refuse(List<String> from, List<String> to, boolean refuses) {
-    List<Link> both = all(from, to, true, true);
+    List<DirectedLink> both = all(from, to, true, true);
     Supplier<String> effect = effect(both);
     boolean changed = refuses;
-    for (Link link : both) {
+    for (DirectedLink link : both) {
       boolean refused = refusing.merge(link, refuses ? 1 : -1, Integer::sum) > 0;
       world.network().refuse(link.from(), link.to(), refused);
       changed |= !refused;
@@ -142,9 +142,9 @@ public final class NetworkFaults {
   public Supplier<String> clog(
       String fault, List<String> from, List<String> to, Distribution spells, Distribution every) {
     running.add(fault);
-    List<Link> both = all(from, to, true, true);
+    List<DirectedLink> both = all(from, to, true, true);
     Supplier<String> effect = effect(both);
-    for (Link link : both) {
+    for (DirectedLink link : both) {
       RandomGenerator dice = world.streams().stream("clog", fault, link.from(), link.to());
       world.queue().after(every.draw(dice), () -> spell(fault, link, spells, every, dice));
     }
@@ -153,7 +153,11 @@ public final class NetworkFaults {
   }
 
   private void spell(
-      String fault, Link link, Distribution spells, Distribution every, RandomGenerator dice) {
+      String fault,
+      DirectedLink link,
+      Distribution spells,
+      Distribution every,
+      RandomGenerator dice) {
     if (!running.contains(fault)) {
       return;
     }
@@ -225,11 +229,11 @@ public final class NetworkFaults {
   /** Open connections break. */
   public Supplier<String> reset(List<String> from, List<String> to) {
     int broken = 0;
-    for (Link link : all(from, to, false, true)) {
+    for (DirectedLink link : all(from, to, false, true)) {
       broken += world.network().reset(link.from(), link.to());
     }
     world.faults().tell("connections of %s are reset".formatted(String.join(", ", from)));
-    String effect = broken == 0 ? "" : Words.count(broken, "connection") + " reset";
+    String effect = broken == 0 ? "" : EffectText.count(broken, "connection") + " reset";
     return () -> effect;
   }
 
@@ -246,7 +250,7 @@ public final class NetworkFaults {
   /** Nothing befalls the links among these machines any more, and nothing goes on by itself. */
   void makeWhole(List<String> names) {
     running.clear();
-    for (Link link : between(names, names)) {
+    for (DirectedLink link : between(names, names)) {
       refusing.remove(link);
       world.network().refuse(link.from(), link.to(), false);
       if (world.carriesDatagrams()) {
@@ -269,27 +273,27 @@ public final class NetworkFaults {
 
   // ---- Which links
 
-  private Supplier<String> effect(List<Link> touched) {
+  private Supplier<String> effect(List<DirectedLink> touched) {
     NetCounters before = counters(touched);
-    return () -> Words.of(counters(touched).minus(before));
+    return () -> EffectText.of(counters(touched).minus(before));
   }
 
-  private NetCounters counters(List<Link> touched) {
+  private NetCounters counters(List<DirectedLink> touched) {
     return touched.stream()
         .map(link -> world.network().counters(link.from(), link.to()))
         .reduce(NetCounters.NONE, NetCounters::plus);
   }
 
   /** The links of some nodes, to these or to everybody, one another included. */
-  List<Link> all(List<String> from, List<String> to, boolean in, boolean out) {
+  List<DirectedLink> all(List<String> from, List<String> to, boolean in, boolean out) {
     return ways(from, to.isEmpty() ? world.names() : to, in, out);
   }
 
   /** The links of some nodes, to these or to everybody else. */
-  private List<Link> ways(List<String> from, List<String> to, boolean in, boolean out) {
+  private List<DirectedLink> ways(List<String> from, List<String> to, boolean in, boolean out) {
     List<String> others =
         to.isEmpty() ? world.names().stream().filter(name -> !from.contains(name)).toList() : to;
-    var ways = new ArrayList<Link>();
+    var ways = new ArrayList<DirectedLink>();
     if (in) {
       ways.addAll(between(others, from));
     }
@@ -300,12 +304,12 @@ public final class NetworkFaults {
     return ways.stream().distinct().toList();
   }
 
-  private static List<Link> between(List<String> from, List<String> to) {
-    var links = new ArrayList<Link>();
+  private static List<DirectedLink> between(List<String> from, List<String> to) {
+    var links = new ArrayList<DirectedLink>();
     for (String one : from) {
       for (String other : to) {
         if (!one.equals(other)) {
-          links.add(new Link(one, other));
+          links.add(new DirectedLink(one, other));
         }
       }
     }
@@ -313,6 +317,6 @@ public final class NetworkFaults {
   }
 
   private static String count(int links) {
-    return Words.count(links, "link");
+    return EffectText.count(links, "link");
   }
 }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * nothing is a finding.
  */
 public final class OngoingFaults {
-  private final World world;
+  private final SimWorld world;
 
   /** Those that have not ended, and what each had done when it began: that was told then. */
   private final Map<Ongoing, String> ongoing = new LinkedHashMap<>();
@@ -21,7 +21,7 @@ public final class OngoingFaults {
   private boolean frozen;
   private final List<String> findings = new ArrayList<>();
 
-  OngoingFaults(World world) {
+  OngoingFaults(SimWorld world) {
     this.world = world;
   }
 
@@ -108,6 +108,6 @@ public final class OngoingFaults {
     } else if (!effect.equals(first)) {
       world.faults().tell("%s: %s".formatted(fault.id(), effect));
     }
-    world.happenings().observer().faultEnded(world.nowNanos(), fault.id(), effect);
+    world.events().observer().faultEnded(world.nowNanos(), fault.id(), effect);
   }
 }

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 
 /** Takes power and life from machines and their Engines, and gives it back. */
 public final class PowerFaults {
-  private final World world;
+  private final SimWorld world;
 
   /** Machines whose Engine could not go on. */
   private final TreeSet<String> failed = new TreeSet<>();
 
-  PowerFaults(World world) {
+  PowerFaults(SimWorld world) {
     this.world = world;
   }
 
@@ -44,7 +44,7 @@ public final class PowerFaults {
       machine.powered(false);
       world.wires().crash(name);
       CrashReport lost = machine.disk().crash(mode(losing), world.faults().dice("crash", name));
-      world.story().forget(name);
+      world.log().forget(name);
       failed.remove(name);
       world
           .faults()
@@ -52,7 +52,9 @@ public final class PowerFaults {
       effects.add(
           "%s lost power, %s and %s"
               .formatted(
-                  name, Words.count(lost.lostWrites(), "write"), Words.count(ended, "container")));
+                  name,
+                  EffectText.count(lost.lostWrites(), "write"),
+                  EffectText.count(ended, "container")));
     }
     world.changed();
     return String.join(", ", effects);
@@ -79,7 +81,7 @@ public final class PowerFaults {
     for (String name : names) {
       world
           .machine(name)
-          .tripwire()
+          .crashPoint()
           .set(
               fault.point(),
               fault.nth(),
@@ -121,7 +123,7 @@ public final class PowerFaults {
   private void killed(Machine machine) {
     world.daemons().kill(machine);
     world.wires().kill(machine.hostname());
-    world.story().forget(machine.hostname());
+    world.log().forget(machine.hostname());
   }
 
   /** An Engine cannot go on and ends; containers go on. */
@@ -174,7 +176,7 @@ public final class PowerFaults {
     for (String name : names) {
       Machine machine = world.machine(name);
       world.daemons().kill(machine);
-      String bytes = Words.count(machine.disk().usedBytes(), "byte");
+      String bytes = EffectText.count(machine.disk().usedBytes(), "byte");
       effects.add("%s lost %s".formatted(name, bytes));
       failed.remove(name);
       machine.containers().wipe();
@@ -183,7 +185,7 @@ public final class PowerFaults {
       machine.saved(Optional.empty());
       machine.powered(false);
       world.wires().crash(name);
-      world.story().forget(name);
+      world.log().forget(name);
       world.faults().tell(name + " is replaced by an empty machine");
       world.boot(machine, 0);
     }

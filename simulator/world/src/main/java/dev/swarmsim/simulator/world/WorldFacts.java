@@ -24,10 +24,10 @@ import java.util.Optional;
  * themselves; what the swarm knows is read from the manager that has applied most.
  */
 public final class WorldFacts implements Facts {
-  private final World world;
+  private final SimWorld world;
   private final WorldTargets targets;
 
-  public WorldFacts(World world) {
+  public WorldFacts(SimWorld world) {
     this.world = world;
     this.targets = new WorldTargets(world);
   }
@@ -114,7 +114,7 @@ public final class WorldFacts implements Facts {
   private boolean writes(String name, Manager manager) {
     Configuration group = manager.raft().configuration();
     return leads(manager)
-        && manager.office().isPresent()
+        && manager.leadership().isPresent()
         && reachableFrom(name, membersOf(group)) >= quorum(group.voters().size());
   }
 

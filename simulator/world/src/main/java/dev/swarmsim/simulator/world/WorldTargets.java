@@ -12,9 +12,9 @@ import java.util.Optional;
  * a manager: a step must find its target without a quorum, too.
  */
 final class WorldTargets implements ClusterFacts {
-  private final World world;
+  private final SimWorld world;
 
-  WorldTargets(World world) {
+  WorldTargets(SimWorld world) {
     this.world = world;
   }
 

@@ -2,8 +2,8 @@
  * The simulated swarm: machines, the daemon and containers on each, the network between them, and
  * faults.
  *
- * <p>Start with {@link World}. It owns the virtual clock, the event queue and the machines, and is
- * configured by a {@link WorldPlan}:
+ * <p>Start with {@link SimWorld}. It owns the virtual clock, the event queue and the machines, and
+ * is configured by a {@link WorldPlan}:
  *
  * <pre>
  * World
@@ -44,8 +44,8 @@
  *       {@link Gossip}
  *   <li>faults: {@link Faults}, with a class for each kind, such as {@link PowerFaults} and {@link
  *       DiskFaults}; {@link OngoingFaults} tracks which are active
- *   <li>observing a run: {@link Happenings} passes every event to the {@link Trace} hash, the
- *       checks, the observers and the {@link Storyteller}, which writes the readable log
+ *   <li>observing a run: {@link WorldEvents} passes every event to the {@link Trace} hash, the
+ *       checks, the observers and the {@link RunLogWriter}, which writes the readable log
  *   <li>querying a run: {@link WorldFacts} for the conditions of a scenario, {@link WorldTargets}
  *       for its targets, {@link Inspector} for the full state of a node
  * </ul>

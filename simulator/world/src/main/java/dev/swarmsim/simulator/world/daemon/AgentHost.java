@@ -95,7 +95,7 @@ public final class AgentHost {
         .tasks()
         .listen(
             event -> daemon.process().run(() -> fromContainer(event)),
-            task -> Payloads.of(task, agent));
+            task -> SecretAndConfigFiles.of(task, agent));
     input(new AgentInput.Woken());
   }
 

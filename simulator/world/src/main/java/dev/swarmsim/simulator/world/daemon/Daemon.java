@@ -11,10 +11,10 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
+import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.manager.Office;
-import dev.swarmsim.simulator.world.membership.Enrolment;
 import dev.swarmsim.simulator.world.membership.MembershipContext;
+import dev.swarmsim.simulator.world.membership.SwarmMembership;
 import dev.swarmsim.simulator.world.node.DaemonProcess;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -36,7 +36,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   private final Machine machine;
   private final DaemonProcess process;
   private final ControlGateway gateway;
-  private final Enrolment enrolment;
+  private final SwarmMembership membership;
   private final NodeEngine engine;
   private final EngineHost host;
   private Transport<NodeMessage> transport;
@@ -52,7 +52,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
             world.network().clock(machine.hostname()),
             world.wires().start(machine.hostname()));
     this.gateway = new ControlGateway(this);
-    this.enrolment = new Enrolment(this);
+    this.membership = new SwarmMembership(this);
     this.host = new DaemonEngineHost(this);
     this.engine = new NodeEngine(this, host);
   }
@@ -66,7 +66,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     open();
     process.run(
         () -> {
-          enrolment.resume(lostContainers);
+          membership.resume(lostContainers);
           engine.started();
         });
   }
@@ -87,7 +87,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   }
 
   /** Ends at once, as if killed; its wires are cut by whoever kills it. */
-  void die() {
+  void kill() {
     engine.gone();
     manager.ifPresent(Manager::drop);
     manager = Optional.empty();
@@ -143,8 +143,8 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     return gateway;
   }
 
-  public Enrolment enrolment() {
-    return enrolment;
+  public SwarmMembership membership() {
+    return membership;
   }
 
   @Override
@@ -163,7 +163,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   @Override
   public void startAgent(int lostContainers) {
-    var started = new AgentHost(this, host, enrolment::roleChanged, lostContainers);
+    var started = new AgentHost(this, host, membership::roleChanged, lostContainers);
     agent = Optional.of(started);
     started.start();
   }
@@ -182,7 +182,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   @Override
   public Incumbent leaderSettings() {
     SavedNode saved = machine.saved().orElseThrow();
-    var founding = enrolment.founding();
+    var founding = membership.founding();
     return new Incumbent(
         saved.nodeId(), saved.clusterId(), founding.availability(), founding.beginning());
   }
@@ -215,20 +215,20 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   public void received(String from, NodeMessage message) {
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
-        enrolment.takeSeatFor(envelope);
+        membership.takeSeatFor(envelope);
         manager.ifPresent(member -> member.received(from, envelope));
       }
       case NodeMessage.Swarm(var swarm) -> received(from, swarm);
-      case NodeMessage.Removed(var member) -> enrolment.removed(member);
+      case NodeMessage.Removed(var member) -> membership.removed(member);
     }
   }
 
   private void received(String from, SwarmMessage message) {
     switch (message.getBodyCase()) {
-      case JOIN_REQUEST -> enrolment.askedToJoin(from, message.getJoinRequest());
-      case RAFT_JOIN_REQUEST -> enrolment.askedForSeat(from, message.getRaftJoinRequest());
-      case JOIN_REPLY -> enrolment.joined(message.getJoinReply());
-      case RAFT_JOIN_REPLY -> enrolment.seated(message.getRaftJoinReply());
+      case JOIN_REQUEST -> membership.askedToJoin(from, message.getJoinRequest());
+      case RAFT_JOIN_REQUEST -> membership.askedForSeat(from, message.getRaftJoinRequest());
+      case JOIN_REPLY -> membership.joined(message.getJoinReply());
+      case RAFT_JOIN_REPLY -> membership.seated(message.getRaftJoinReply());
       case SESSION_REQUEST, HEARTBEAT_REQUEST, TASK_STATUS_REQUEST, ASSIGNMENTS_ACK ->
           fromAgent(from, message);
       case SESSION_REPLY, HEARTBEAT_REPLY, ASSIGNMENTS, SESSION_UPDATE, TASK_STATUS_REPLY ->
@@ -240,7 +240,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   }
 
   private void fromAgent(String from, SwarmMessage message) {
-    Optional<Office> office = manager.flatMap(Manager::office).filter(Office::open);
+    Optional<Leadership> office = manager.flatMap(Manager::leadership).filter(Leadership::open);
     if (office.isPresent()) {
       office.get().fromAgent(from, message);
     } else {
@@ -258,7 +258,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   public void unreachable(String peer) {
     manager.ifPresent(member -> member.unreachable(peer));
     agent.ifPresent(running -> running.unreachable(peer));
-    enrolment.unreachable(peer);
+    membership.unreachable(peer);
   }
 
   private boolean elsewhere(String address) {

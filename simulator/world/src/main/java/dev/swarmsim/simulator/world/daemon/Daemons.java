@@ -28,7 +28,7 @@ public final class Daemons {
 
   /** Kills the daemon on a machine, if one runs. The caller closes its connections. */
   public void kill(Machine machine) {
-    on(machine).ifPresent(Daemon::die);
+    on(machine).ifPresent(Daemon::kill);
     running.remove(machine.hostname());
     machine.process(Optional.empty());
   }
@@ -59,7 +59,7 @@ public final class Daemons {
   public List<String> liveManagers() {
     return running.values().stream()
         .filter(daemon -> daemon.machine().up() && daemon.isManager())
-        .filter(daemon -> !daemon.enrolment().isLocked())
+        .filter(daemon -> !daemon.membership().isLocked())
         .map(Daemon::hostname)
         .toList();
   }

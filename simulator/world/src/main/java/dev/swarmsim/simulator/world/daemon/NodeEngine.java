@@ -27,7 +27,7 @@ import dev.swarmsim.simulator.world.engine.NodeExecs;
 import dev.swarmsim.simulator.world.engine.NodeImages;
 import dev.swarmsim.simulator.world.engine.NodeNetworks;
 import dev.swarmsim.simulator.world.engine.NodeVolumes;
-import dev.swarmsim.simulator.world.engine.Turns;
+import dev.swarmsim.simulator.world.engine.OperationQueue;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -45,13 +45,13 @@ final class NodeEngine implements Engine {
   private final NodeExecs execs;
   private final NodeImages images;
   private final NodeVolumes volumes;
-  private final Turns turns;
+  private final OperationQueue turns;
   private final EventLog events;
 
   NodeEngine(Daemon daemon, EngineHost host) {
     this.events = host.events();
     this.daemon = daemon;
-    this.turns = new Turns(host);
+    this.turns = new OperationQueue(host);
     this.networks = new NodeNetworks(host, this::control);
     this.volumes = new NodeVolumes(host);
     this.images = new NodeImages(host, turns);
@@ -91,7 +91,7 @@ final class NodeEngine implements Engine {
 
   /** The daemon ends: whoever waits for an answer will get none. */
   void gone() {
-    turns.gone();
+    turns.close();
   }
 
   @Override
@@ -101,19 +101,19 @@ final class NodeEngine implements Engine {
 
   @Override
   public EngineInfo info() {
-    return NodeInfo.of(daemon);
+    return DaemonInfo.of(daemon);
   }
 
   @Override
   public CompletableFuture<ControlReply> control(ControlRequest request) {
-    if (turns.areOver()) {
+    if (turns.isClosed()) {
       // What the machine holds by now says nothing of an Engine that is no more.
       return CompletableFuture.failedFuture(new EngineLostException(hostname()));
     }
     if (daemon.machine().saved().isEmpty()) {
       return CompletableFuture.failedFuture(Refusals.notInSwarm());
     }
-    if (daemon.enrolment().isLocked()) {
+    if (daemon.membership().isLocked()) {
       return CompletableFuture.failedFuture(Refusals.locked());
     }
     if (!daemon.isManager()) {
@@ -121,12 +121,13 @@ final class NodeEngine implements Engine {
     }
     if (daemon.manager().isEmpty()) {
       return CompletableFuture.failedFuture(
-          daemon.enrolment().awaitsSeat() ? Refusals.managerBeingPrepared() : Refusals.worker());
+          daemon.membership().awaitsSeat() ? Refusals.managerBeingPrepared() : Refusals.worker());
     }
     if (daemon.manager().get().wasRemoved()) {
       return CompletableFuture.failedFuture(Refusals.managerStopped());
     }
-    CompletableFuture<ControlReply> done = turns.take(() -> daemon.gateway().submit(request));
+    CompletableFuture<ControlReply> done =
+        turns.submitAsync(() -> daemon.gateway().submit(request));
     tell(request, done);
     return done;
   }
@@ -161,22 +162,22 @@ final class NodeEngine implements Engine {
 
   @Override
   public CompletableFuture<String> swarmInit(SwarmInit request) {
-    return turns.take(() -> daemon.enrolment().init(request));
+    return turns.submitAsync(() -> daemon.membership().init(request));
   }
 
   @Override
   public CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request) {
-    return turns.take(() -> daemon.enrolment().join(request));
+    return turns.submitAsync(() -> daemon.membership().join(request));
   }
 
   @Override
   public CompletableFuture<Void> swarmUnlock(String key) {
-    return turns.take(() -> daemon.enrolment().unlock(key));
+    return turns.submitAsync(() -> daemon.membership().unlock(key));
   }
 
   @Override
   public CompletableFuture<Void> swarmLeave(boolean force) {
-    return turns.take(() -> daemon.enrolment().leave(force));
+    return turns.submitAsync(() -> daemon.membership().leave(force));
   }
 
   @Override

@@ -219,6 +219,6 @@ final class ContainerEndpoints {
     attributes.put("container", own.container().id());
     attributes.put("name", network.name());
     attributes.put("type", network.driver());
-    host.events().tell("local", "network", action, network.id(), attributes);
+    host.events().publish("local", "network", action, network.id(), attributes);
   }
 }

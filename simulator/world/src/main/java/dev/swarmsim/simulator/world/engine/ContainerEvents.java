@@ -81,7 +81,7 @@ public final class ContainerEvents {
               if (!extra.isEmpty()) {
                 attributes.put(extra, value);
               }
-              host.events().tell("local", "container", action, container.id(), attributes);
+              host.events().publish("local", "container", action, container.id(), attributes);
             });
   }
 }

@@ -54,7 +54,7 @@ public final class EventLog {
     return listeners.size();
   }
 
-  void tell(
+  void publish(
       String scope, String type, String action, String id, SortedMap<String, String> attributes) {
     keep(new Happened.Here(new EngineEvent(clock.nowNanos(), scope, type, action, id, attributes)));
   }

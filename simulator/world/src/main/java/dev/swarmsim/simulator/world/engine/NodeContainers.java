@@ -34,9 +34,10 @@ public final class NodeContainers implements EngineContainers {
   private final ContainerEndpoints endpoints;
   private final OwnContainerEvents events;
   private final ContainerRemoval removal;
-  private final Turns turns;
+  private final OperationQueue turns;
 
-  public NodeContainers(EngineHost host, NodeNetworks networks, NodeVolumes volumes, Turns turns) {
+  public NodeContainers(
+      EngineHost host, NodeNetworks networks, NodeVolumes volumes, OperationQueue turns) {
     this.host = host;
     this.endpoints = new ContainerEndpoints(host, networks, volumes);
     this.events = new OwnContainerEvents(host);
@@ -92,7 +93,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<String> create(ContainerPlan plan) {
-    return turns.take(
+    return turns.submitAsync(
         () -> {
           ContainerPlan named = plan.name().isEmpty() ? plan.named(own().freeName()) : plan;
           checkName(named.name());
@@ -123,7 +124,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Boolean> start(String reference) {
-    return turns.take(
+    return turns.submitAsync(
         () -> {
           OwnContainer container = own(reference, "start");
           return switch (container.container().state()) {
@@ -143,7 +144,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Boolean> stop(String reference, OptionalLong graceNanos) {
-    return turns.take(
+    return turns.submitAsync(
         () -> {
           HostContainer found = containers().find(reference);
           Container before = found.container();
@@ -180,7 +181,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> kill(String reference, String signal) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           Signal sent = Signal.of(signal).orElseThrow(() -> ContainerRefusals.badSignal(signal));
           HostContainer found = containers().find(reference);
@@ -207,7 +208,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> pause(String reference, boolean still) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           HostContainer found = containers().find(reference);
           Container before = found.container();
@@ -225,7 +226,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> remove(String reference, boolean force, boolean volumes) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           removal.remove(containers().find(reference), force, volumes);
           return null;
@@ -234,12 +235,12 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<List<String>> prune(Predicate<Container> chosen) {
-    return turns.takeAtOnce(() -> removal.prune(chosen));
+    return turns.submit(() -> removal.prune(chosen));
   }
 
   @Override
   public CompletableFuture<Integer> end(String reference, Until until) {
-    return turns.take(
+    return turns.submitAsync(
         () -> {
           HostContainer found = containers().find(reference);
           Container now = found.container();
@@ -278,7 +279,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> rename(String reference, String name) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           OwnContainer container = own(reference, "rename");
           checkName(name);
@@ -292,7 +293,7 @@ public final class NodeContainers implements EngineContainers {
   @Override
   public CompletableFuture<Void> update(
       String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> host) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           OwnContainer container = own(reference, "update");
           ContainerPlan plan = container.container().own().orElseThrow();
@@ -317,11 +318,11 @@ public final class NodeContainers implements EngineContainers {
   @Override
   public CompletableFuture<Void> connect(
       String network, String reference, Map<String, Object> endpoint) {
-    return turns.take(() -> endpoints.connect(network, own(reference, "connect"), endpoint));
+    return turns.submitAsync(() -> endpoints.connect(network, own(reference, "connect"), endpoint));
   }
 
   @Override
   public CompletableFuture<Void> disconnect(String network, String reference, boolean force) {
-    return turns.take(() -> endpoints.disconnect(network, own(reference, "disconnect")));
+    return turns.submitAsync(() -> endpoints.disconnect(network, own(reference, "disconnect")));
   }
 }

@@ -30,7 +30,7 @@ public final class NodeExecs implements EngineExecs {
 
   private final EngineHost host;
   private final OwnContainerEvents events;
-  private final Turns turns;
+  private final OperationQueue turns;
   private final TreeMap<String, Entry> entries = new TreeMap<>();
   private final RandomGenerator ids;
   private long started;
@@ -56,7 +56,7 @@ public final class NodeExecs implements EngineExecs {
     }
   }
 
-  public NodeExecs(EngineHost host, Turns turns) {
+  public NodeExecs(EngineHost host, OperationQueue turns) {
     this.host = host;
     this.events = new OwnContainerEvents(host);
     this.turns = turns;
@@ -65,7 +65,7 @@ public final class NodeExecs implements EngineExecs {
 
   @Override
   public CompletableFuture<String> create(String container, ExecPlan plan) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           Container found = running(container).container();
           entries
@@ -122,7 +122,7 @@ public final class NodeExecs implements EngineExecs {
 
   @Override
   public CompletableFuture<Void> start(String id, ExecReader reader) {
-    return turns.takeAtOnce(
+    return turns.submit(
         () -> {
           Entry entry = entry(id);
           if (entry.begun()) {

@@ -27,9 +27,9 @@ public final class NodeImages implements EngineImages {
   private static final long REGISTRY_ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final EngineHost host;
-  private final Turns turns;
+  private final OperationQueue turns;
 
-  public NodeImages(EngineHost host, Turns turns) {
+  public NodeImages(EngineHost host, OperationQueue turns) {
     this.host = host;
     this.turns = turns;
   }
@@ -109,7 +109,7 @@ public final class NodeImages implements EngineImages {
   private ImageInfo pulled(ImageName name, String reference) {
     var attributes = new TreeMap<String, String>();
     attributes.put("name", name.repository());
-    host.events().tell("local", "image", "pull", reference, attributes);
+    host.events().publish("local", "image", "pull", reference, attributes);
     return find(name.tagged()).orElseThrow(() -> ContainerRefusals.noSuchImage(name.tagged()));
   }
 
@@ -126,7 +126,7 @@ public final class NodeImages implements EngineImages {
   }
 
   private <T> CompletableFuture<T> after(long nanos, Supplier<T> what) {
-    return turns.take(() -> host.sleep(nanos).thenApply(slept -> what.get()));
+    return turns.submitAsync(() -> host.sleep(nanos).thenApply(slept -> what.get()));
   }
 
   @Override
@@ -162,7 +162,7 @@ public final class NodeImages implements EngineImages {
   private void tell(String action, String id, String name) {
     var attributes = new TreeMap<String, String>();
     attributes.put("name", name);
-    host.events().tell("local", "image", action, id, attributes);
+    host.events().publish("local", "image", action, id, attributes);
   }
 
   @Override

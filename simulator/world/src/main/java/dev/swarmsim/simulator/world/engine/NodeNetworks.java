@@ -34,7 +34,8 @@ public final class NodeNetworks implements EngineNetworks {
   private final EngineHost host;
   private final Function<ControlRequest, CompletableFuture<ControlReply>> swarm;
 
-  public NodeNetworks(EngineHost host, Function<ControlRequest, CompletableFuture<ControlReply>> swarm) {
+  public NodeNetworks(
+      EngineHost host, Function<ControlRequest, CompletableFuture<ControlReply>> swarm) {
     this.host = host;
     this.swarm = swarm;
   }
@@ -299,7 +300,7 @@ public final class NodeNetworks implements EngineNetworks {
     var attributes = new TreeMap<String, String>();
     attributes.put("name", name);
     attributes.put("type", driver.isEmpty() ? "bridge" : driver);
-    host.events().tell("local", "network", action, id, attributes);
+    host.events().publish("local", "network", action, id, attributes);
   }
 
   private Optional<EngineException> refusal(NetworkInfo own) {

@@ -73,6 +73,6 @@ public final class NodeOverlays {
   private void tell(String action, Network network, SortedMap<String, String> attributes) {
     attributes.put("name", network.getSpec().getAnnotations().getName());
     attributes.put("type", network.getDriverState().getName());
-    host.events().tell("local", "network", action, network.getId(), attributes);
+    host.events().publish("local", "network", action, network.getId(), attributes);
   }
 }

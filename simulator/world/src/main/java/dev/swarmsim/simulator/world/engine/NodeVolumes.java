@@ -82,7 +82,7 @@ public final class NodeVolumes implements EngineVolumes {
   private void tell(String action, String name) {
     var attributes = new TreeMap<String, String>();
     attributes.put("driver", LOCAL);
-    host.events().tell(LOCAL, "volume", action, name, attributes);
+    host.events().publish(LOCAL, "volume", action, name, attributes);
   }
 
   @Override

@@ -25,6 +25,6 @@ final class OwnContainerEvents {
       attributes.put("signal", ContainerEvents.SIGKILL);
     }
     attributes.putAll(more);
-    host.events().tell("local", "container", action, container.id(), attributes);
+    host.events().publish("local", "container", action, container.id(), attributes);
   }
 }

@@ -1,8 +1,10 @@
 /**
- * The Engine operations that are local to one node: containers, execs, images, networks, volumes and events.
- * 
- * <p>Start with {@link NodeContainers}. Operations run through the {@link Turns} and publish events to the {@link EventLog}. {@link EngineHost} is their only view of the daemon.
- * 
+ * The Engine operations that are local to one node: containers, execs, images, networks, volumes
+ * and events.
+ *
+ * <p>Start with {@link NodeContainers}. Operations run through the {@link OperationQueue} and
+ * publish events to the {@link EventLog}. {@link EngineHost} is their only view of the daemon.
+ *
  * <p>State that survives a restart of the daemon is in {@code simulator.host}.
  */
 package dev.swarmsim.simulator.world.engine;

@@ -8,8 +8,8 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.Refusals;
-import dev.swarmsim.simulator.world.node.Calls;
 import dev.swarmsim.simulator.world.node.NodeMessage;
+import dev.swarmsim.simulator.world.node.PendingCalls;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +29,11 @@ public final class ControlGateway {
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ManagerContext daemon;
-  private final Calls<ControlReply> calls;
+  private final PendingCalls<ControlReply> calls;
 
   public ControlGateway(ManagerContext daemon) {
     this.daemon = daemon;
-    this.calls = new Calls<>(daemon.process());
+    this.calls = new PendingCalls<>(daemon.process());
   }
 
   /** Asks; a refusal comes as an {@link EngineException}. */
@@ -64,7 +64,7 @@ public final class ControlGateway {
       calls.fail(number, Refusals.managerBeingPrepared());
       return;
     }
-    Optional<Office> office = manager.get().office();
+    Optional<Leadership> office = manager.get().leadership();
     Optional<String> leader = manager.get().leaderAddress();
     if (office.isPresent()) {
       office.get().request(request, reply -> calls.answer(number, reply));
@@ -90,7 +90,7 @@ public final class ControlGateway {
 
   /** Another manager passed a request on, believing that this one leads. */
   public void forwarded(String from, SwarmMessage.ForwardedRequest forwarded) {
-    Optional<Office> office = daemon.manager().flatMap(Manager::office);
+    Optional<Leadership> office = daemon.manager().flatMap(Manager::leadership);
     if (office.isPresent() && !isMember(from)) {
       // It was taken out of the group and does not know it yet; in Docker its manager has stopped.
       reply(

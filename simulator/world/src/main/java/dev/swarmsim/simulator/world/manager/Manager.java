@@ -25,22 +25,22 @@ import java.util.Optional;
 
 /**
  * The manager in a daemon: a member of the Raft group with its {@link Replica} of the store, and
- * while it leads an {@link Office}.
+ * while it leads an {@link Leadership}.
  */
 public final class Manager implements RaftHost.Application, MemberList {
   private final ManagerContext daemon;
   private final MemberId id;
   private final String group;
   private final RaftHost host;
-  private final Neighbours neighbours;
+  private final PeerTracker neighbours;
   private final Replica replica;
-  private Optional<Office> office = Optional.empty();
+  private Optional<Leadership> leadership = Optional.empty();
   private boolean leaderKnown;
   private boolean wasMember;
   private boolean seated;
   private long leaderlessSinceNanos;
 
-  public Manager(ManagerContext daemon, MemberSeat seat) {
+  public Manager(ManagerContext daemon, OpenedMember seat) {
     this.daemon = daemon;
     this.id = seat.id();
     this.group = seat.group();
@@ -54,13 +54,13 @@ public final class Manager implements RaftHost.Application, MemberList {
             daemon.world().settings().snapshotEvery(),
             cluster -> daemon.machine().updateSaved(saved -> saved.withLockOf(cluster)));
     this.neighbours =
-        new Neighbours(daemon.machine().saved().map(SavedNode::removed).orElse(List.of()));
+        new PeerTracker(daemon.machine().saved().map(SavedNode::removed).orElse(List.of()));
     this.wasMember = seat.raft().configuration().member(id).isPresent();
   }
 
   /** The Raft ids of all members but this one. */
   public List<Long> otherMembers() {
-    return Neighbours.ids(raft().configuration()).stream()
+    return PeerTracker.ids(raft().configuration()).stream()
         .filter(member -> member != id.value())
         .toList();
   }
@@ -68,7 +68,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   private void membershipChanged(Configuration now) {
     wasMember |= now.member(id).isPresent();
     daemon.machine().saveManagers(peers());
-    office.ifPresent(Office::membershipChanged);
+    leadership.ifPresent(Leadership::membershipChanged);
   }
 
   /**
@@ -114,8 +114,8 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   /** The office, while this manager leads and has taken it. */
-  public Optional<Office> office() {
-    return office;
+  public Optional<Leadership> leadership() {
+    return leadership;
   }
 
   /** Where the leader is reached, if one is known. */
@@ -261,8 +261,8 @@ public final class Manager implements RaftHost.Application, MemberList {
         replica.restore(snapshot);
         membershipCommitted(snapshot.configuration());
       }
-      case Effect.Accepted accepted -> office.ifPresent(held -> held.accepted(accepted));
-      case Effect.Refused refused -> office.ifPresent(held -> held.refused(refused));
+      case Effect.Accepted accepted -> leadership.ifPresent(held -> held.accepted(accepted));
+      case Effect.Refused refused -> leadership.ifPresent(held -> held.refused(refused));
       case Effect.RoleChanged changed -> roleChanged(changed);
       case Effect.MembershipChanged(var now) -> membershipChanged(now);
       case Effect.ReadReady ready -> throw new IllegalStateException("nobody asked to read");
@@ -281,7 +281,7 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   @Override
   public boolean passes(NodeFault.Point point) {
-    return daemon.machine().tripwire().passes(point);
+    return daemon.machine().crashPoint().passes(point);
   }
 
   private void roleChanged(Effect.RoleChanged changed) {
@@ -321,11 +321,11 @@ public final class Manager implements RaftHost.Application, MemberList {
       case Entry.Command(var data) -> {
         List<StoreEvent<?>> events = replica.apply(data);
         publishCommit(entry, events);
-        office.ifPresent(held -> held.applied(entry, events));
+        leadership.ifPresent(held -> held.applied(entry, events));
       }
       case Entry.Membership(var committed) -> {
         membershipCommitted(committed);
-        office.ifPresent(held -> held.applied(entry, List.of()));
+        leadership.ifPresent(held -> held.applied(entry, List.of()));
       }
       case Entry.Noop() -> {
         // It only tells the leader what is committed.
@@ -352,20 +352,20 @@ public final class Manager implements RaftHost.Application, MemberList {
   private void takeOfficeWhenReady() {
     boolean ready =
         raft().role() == Effect.Role.LEADER
-            && office.isEmpty()
+            && leadership.isEmpty()
             && raft().log().termAt(raft().appliedIndex()) == raft().term()
             && raft().appliedIndex() == raft().log().lastIndex();
     if (ready) {
-      var taken = new Office(daemon, this);
-      office = Optional.of(taken);
+      var taken = new Leadership(daemon, this);
+      leadership = Optional.of(taken);
       taken.start();
       daemon.world().listener().leaderChanged(daemon.hostname(), leaderAddress());
     }
   }
 
   private void leaveOffice() {
-    Optional<Office> left = office;
-    office = Optional.empty();
-    left.ifPresent(Office::stop);
+    Optional<Leadership> left = leadership;
+    leadership = Optional.empty();
+    left.ifPresent(Leadership::stop);
   }
 }

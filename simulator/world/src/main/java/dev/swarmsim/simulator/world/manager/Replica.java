@@ -10,14 +10,14 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreEvent;
-import dev.swarmsim.simulator.world.node.Transactions;
+import dev.swarmsim.simulator.world.node.TransactionCache;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A manager's copy of the swarm's objects: what its log has made of them, and its snapshots. */
 final class Replica {
-  private final Transactions transactions;
+  private final TransactionCache transactions;
   private final long usualInterval;
   private final Consumer<Cluster> clusterKnown;
   private Store store = new Store();
@@ -32,7 +32,7 @@ final class Replica {
    * @param clusterKnown told of each change of the cluster object
    */
   Replica(
-      Transactions transactions,
+      TransactionCache transactions,
       long snapshotIndex,
       long usualInterval,
       Consumer<Cluster> clusterKnown) {

@@ -1,8 +1,11 @@
 /**
  * How a node creates, joins and leaves a swarm, and how it changes its role.
- * 
- * <p>{@link Enrolment} is the entry point. {@link Founding} is {@code docker swarm init}, {@link Joining} is {@code docker swarm join}. A manager joins in two steps: it presents a token and receives a certificate, then {@link Seating} asks the leader to add it to the Raft group. {@link RelayedJoins} receives both requests on a manager.
- * 
+ *
+ * <p>{@link SwarmMembership} is the entry point. {@link SwarmBootstrap} is {@code docker swarm
+ * init}, {@link JoinClient} is {@code docker swarm join}. A manager joins in two steps: it presents
+ * a token and receives a certificate, then {@link RaftJoin} asks the leader to add it to the Raft
+ * group. {@link JoinProxy} receives both requests on a manager.
+ *
  * <p>The leader's decision about a join is in {@code scheduler.leader}.
  */
 package dev.swarmsim.simulator.world.membership;

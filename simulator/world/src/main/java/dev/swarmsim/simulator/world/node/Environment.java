@@ -35,7 +35,7 @@ public interface Environment extends VirtualClock {
   List<LoopFactory> loops();
 
   /** Returns the cache of parsed log entries that all managers share. */
-  Transactions transactions();
+  TransactionCache transactions();
 
   RaftGroups groups();
 

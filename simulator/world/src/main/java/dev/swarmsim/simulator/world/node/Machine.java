@@ -26,7 +26,7 @@ public final class Machine {
   private Optional<SavedNode> saved = Optional.empty();
   private Optional<AgentState> agentState = Optional.empty();
   private final LocalNetworks networks;
-  private final Tripwire tripwire = new Tripwire();
+  private final CrashPointTrigger crashPoint = new CrashPointTrigger();
   private boolean powered;
   private int swarmsBegun;
   private String advertised = "";
@@ -69,7 +69,7 @@ public final class Machine {
   }
 
   /** Dice for something that it does in a swarm; those of each swarm that it began are others. */
-  public RandomGenerator dice(RandomStreams streams, String purpose, String... names) {
+  public RandomGenerator random(RandomStreams streams, String purpose, String... names) {
     List<String> all = new ArrayList<>(List.of(hostname()));
     all.addAll(List.of(names));
     if (swarmsBegun > 1) {
@@ -120,8 +120,8 @@ public final class Machine {
   }
 
   /** What waits for its manager to come to a point. */
-  public Tripwire tripwire() {
-    return tripwire;
+  public CrashPointTrigger crashPoint() {
+    return crashPoint;
   }
 
   /** Returns the daemon process; empty while none runs. */

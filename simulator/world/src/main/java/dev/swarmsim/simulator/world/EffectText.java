@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What faults have done, in words. */
-final class Words {
-  private Words() {}
+final class EffectText {
+  private EffectText() {}
 
   /** {@code 1 link}, {@code 2 links}. */
   static String count(long number, String thing) {

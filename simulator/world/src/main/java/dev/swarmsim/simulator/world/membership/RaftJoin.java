@@ -10,8 +10,8 @@ import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.manager.MemberSeat;
-import dev.swarmsim.simulator.world.manager.Seats;
+import dev.swarmsim.simulator.world.manager.MemberOpener;
+import dev.swarmsim.simulator.world.manager.OpenedMember;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * may need it; so the node goes on asking until it knows that it is, and moves if a later leader
  * gives it another seat.
  */
-final class Seating {
+final class RaftJoin {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -35,16 +35,16 @@ final class Seating {
   private static final long ROLE_CHANGE_NANOS = TimeUnit.SECONDS.toNanos(32);
 
   private final MembershipContext daemon;
-  private final Seats seats;
+  private final MemberOpener seats;
   private boolean wanted;
   private int tries;
 
   /** When a removed manager stops waiting to hear that it is a worker. */
   private Optional<EventQueue.Scheduled> secondWish = Optional.empty();
 
-  Seating(MembershipContext daemon) {
+  RaftJoin(MembershipContext daemon) {
     this.daemon = daemon;
-    this.seats = new Seats(daemon);
+    this.seats = new MemberOpener(daemon);
   }
 
   /** Whether the node still waits for its seat. */
@@ -161,7 +161,7 @@ final class Seating {
 
   /** A log that cannot be read ends the Engine: a manager that guesses would be worse than none. */
   private void resume(MemberId id, String group) {
-    MemberSeat seat;
+    OpenedMember seat;
     try {
       seat = seats.resume(id, group);
     } catch (CorruptLogException | DiskException e) {
@@ -201,7 +201,7 @@ final class Seating {
     return new Member(id, daemon.machine().address(), self.nodeId());
   }
 
-  private void manage(MemberSeat seat) {
+  private void manage(OpenedMember seat) {
     var manager = new Manager(daemon, seat);
     daemon.setManager(Optional.of(manager));
     manager.start();

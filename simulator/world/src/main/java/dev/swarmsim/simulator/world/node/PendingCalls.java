@@ -12,12 +12,12 @@ import java.util.function.Supplier;
  *
  * @param <T> the answer
  */
-public final class Calls<T> {
+public final class PendingCalls<T> {
   private final DaemonProcess process;
   private final TreeMap<Long, CompletableFuture<T>> waiting = new TreeMap<>();
   private long last;
 
-  public Calls(DaemonProcess process) {
+  public PendingCalls(DaemonProcess process) {
     this.process = process;
     this.last = process.nowNanos();
   }

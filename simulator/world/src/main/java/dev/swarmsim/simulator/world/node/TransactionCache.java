@@ -11,7 +11,7 @@ import java.util.Map;
  * entries, and one that returns applies all of its log again; what they mean is immutable, so they
  * may share it.
  */
-public final class Transactions {
+public final class TransactionCache {
   private static final int KEPT = 20_000;
 
   /** Looked up only, never iterated. */

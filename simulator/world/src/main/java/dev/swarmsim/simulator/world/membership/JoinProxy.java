@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.world.membership;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.engine.Refusals;
+import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
-import dev.swarmsim.simulator.world.manager.Office;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Joins that reach a manager: the leader handles them, another manager passes them on and hands the
  * answer back (SwarmKit's raft proxy).
  */
-final class RelayedJoins {
+final class JoinProxy {
   private record Origin(String from, long request) {}
 
   private static final long OTHERS = 1L << 62;
@@ -23,7 +23,7 @@ final class RelayedJoins {
   private final TreeMap<Long, Origin> underWay = new TreeMap<>();
   private long last;
 
-  RelayedJoins(ManagerContext daemon) {
+  JoinProxy(ManagerContext daemon) {
     this.daemon = daemon;
     // They stay apart from the numbers of the node's own joins.
     this.last = OTHERS + daemon.nowNanos();
@@ -31,7 +31,7 @@ final class RelayedJoins {
 
   void join(String from, SwarmMessage.JoinRequest request) {
     Optional<Manager> manager = daemon.manager();
-    Optional<Office> office = manager.flatMap(Manager::office);
+    Optional<Leadership> office = manager.flatMap(Manager::leadership);
     Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
     if (office.isPresent()) {
       office.get().join(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
@@ -73,7 +73,7 @@ final class RelayedJoins {
 
   void seat(String from, SwarmMessage.RaftJoinRequest request) {
     Optional<Manager> manager = daemon.manager();
-    Optional<Office> office = manager.flatMap(Manager::office);
+    Optional<Leadership> office = manager.flatMap(Manager::leadership);
     Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
     if (office.isPresent()) {
       office.get().raftJoin(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));

@@ -11,12 +11,12 @@ import java.util.function.Supplier;
  * What a daemon is asked to do: it does it when it is its turn, so that a paused one does nothing,
  * and whoever still waits when it ends gets no answer.
  */
-public final class Turns {
+public final class OperationQueue {
   private final EngineHost host;
   private final List<CompletableFuture<?>> open = new ArrayList<>();
   private boolean over;
 
-  public Turns(EngineHost host) {
+  public OperationQueue(EngineHost host) {
     this.host = host;
   }
 
@@ -24,7 +24,7 @@ public final class Turns {
    * Completes as the operation does, which may throw its refusal; exceptionally if the daemon ends
    * before, or has ended.
    */
-  public <T> CompletableFuture<T> take(Supplier<CompletableFuture<T>> operation) {
+  public <T> CompletableFuture<T> submitAsync(Supplier<CompletableFuture<T>> operation) {
     if (over) {
       return CompletableFuture.failedFuture(new EngineLostException(host.hostname()));
     }
@@ -36,8 +36,8 @@ public final class Turns {
   }
 
   /** The same of an operation that takes no time. */
-  <T> CompletableFuture<T> takeAtOnce(Supplier<T> operation) {
-    return take(() -> CompletableFuture.completedFuture(operation.get()));
+  <T> CompletableFuture<T> submit(Supplier<T> operation) {
+    return submitAsync(() -> CompletableFuture.completedFuture(operation.get()));
   }
 
   private static <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> operation) {
@@ -61,12 +61,12 @@ public final class Turns {
   }
 
   /** Whether the daemon has ended. */
-  public boolean areOver() {
+  public boolean isClosed() {
     return over;
   }
 
   /** The daemon ends. */
-  public void gone() {
+  public void close() {
     over = true;
     List<CompletableFuture<?>> waiting = List.copyOf(open);
     open.clear();

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a daemon says of itself and its swarm, as {@code docker info} asks it. */
-final class NodeInfo {
-  private NodeInfo() {}
+final class DaemonInfo {
+  private DaemonInfo() {}
 
   static EngineInfo of(Daemon daemon) {
-    return daemon.enrolment().isLocked() ? locked(daemon) : open(daemon);
+    return daemon.membership().isLocked() ? locked(daemon) : open(daemon);
   }
 
   private static EngineInfo open(Daemon daemon) {
@@ -46,7 +46,7 @@ final class NodeInfo {
     if (daemon.machine().saved().isEmpty()) {
       return "inactive";
     }
-    return daemon.enrolment().isActive() ? "active" : "pending";
+    return daemon.membership().isActive() ? "active" : "pending";
   }
 
   /** The managers at the addresses that they advertise: docker tells others to join there. */

@@ -27,7 +27,7 @@ import dev.swarmsim.simulator.world.node.MachineState;
 import dev.swarmsim.simulator.world.node.Machines;
 import dev.swarmsim.simulator.world.node.RaftGroups;
 import dev.swarmsim.simulator.world.node.SavedNode;
-import dev.swarmsim.simulator.world.node.Transactions;
+import dev.swarmsim.simulator.world.node.TransactionCache;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +35,12 @@ import java.util.random.RandomGenerator;
 
 /**
  * Everything there is: machines, the network between them, one clock and one queue of events. What
- * happens in it is told to its {@link Happenings}.
+ * happens in it is told to its {@link WorldEvents}.
  */
-public final class World implements Connectivity, Environment {
+public class SimWorld implements Connectivity, Environment {
   private final EventQueue queue = new EventQueue();
   private final Machines machines = new Machines();
-  private final Transactions transactions = new Transactions();
+  private final TransactionCache transactions = new TransactionCache();
   private final RandomStreams streams;
   private final RaftGroups groups;
   private final Daemons daemons = new Daemons();
@@ -51,13 +51,14 @@ public final class World implements Connectivity, Environment {
   private final boolean datagrams;
   private final MemberFactory members;
   private final List<LoopFactory> loops;
-  private final Happenings happenings;
+  private final WorldEvents events;
   private final Faults faults;
   private final Mesh mesh;
   private final List<String> names;
   private Throwable failure;
 
-  private World(WorldPlan plan, Checks checks) {
+  @SuppressWarnings("this-escape") // Its parts only keep the reference.
+  SimWorld(WorldPlan plan, Checks checks) {
     this.streams = new RandomStreams(plan.seed());
     this.groups = new RaftGroups(streams.stream("member-ids"));
     this.settings = plan.settings();
@@ -67,7 +68,7 @@ public final class World implements Connectivity, Environment {
     network.usualDelay(plan.delay()::draw);
     this.datagrams = plan.datagrams().isPresent();
     this.wires = plan.wires(network);
-    this.happenings = new Happenings(this, checks);
+    this.events = new WorldEvents(this, checks);
     this.names = plan.nodes().stream().map(NodePlan::name).toList();
     this.faults = new Faults(this);
     this.gossip = new Gossip(machines, network, this);
@@ -77,7 +78,7 @@ public final class World implements Connectivity, Environment {
       long drift = plan.clocks().drift(streams.stream("clock", node.name()));
       network.clock(node.name()).drift(drift);
     }
-    network.onDelivery((timeNanos, from, to, bytes) -> happenings.delivered(timeNanos, from, to));
+    network.onDelivery((timeNanos, from, to, bytes) -> events.delivered(timeNanos, from, to));
   }
 
   /**
@@ -85,13 +86,13 @@ public final class World implements Connectivity, Environment {
    *
    * @param checks told what happens, as it happens
    */
-  public static World create(WorldPlan plan, Checks checks) {
-    return new World(plan, checks);
+  public static SimWorld create(WorldPlan plan, Checks checks) {
+    return new SimWorld(plan, checks);
   }
 
   /** Has somebody told what happens from now on, instead of who was told before. */
   public void observedBy(WorldObserver observer) {
-    happenings.observedBy(observer);
+    events.observedBy(observer);
   }
 
   /** Switches every machine on. */
@@ -100,7 +101,7 @@ public final class World implements Connectivity, Environment {
       boot(machine(name), 0);
     }
     gossip.look();
-    happenings.observer().machinesChanged();
+    events.observer().machinesChanged();
   }
 
   /**
@@ -153,7 +154,7 @@ public final class World implements Connectivity, Environment {
   }
 
   @Override
-  public Transactions transactions() {
+  public TransactionCache transactions() {
     return transactions;
   }
 
@@ -170,7 +171,7 @@ public final class World implements Connectivity, Environment {
 
   @Override
   public DaemonListener listener() {
-    return happenings;
+    return events;
   }
 
   @Override
@@ -187,19 +188,19 @@ public final class World implements Connectivity, Environment {
     return daemons.on(machine(name));
   }
 
-  Storyteller story() {
-    return happenings.story();
+  RunLogWriter log() {
+    return events.log();
   }
 
   /** Told what happens, by the parts it happens in. */
-  Happenings happenings() {
-    return happenings;
+  WorldEvents events() {
+    return events;
   }
 
   @Override
   public void changed() {
     gossip.look();
-    happenings.changed(this);
+    events.changed(this);
   }
 
   @Override
@@ -220,7 +221,7 @@ public final class World implements Connectivity, Environment {
 
   /** The rolling hash of everything that has happened. */
   public Trace trace() {
-    return happenings.trace();
+    return events.trace();
   }
 
   /** The names of all machines, in the order of the plan. */

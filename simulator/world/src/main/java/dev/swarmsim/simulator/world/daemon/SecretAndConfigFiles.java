@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The secrets and configs of a task as files: texts by path. */
-final class Payloads {
+final class SecretAndConfigFiles {
   private static final String SECRETS = "/run/secrets/";
 
-  private Payloads() {}
+  private SecretAndConfigFiles() {}
 
   /** Those that an agent has got for a task. */
   static Map<String, String> of(Task task, Agent agent) {

@@ -17,20 +17,20 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Opens a member's log on its machine's disk, in each of the ways a member can begin. */
-public final class Seats {
+public final class MemberOpener {
   private final NodeContext daemon;
 
-  public Seats(NodeContext daemon) {
+  public MemberOpener(NodeContext daemon) {
     this.daemon = daemon;
   }
 
   /** The first member of a new group. */
-  public MemberSeat found(MemberId id, String group, Member self) {
+  public OpenedMember found(MemberId id, String group, Member self) {
     return open(id, group, state -> DurableState.founding(Configuration.of(List.of(self))));
   }
 
   /** A member that continues from its disk, or one that waits to be told everything. */
-  public MemberSeat resume(MemberId id, String group) {
+  public OpenedMember resume(MemberId id, String group) {
     return open(id, group, state -> state);
   }
 
@@ -42,7 +42,7 @@ public final class Seats {
    * @param applied what it has applied until now; 0 if it did not run. Its log may not say yet that
    *     the last of this is committed
    */
-  public MemberSeat forceAlone(MemberId id, String group, Member self, long applied) {
+  public OpenedMember forceAlone(MemberId id, String group, Member self, long applied) {
     return open(id, group, state -> alone(state, self, applied));
   }
 
@@ -75,7 +75,7 @@ public final class Seats {
     DurableState from(DurableState onDisk);
   }
 
-  private MemberSeat open(MemberId id, String group, Begin begin) {
+  private OpenedMember open(MemberId id, String group, Begin begin) {
     String directory = "raft-" + id;
     WriteAheadLog.Opened opened =
         WriteAheadLog.open(daemon.machine().disk(), directory, WriteAheadLog.Options.DEFAULT);
@@ -100,6 +100,6 @@ public final class Seats {
         .listener()
         .memberStarted(
             new MemberStart(daemon.world().nowNanos(), daemon.hostname(), id, group, state));
-    return new MemberSeat(id, group, raft, opened.log());
+    return new OpenedMember(id, group, raft, opened.log());
   }
 }

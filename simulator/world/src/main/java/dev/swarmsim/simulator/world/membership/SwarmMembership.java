@@ -18,20 +18,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node's belonging to a swarm: what it is between {@link Founding} or {@link Joining} and its
- * leaving, over restarts, promotions and locks.
+ * A node's belonging to a swarm: what it is between {@link SwarmBootstrap} or {@link JoinClient}
+ * and its leaving, over restarts, promotions and locks.
  */
-public final class Enrolment {
+public final class SwarmMembership {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** How long Docker takes to wind up a node's components (recorded: from 0.8 s). */
   private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(800);
 
   private final MembershipContext daemon;
-  private final Seating seating;
-  private final Founding founding;
-  private final Joining joining;
-  private final RelayedJoins relayed;
+  private final RaftJoin seating;
+  private final SwarmBootstrap founding;
+  private final JoinClient joining;
+  private final JoinProxy relayed;
   private boolean locked;
 
   /** Whether the daemon found itself in a swarm when it started. */
@@ -40,16 +40,16 @@ public final class Enrolment {
   /** With what exit code containers were found, for the agent that starts when it is unlocked. */
   private int lostContainers;
 
-  public Enrolment(MembershipContext daemon) {
+  public SwarmMembership(MembershipContext daemon) {
     this.daemon = daemon;
-    this.seating = new Seating(daemon);
-    this.founding = new Founding(daemon, seating, this::leaveForGood);
-    this.joining = new Joining(daemon, seating);
-    this.relayed = new RelayedJoins(daemon);
+    this.seating = new RaftJoin(daemon);
+    this.founding = new SwarmBootstrap(daemon, seating, this::leaveForGood);
+    this.joining = new JoinClient(daemon, seating);
+    this.relayed = new JoinProxy(daemon);
   }
 
   /** How the swarm was begun here, if it was. */
-  public Founding founding() {
+  public SwarmBootstrap founding() {
     return founding;
   }
 
@@ -175,7 +175,7 @@ public final class Enrolment {
 
   public CompletableFuture<Void> leave(boolean force) {
     Optional<EngineException> refusal =
-        Departure.refusal(daemon, locked)
+        LeaveRules.refusal(daemon, locked)
             .filter(why -> !force || daemon.machine().saved().isEmpty());
     if (refusal.isPresent()) {
       return CompletableFuture.failedFuture(refusal.get());

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * One term of office of a leading manager: hosts the {@link Leader} with its loops and the {@link
  * Dispatcher}, hands their wishes to Raft and their answers to whoever asked.
  */
-public final class Office {
+public final class Leadership {
   /** How long a wish waits that Raft cannot take just now. */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -76,12 +76,12 @@ public final class Office {
 
   private record Placed(Wish wish, LogPosition position) {}
 
-  Office(ManagerContext daemon, Manager manager) {
+  Leadership(ManagerContext daemon, Manager manager) {
     this.daemon = daemon;
     this.manager = manager;
     this.term = manager.raft().term();
     this.timer = new DeadlineTimer(daemon.process(), this::wake);
-    var dice = daemon.machine().dice(daemon.world().streams(), "office", Long.toString(term));
+    var dice = daemon.machine().random(daemon.world().streams(), "office", Long.toString(term));
     var loops = new ArrayList<LoopFactory>();
     loops.add(
         (transactor, random) -> {

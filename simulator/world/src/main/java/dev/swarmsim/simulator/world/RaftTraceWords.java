@@ -6,8 +6,8 @@ import dev.swarmsim.raft.Input;
  * Words for what happens to a Raft member, as the trace hash takes them. They are data in stored
  * traces: they stay as they are when a class gets another name.
  */
-final class TraceWords {
-  private TraceWords() {}
+final class RaftTraceWords {
+  private RaftTraceWords() {}
 
   static String of(Input input) {
     return switch (input) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Tells what matters of what happens, in a person's words. */
-final class Storyteller {
+final class RunLogWriter {
   private final Listener listener;
   private final TreeMap<String, Effect.Role> roles = new TreeMap<>();
 
@@ -25,7 +25,7 @@ final class Storyteller {
     void told(long timeNanos, Topic topic, String node, String text);
   }
 
-  Storyteller(Listener listener) {
+  RunLogWriter(Listener listener) {
     this.listener = listener;
   }
 
@@ -158,7 +158,7 @@ final class Storyteller {
   private static String nodeName(Task task, StoreView store) {
     return store
         .get(ObjectKind.NODE, task.getNodeId())
-        .map(Storyteller::hostname)
+        .map(RunLogWriter::hostname)
         .orElse(task.getNodeId());
   }
 

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * What a manager knows of the members beside their list: from where each was last heard, who cannot
  * be reached, and who was one for certain.
  */
-final class Neighbours {
+final class PeerTracker {
   /** Looked up at every message. */
   private final Map<MemberId, String> addresses = new LinkedHashMap<>();
 
@@ -22,7 +22,7 @@ final class Neighbours {
   /**
    * @param removed Raft ids that were members before the daemon started, and no longer then
    */
-  Neighbours(List<Long> removed) {
+  PeerTracker(List<Long> removed) {
     known = new TreeSet<>(removed);
   }
 

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The beginning of a swarm on this node, or its new beginning with this node alone. */
-public final class Founding {
+public final class SwarmBootstrap {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int LEAST_PORT = 1024;
   private static final int LAST_PORT = 49_151;
@@ -33,11 +33,11 @@ public final class Founding {
   private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
   private final MembershipContext daemon;
-  private final Seating seating;
+  private final RaftJoin seating;
   private final Runnable leave;
   private SwarmInit request = SwarmInit.DEFAULT;
 
-  Founding(MembershipContext daemon, Seating seating, Runnable leave) {
+  SwarmBootstrap(MembershipContext daemon, RaftJoin seating, Runnable leave) {
     this.leave = leave;
     this.daemon = daemon;
     this.seating = seating;
@@ -126,7 +126,7 @@ public final class Founding {
 
   private void found() {
     daemon.machine().beginsSwarm();
-    var dice = daemon.machine().dice(daemon.world().streams(), "init");
+    var dice = daemon.machine().random(daemon.world().streams(), "init");
     MemberId id = daemon.world().groups().newMemberId();
     String group = daemon.world().groups().begin(id);
     String nodeId = Ids.next(dice);
@@ -167,7 +167,7 @@ public final class Founding {
 
   private void lookForOffice(CompletableFuture<String> done, long deadlineNanos) {
     boolean there =
-        daemon.manager().flatMap(Manager::office).isPresent()
+        daemon.manager().flatMap(Manager::leadership).isPresent()
             && daemon.manager().get().store().get(ObjectKind.NODE, daemon.nodeId()).isPresent();
     if (there) {
       done.complete(daemon.nodeId());

@@ -9,4 +9,4 @@ import dev.swarmsim.raft.storage.WriteAheadLog;
  *
  * @param group names the Raft group
  */
-public record MemberSeat(MemberId id, String group, RaftNode raft, WriteAheadLog log) {}
+public record OpenedMember(MemberId id, String group, RaftNode raft, WriteAheadLog log) {}

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.scenario.NodeFault;
 import java.util.Optional;
 
 /** Waits on one machine for its manager to come to a point of its code for the n-th time. */
-public final class Tripwire {
+public final class CrashPointTrigger {
   private record Wire(NodeFault.Point point, int nth, Runnable trips) {}
 
   private Optional<Wire> wire = Optional.empty();

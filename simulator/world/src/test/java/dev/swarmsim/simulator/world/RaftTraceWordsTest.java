@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class TraceWordsTest {
+class RaftTraceWordsTest {
   /** The words are data in stored traces. If this fails, change the program back, not the test. */
   @Test
   void inputsOfRaftHaveFixedWords() {
@@ -39,6 +39,6 @@ class TraceWordsTest {
             "ForgetLeader",
             "SnapshotTaken",
             "Unreachable"),
-        inputs.map(TraceWords::of).toList());
+        inputs.map(RaftTraceWords::of).toList());
   }
 }

@@ -8,9 +8,9 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.node.Calls;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeMessage;
+import dev.swarmsim.simulator.world.node.PendingCalls;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A node's way into a swarm that is there: it shows a token and gets what the token is good for.
  */
-final class Joining {
+final class JoinClient {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   /** A join that cannot work is tried for this long before its refusal is told (recorded: 10 s). */
@@ -28,13 +28,13 @@ final class Joining {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final MembershipContext daemon;
-  private final Seating seating;
-  private final Calls<SwarmMessage.JoinReply> calls;
+  private final RaftJoin seating;
+  private final PendingCalls<SwarmMessage.JoinReply> calls;
 
-  Joining(MembershipContext daemon, Seating seating) {
+  JoinClient(MembershipContext daemon, RaftJoin seating) {
     this.daemon = daemon;
     this.seating = seating;
-    this.calls = new Calls<>(daemon.process());
+    this.calls = new PendingCalls<>(daemon.process());
   }
 
   /**

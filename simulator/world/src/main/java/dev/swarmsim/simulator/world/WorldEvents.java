@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What happens in a world, as it happens: told to its trace, to its checks and to its observer. */
-final class Happenings implements DaemonListener {
+final class WorldEvents implements DaemonListener {
   private final Trace trace = new Trace();
 
   private final VirtualClock clock;
   private final Checks checks;
-  private final Storyteller story;
+  private final RunLogWriter log;
   private WorldObserver observer = new WorldObserver() {};
 
-  Happenings(VirtualClock clock, Checks checks) {
+  WorldEvents(VirtualClock clock, Checks checks) {
     this.clock = clock;
     this.checks = checks;
-    this.story =
-        new Storyteller((time, topic, node, text) -> observer.told(time, topic, node, text));
+    this.log =
+        new RunLogWriter((time, topic, node, text) -> observer.told(time, topic, node, text));
   }
 
   Trace trace() {
@@ -42,8 +42,8 @@ final class Happenings implements DaemonListener {
     return observer;
   }
 
-  Storyteller story() {
-    return story;
+  RunLogWriter log() {
+    return log;
   }
 
   /** A flush of messages arrived. Not its bytes: a wire without bytes leaves the same trace. */
@@ -65,13 +65,13 @@ final class Happenings implements DaemonListener {
     trace.record(
         step.timeNanos(),
         step.node(),
-        TraceWords.of(step.input()),
+        RaftTraceWords.of(step.input()),
         raft.term() * 31 + raft.log().lastIndex());
     checks.stepped(step);
     observer.stepped(step);
     step.roleChange()
         .ifPresent(
-            changed -> story.roleChanged(step.timeNanos(), step.node(), changed, leader.get()));
+            changed -> log.roleChanged(step.timeNanos(), step.node(), changed, leader.get()));
   }
 
   @Override
@@ -84,7 +84,7 @@ final class Happenings implements DaemonListener {
     trace.record(commit.timeNanos(), commit.node(), "commits", commit.index());
     checks.committed(group, commit);
     observer.committed(commit);
-    story.committed(commit.timeNanos(), commit.events(), commit.store());
+    log.committed(commit.timeNanos(), commit.events(), commit.store());
   }
 
   @Override

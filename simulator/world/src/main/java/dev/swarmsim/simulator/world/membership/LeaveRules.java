@@ -7,8 +7,8 @@ import dev.swarmsim.simulator.world.manager.ManagerContext;
 import java.util.Optional;
 
 /** Whether a node may leave its swarm without force, as Docker's Engine sees it. */
-final class Departure {
-  private Departure() {}
+final class LeaveRules {
+  private LeaveRules() {}
 
   /** Why it may not; empty if it may. */
   static Optional<EngineException> refusal(ManagerContext daemon, boolean locked) {
@@ -18,7 +18,7 @@ final class Departure {
     if (locked) {
       return Optional.of(Refusals.lockedLeaves());
     }
-    return daemon.manager().map(Departure::refusal);
+    return daemon.manager().map(LeaveRules::refusal);
   }
 
   /** Moby's {@code isLastManager} and {@code removingManagerCausesLossOfQuorum}, in that order. */

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.world;
 
 /** From one machine to another, one way. */
-public record Link(String from, String to) implements Comparable<Link> {
+public record DirectedLink(String from, String to) implements Comparable<DirectedLink> {
   @Override
-  public int compareTo(Link other) {
+  public int compareTo(DirectedLink other) {
     int byFrom = from.compareTo(other.from);
     return byFrom != 0 ? byFrom : to.compareTo(other.to);
   }
