@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
+import dev.swarmsim.simulator.run.Failure;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,7 +39,12 @@ public final class Tally {
    * @param runs how many there are
    * @param quickest the one of them with the fewest events
    */
-  public record Group(String signature, long runs, RunRecord quickest) {}
+  public record Group(String signature, long runs, RunRecord quickest) {
+    /** Returns the kind of failure for display; the signature keeps the first wording. */
+    public String summary() {
+      return quickest.failure().map(Failure::summary).orElse(signature);
+    }
+  }
 
   /** Adds a run. */
   public void add(RunRecord run) {

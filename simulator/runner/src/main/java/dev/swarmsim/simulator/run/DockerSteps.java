@@ -125,7 +125,7 @@ final class DockerSteps {
       if (result.exitCode() == 0) {
         return Optional.of("it was to be refused with \"" + text + "\", and succeeded");
       }
-      if (!printed.contains(text)) {
+      if (!contains(printed, text)) {
         return Optional.of(
             "it was to be refused with \"%s\", and printed: %s".formatted(text, brief(printed)));
       }
@@ -137,16 +137,21 @@ final class DockerSteps {
           "exit code %d instead of %d: %s".formatted(result.exitCode(), wanted, brief(printed)));
     }
     for (String text : step.shows()) {
-      if (!printed.contains(text)) {
+      if (!contains(printed, text)) {
         return Optional.of("it does not show \"%s\": %s".formatted(text, brief(printed)));
       }
     }
     for (String text : step.lacks()) {
-      if (printed.contains(text)) {
+      if (contains(printed, text)) {
         return Optional.of("it shows \"%s\": %s".formatted(text, brief(printed)));
       }
     }
     return Optional.empty();
+  }
+
+  /** Also matches the first wording of the simulator's own sentences, which scenarios may quote. */
+  private static boolean contains(String printed, String text) {
+    return printed.contains(text) || Phrase.inTrace(printed).contains(text);
   }
 
   private static String brief(String printed) {

@@ -23,14 +23,22 @@ public record Failure(String check, long timeNanos, String text, String signatur
 
   /** A failure whose signature is made from what it says. */
   public static Failure of(String check, long timeNanos, String text) {
-    String all = text.isEmpty() ? check : check + ": " + text.lines().findFirst().orElse("");
-    String nameless = MACHINE.matcher(ID.matcher(all).replaceAll("ID")).replaceAll("NODE");
+    return new Failure(check, timeNanos, text, masked(FirstWording.of(headline(check, text))));
+  }
+
+  /** Returns the kind of failure for display: like the signature, but in the current wording. */
+  public String summary() {
+    return masked(headline(check, text));
+  }
+
+  private static String headline(String check, String text) {
+    return text.isEmpty() ? check : check + ": " + text.lines().findFirst().orElse("");
+  }
+
+  private static String masked(String headline) {
+    String nameless = MACHINE.matcher(ID.matcher(headline).replaceAll("ID")).replaceAll("NODE");
     String timeless = DURATION.matcher(nameless).replaceAll("TIME");
     String plain = NUMBER.matcher(MACHINES.matcher(timeless).replaceAll("NODE")).replaceAll("#");
-    return new Failure(
-        check,
-        timeNanos,
-        text,
-        plain.length() <= LONGEST_SIGNATURE ? plain : plain.substring(0, LONGEST_SIGNATURE));
+    return plain.substring(0, Math.min(plain.length(), LONGEST_SIGNATURE));
   }
 }

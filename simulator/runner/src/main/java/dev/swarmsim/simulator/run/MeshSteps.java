@@ -55,12 +55,12 @@ final class MeshSteps {
     answers.forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, "", line));
     String told = String.join("; ", answers);
     for (String text : shows) {
-      if (!told.contains(text)) {
+      if (!FirstWording.contains(told, text)) {
         return Optional.of("no answer shows \"%s\": %s".formatted(text, told));
       }
     }
     for (String text : lacks) {
-      if (told.contains(text)) {
+      if (FirstWording.contains(told, text)) {
         return Optional.of("an answer shows \"%s\": %s".formatted(text, told));
       }
     }

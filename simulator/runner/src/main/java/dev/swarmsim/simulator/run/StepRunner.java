@@ -153,7 +153,7 @@ final class StepRunner {
     }
     String told = String.join("\n", lines);
     return question.shows().stream()
-        .filter(text -> !told.contains(text))
+        .filter(text -> !FirstWording.contains(told, text))
         .findFirst()
         .map(text -> "it does not show \"%s\": %s".formatted(text, told));
   }
