@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.time.EventQueue;
 
-/** One thing that is to come. Set anew, it takes the place of what was to come before. */
+/** Timer with at most one pending action; scheduling another cancels the previous one. */
 final class Alarm {
   private final Ground ground;
   private EventQueue.Scheduled next;

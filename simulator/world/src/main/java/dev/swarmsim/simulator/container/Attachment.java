@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Somebody at a container's own process, who may have come before its start: reads all that it
- * prints from then on, and sends it lines.
+ * A client attached to a container's main process ({@code docker attach}). It receives all later
+ * output and can write to standard input. It may attach before the container starts.
  */
 final class Attachment implements LineTaker {
   private final Processes processes;
@@ -27,13 +27,13 @@ final class Attachment implements LineTaker {
     this.printed = processes.walk().map(Shell::printedCount).orElse(0L);
   }
 
-  /** The process begins anew. */
+  /** Resets the output position when the process starts or restarts. */
   void begin() {
     printed = 0;
     step();
   }
 
-  /** Reads what it has printed by now. */
+  /** Forwards new output to the client and schedules the next read. */
   void step() {
     Optional<Shell> shell = over ? Optional.empty() : processes.walk();
     if (shell.isEmpty()) {
@@ -71,7 +71,7 @@ final class Attachment implements LineTaker {
     return over;
   }
 
-  /** The process ends. */
+  /** Forwards the remaining output and the exit code. */
   void end(int code) {
     step();
     alarm.cancel();

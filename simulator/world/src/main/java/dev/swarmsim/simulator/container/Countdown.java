@@ -3,14 +3,14 @@ package dev.swarmsim.simulator.container;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The time that is left to a container until it ends by itself, if it does. */
+/** Pausable timer that triggers a container's {@link Ending}, if it has one. */
 final class Countdown {
   private final Ground ground;
   private final Alarm alarm;
   private final Consumer<Ending> over;
   private Optional<Ending> ending = Optional.empty();
 
-  /** When it is over; while it stands still, how long after it goes on. */
+  /** Time of the exit; while paused, the remaining duration. */
   private long dueNanos;
 
   Countdown(Ground ground, Alarm alarm, Consumer<Ending> over) {
@@ -19,13 +19,13 @@ final class Countdown {
     this.over = over;
   }
 
-  /** A container has started that will end so. */
+  /** Schedules the exit of a container that has just started. */
   void begin(Optional<Ending> known) {
     ending = known;
     known.ifPresent(end -> runFor(end, end.afterNanos()));
   }
 
-  /** A container of that age will end so, as far as is known by now. */
+  /** Reschedules the exit if the plan has changed. {@code ageNanos} is the time since the start. */
   void correct(Optional<Ending> known, long ageNanos) {
     if (!known.equals(ending)) {
       alarm.cancel();

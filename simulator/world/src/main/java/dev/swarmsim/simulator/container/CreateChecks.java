@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Why an Engine refuses to create a container, in Docker's words; such a task is rejected. A
- * simulated machine has the directories that every Linux has: a bind mount's source exists if its
- * first name is one of these.
+ * Validates a container before it is created, with Docker's error messages. An error rejects the
+ * task.
+ *
+ * <p>A simulated machine has the standard Linux directories: the source of a bind mount exists if
+ * its first path element is one of them.
  */
 final class CreateChecks {
   private static final long NANOS_PER_CPU = 1_000_000_000L;
@@ -76,9 +78,9 @@ final class CreateChecks {
   private CreateChecks() {}
 
   /**
-   * What is wrong with a task's container.
+   * Returns the first error in a task's container spec, if any.
    *
-   * @param nanoCpus what the machine has
+   * @param nanoCpus CPU capacity of the machine
    */
   static Optional<String> refusal(Task task, long nanoCpus) {
     ContainerSpec spec = task.getSpec().getContainer();

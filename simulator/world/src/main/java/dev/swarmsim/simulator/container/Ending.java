@@ -7,16 +7,19 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * How a container will end by itself: whichever comes first of the exit that the scenario or its
- * command gives it, and the moment at which its memory reaches its limit.
+ * Time and exit code with which a container exits on its own or is killed for running out of memory
+ * (OOM, exit code 137).
  *
- * @param afterNanos how long after the start
+ * <p>The earlier of two events applies: the exit that the scenario or the command specifies, and
+ * the time at which memory use exceeds the limit.
+ *
+ * @param afterNanos time since the container's start
  * @param code the exit code
- * @param outOfMemory whether the kernel kills it
+ * @param outOfMemory whether the kernel's OOM killer ends the container
  */
 record Ending(long afterNanos, int code, boolean outOfMemory) {
 
-  /** The ending of a container that starts now; empty if it runs on. */
+  /** Plans the exit of a container started at {@code nowNanos}; empty if it runs forever. */
   static Optional<Ending> of(
       Behaviour behaviour,
       TaskSpec spec,
@@ -55,6 +58,10 @@ record Ending(long afterNanos, int code, boolean outOfMemory) {
     return limit > 0 ? Math.min(limit, node.memoryBytes()) : node.memoryBytes();
   }
 
+  /**
+   * Plans the OOM kill. When memory use exceeds the limit, the kernel sends SIGKILL (signal 9), so
+   * the exit code is 128 + 9 = 137.
+   */
   private static Optional<Ending> outOfMemory(
       Behaviour.Memory memory, long limitBytes, RandomGenerator dice) {
     long every = memory.every().draw(dice);

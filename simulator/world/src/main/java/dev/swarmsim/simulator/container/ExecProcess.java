@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * A command that runs in a container beside its own process. It is walked through anew whenever it
- * can go on: when a sleep is over, and when something comes in on its standard input.
+ * A process started by {@code docker exec}. Its script is evaluated again from the start whenever
+ * it can progress: when a sleep ends or input arrives.
  */
 public final class ExecProcess implements LineTaker {
   private final Processes others;
@@ -30,7 +30,7 @@ public final class ExecProcess implements LineTaker {
   private long printed;
   private OptionalInt exitCode = OptionalInt.empty();
 
-  /** Makes a process that starts now; {@link #step} lets it begin. */
+  /** Creates a process whose start time is now. The first {@link #step} runs it. */
   ExecProcess(Processes others, Ground ground, ExecPlan plan, ExecReader reader) {
     this.others = others;
     this.ground = ground;
@@ -45,12 +45,12 @@ public final class ExecProcess implements LineTaker {
     }
   }
 
-  /** How it ended; empty while it runs. */
+  /** Returns the exit code; empty while the process runs. */
   public OptionalInt exitCode() {
     return exitCode;
   }
 
-  /** What it has done to files so far, oldest first. */
+  /** Returns the file changes that this process has made, oldest first. */
   List<FileChange> changes() {
     return changes;
   }
@@ -87,7 +87,7 @@ public final class ExecProcess implements LineTaker {
     return ground.nowNanos() - startedAtNanos;
   }
 
-  /** Lets it do what it can do by now. */
+  /** Evaluates the script up to the current time and forwards new output. */
   void step() {
     if (exitCode.isPresent() || !others.goOn()) {
       return;
@@ -125,7 +125,7 @@ public final class ExecProcess implements LineTaker {
     }
   }
 
-  /** It ends, by itself or with its container. */
+  /** Ends the process because its script finished or its container exited. */
   void end(int code) {
     if (exitCode.isEmpty()) {
       exitCode = OptionalInt.of(code);

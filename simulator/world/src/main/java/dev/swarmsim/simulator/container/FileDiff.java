@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What differs between two states of a container's files. */
+/** Compares two states of a container's files, for {@code docker diff}. */
 final class FileDiff {
   private FileDiff() {}
 
-  /** The differences by path, with the directories in which something came or went. */
+  /** Returns the changes sorted by path. Their parent directories count as modified. */
   static List<ChangedFile> between(Map<String, String> before, Map<String, String> now) {
     var kinds = new TreeMap<String, Kind>();
     now.forEach(

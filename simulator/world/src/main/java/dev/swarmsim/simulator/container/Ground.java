@@ -8,48 +8,48 @@ import dev.swarmsim.simulator.time.EventQueue;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** What a container stands on: its machine, as far as it matters to it. */
+/** The machine as a container uses it: time, random streams, images, and events to the agent. */
 public interface Ground {
-  /** Virtual time now, in nanoseconds. */
+  /** Returns the virtual time in nanoseconds. */
   long nowNanos();
 
-  /** Lets something happen after a time that the world sets. */
+  /** Schedules an action after a delay in virtual time. */
   EventQueue.Scheduled after(long nanos, Runnable action);
 
-  /** How long a piece of the machine's own work takes, given how long it usually does. */
+  /** Scales the normal duration of an operation by the machine's current slowdown. */
   long slowed(long nanos);
 
-  /** Tells the agent. */
+  /** Sends a container event to the agent. */
   void tell(ContainerEvent event);
 
-  /** A container has begun to run; the agent is told only once it is healthy, too. */
+  /** Called when a container starts running. The agent is only notified once it is also healthy. */
   default void running(Task task) {
-    // Most need not know.
+    // Optional callback.
   }
 
-  /** New dice for one purpose. */
+  /** Creates the random stream for a purpose and names. */
   RandomGenerator dice(String purpose, String... names);
 
-  /** Whether a pull that begins now finds no registry. */
+  /** Returns whether the registry is unreachable for a pull that starts now. */
   default boolean pullRefused() {
     return false;
   }
 
-  /** Begins to pull an image. */
+  /** Starts an image pull and draws its duration and outcome. */
   default ImageStore.Pull pull(Behaviour.Image image, RandomGenerator dice) {
     long takes = slowed(image.pull().draw(dice));
     boolean fails = pullRefused() || image.missing() || image.pulling().happens(nowNanos(), dice);
     return new ImageStore.Pull(nowNanos() + takes, !fails);
   }
 
-  /** What a task's secrets and configs put into its container: texts by path. */
+  /** Returns the contents of a task's secret and config files, by path in the container. */
   default Map<String, String> payloads(Task task) {
     return Map.of();
   }
 
-  /** The images the machine has. */
+  /** Returns the machine's local images. */
   ImageStore images();
 
-  /** What the scenario says of the machine. */
+  /** Returns the machine's settings from the scenario. */
   NodePlan plan();
 }

@@ -8,10 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * The health check of one running container. The first probe comes one interval after the start,
- * each further one an interval after the one before has ended. So many failures in a row make the
- * container unhealthy; within the start period they do not count until a probe has succeeded
- * (Docker, {@code daemon/health.go}).
+ * Runs the periodic health check of one container.
+ *
+ * <p>The first probe starts one interval after the container, each later one an interval after the
+ * previous probe ended. The container becomes unhealthy after {@code retries} consecutive failures.
+ * During the start period, failures do not count until a probe has succeeded (Docker, {@code
+ * daemon/health.go}).
  */
 final class HealthProbe {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -33,12 +35,12 @@ final class HealthProbe {
   private boolean healthy;
   private long failures;
 
-  /** The container that is looked at, which hears when its health changes. */
+  /** Callbacks into the probed container. */
   interface Listener {
-    /** What the check's command, run now, says. */
+    /** Runs the check's command and returns its result. */
     HealthLog.Result finds(HealthCheck check);
 
-    /** It was looked at; so many failures in a row count now. */
+    /** Called after each probe with the number of consecutive failures that count. */
     void looked(HealthLog.Entry entry, long failures);
 
     void healthy();
@@ -46,7 +48,7 @@ final class HealthProbe {
     void unhealthy();
   }
 
-  /** Makes the check of a container that starts now; {@link #begin} begins it. */
+  /** Creates the probe of a container that starts now. {@link #begin} schedules it. */
   HealthProbe(
       HealthCheck check,
       Behaviour.Health model,
@@ -76,7 +78,7 @@ final class HealthProbe {
     next.cancel();
   }
 
-  /** Lets every probe fail from now on, or no longer. */
+  /** Sets whether every probe fails, for fault injection. */
   void sick(boolean now) {
     sick = now;
   }

@@ -11,15 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Which health check a container has, and what it finds. */
+/** Resolves a container's health check and runs its command. */
 final class Healths {
   static final HealthLog.Result WELL = new HealthLog.Result(0, "");
 
   private Healths() {}
 
   /**
-   * The check in effect: the service's, with the image's command if it names none; empty if it is
-   * switched off or there is none. An image has one if the scenario says what it finds.
+   * Returns the effective health check; empty if there is none or it is disabled. It is the
+   * service's check, with the image's command if the service sets none. An image has a check if the
+   * scenario describes its health.
    */
   static Optional<HealthCheck> checkOf(ContainerSpec spec, Behaviour behaviour) {
     HealthCheck check = spec.getHealthCheck();
@@ -28,15 +29,15 @@ final class Healths {
     return there && !off ? Optional.of(check) : Optional.empty();
   }
 
-  /** What a check finds, as far as the scenario says; else all depends on its command. */
+  /** Returns the scenario's health model, or a default in which only the command decides. */
   static Behaviour.Health modelOf(Behaviour behaviour) {
     return behaviour.health().orElseGet(Behaviour.Health::good);
   }
 
   /**
-   * What a check's command says: one that is known does as it does, and all others succeed.
+   * Runs a check's command in the simulated shell. Unsupported commands succeed.
    *
-   * @param files those that there are in the container
+   * @param files the container's file contents by path
    */
   static HealthLog.Result run(HealthCheck check, Map<String, String> files) {
     List<String> words = check.getTestList();

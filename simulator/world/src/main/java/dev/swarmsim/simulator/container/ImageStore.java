@@ -10,43 +10,43 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The images of one machine. The first use of an image has it pulled, all who ask meanwhile wait
- * for the same pull, and later ones find it there. After a failed pull the next use tries again.
+ * Local images of one machine. The first use of an image starts a pull, concurrent uses wait for
+ * the same pull, and later uses find the image. After a failed pull the next use retries.
  */
 public final class ImageStore {
   private final TreeMap<String, Pull> pulls = new TreeMap<>();
 
-  /** What each further name was given to, by name. */
+  /** Names added by {@code docker tag}, and the images that they refer to. */
   private final TreeMap<String, Kept> tags = new TreeMap<>();
 
   private record Kept(ImageName content, long sinceNanos) {}
 
   /**
-   * A pull.
+   * An image pull, running or finished.
    *
-   * @param readyNanos when it ends or has ended
-   * @param succeeds whether the image is there then
+   * @param readyNanos time at which it ends
+   * @param succeeds whether the image is available afterwards
    */
   public record Pull(long readyNanos, boolean succeeds) {}
 
   /**
-   * An image that is here.
+   * A local image.
    *
-   * @param content the name it came under, which its id is made of
-   * @param tags what it is called here; never empty
-   * @param sinceNanos when it came
+   * @param content the name under which it was pulled, which determines its id
+   * @param tags its local names; never empty
+   * @param sinceNanos time at which it became available
    */
   public record Image(ImageName content, SortedSet<String> tags, long sinceNanos) {
-    /** Its id. */
+    /** Returns the image id. */
     public String id() {
       return content.imageId();
     }
   }
 
   /**
-   * Has an image pulled unless it is there or on its way.
+   * Pulls an image unless it is present or already being pulled.
    *
-   * @param begin begins a pull
+   * @param begin starts a new pull
    */
   public Pull fetch(String image, long nowNanos, Supplier<Pull> begin) {
     String name = ImageName.of(image).tagged();
@@ -62,7 +62,7 @@ public final class ImageStore {
     return pull;
   }
 
-  /** All images that are here now, by their first name. */
+  /** Returns the available images, sorted by their first tag. */
   public List<Image> images(long nowNanos) {
     var byId = new TreeMap<String, Image>();
     pulls.forEach(
@@ -84,7 +84,7 @@ public final class ImageStore {
         .add(name);
   }
 
-  /** The image that a name, a digest, an id or the beginning of an id means. */
+  /** Finds an image by name, digest, id or id prefix. */
   public Optional<Image> find(String reference, long nowNanos) {
     List<Image> all = images(nowNanos);
     ImageName name = ImageName.of(reference);
@@ -104,7 +104,7 @@ public final class ImageStore {
     return all.stream().filter(image -> image.id().startsWith(wanted)).findFirst();
   }
 
-  /** Gives an image one more name, taken from whatever had it. */
+  /** Tags an image, removing the tag from any other image. */
   public void tag(Image image, String name, long nowNanos) {
     String tagged = ImageName.of(name).tagged();
     if (!image.tags().contains(tagged)) {
@@ -113,19 +113,19 @@ public final class ImageStore {
     }
   }
 
-  /** Takes a name from its image; the last one takes the image with it. */
+  /** Removes a tag. Removing the last tag deletes the image. */
   public void untag(String name) {
     String tagged = ImageName.of(name).tagged();
     pulls.remove(tagged);
     tags.remove(tagged);
   }
 
-  /** The machine loses its power: what is not there yet will not come. */
+  /** Aborts unfinished pulls when the machine loses power. */
   public void interrupted(long nowNanos) {
     pulls.values().removeIf(pull -> pull.readyNanos() > nowNanos);
   }
 
-  /** The machine is replaced by one without images. */
+  /** Deletes all images when the machine is replaced. */
   public void clear() {
     pulls.clear();
     tags.clear();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What processes find inside a container: its name, an environment, and a few files. */
+/** Builds the host name, environment variables and files that a container's processes see. */
 final class Interior {
   private static final int SHORT_ID = 12;
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -19,12 +19,12 @@ final class Interior {
   private Interior() {}
 
   /**
-   * What the container's own process finds.
+   * Returns the context of the main process.
    *
-   * @param files what was put into the container besides what every one has
-   * @param changes what others do to its files
-   * @param input what it reads
-   * @param whole whether it is a shell at which somebody types, and nothing else
+   * @param files files in addition to the standard ones
+   * @param changes file changes by other processes
+   * @param input its standard input
+   * @param whole whether it is an interactive shell, in which unsupported commands fail
    */
   static Surroundings of(
       Container container,
@@ -43,14 +43,14 @@ final class Interior {
         whole);
   }
 
-  /** The files that every container has, and those that were put into this one. */
+  /** Returns the standard files of a container merged with {@code more}. */
   static Map<String, String> files(Container container, Map<String, String> more) {
     var all = new TreeMap<>(standardFiles(container));
     all.putAll(more);
     return all;
   }
 
-  /** What a further process finds that starts later. */
+  /** Returns the context of a {@code docker exec} process. */
   static Surroundings entered(
       Container container,
       List<String> environment,
@@ -93,7 +93,10 @@ final class Interior {
         "nameserver 127.0.0.11\noptions ndots:0\n");
   }
 
-  /** Names of this machine, those that were wished, and the container's own on each network. */
+  /**
+   * Builds {@code /etc/hosts}: localhost, the spec's extra hosts, and the container's address on
+   * each network.
+   */
   private static String hosts(Container container) {
     var text =
         new StringBuilder("127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n");

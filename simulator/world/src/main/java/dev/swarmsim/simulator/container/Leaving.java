@@ -6,24 +6,26 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * How a container takes it to be asked to stop.
+ * A container's reaction to the stop signal (SIGTERM).
  *
- * @param needsNanos how long it takes to end; {@link #NEVER} if it does not hear
- * @param code what it ends with
+ * @param needsNanos time until it exits; {@link #NEVER} if it ignores the signal
+ * @param code the exit code
  */
 record Leaving(long needsNanos, int code) {
   static final long NEVER = Long.MAX_VALUE;
 
-  /** Exit code of a container whose process SIGTERM ended: 128 + SIGTERM. */
+  /** Exit code of a process terminated by SIGTERM: 128 + 15. */
   private static final int TERMINATED = 143;
 
   /**
-   * @param container as it is
-   * @param hangs whether its process stands still
-   * @param behaviour how it stops, as far as somebody said so
-   * @param ageNanos how long it has run
-   * @param meaning what its command does
-   * @param usual how long it usually takes to stop
+   * Determines the reaction to a signal that is sent now.
+   *
+   * @param container its current state
+   * @param hangs whether its process hangs
+   * @param behaviour the scenario's stop settings
+   * @param ageNanos time since its start
+   * @param meaning the model of its command
+   * @param usual draws the normal time to stop, in nanoseconds
    */
   static Leaving of(
       Container container,
@@ -48,7 +50,7 @@ record Leaving(long needsNanos, int code) {
     if (behaviour.ignored().orElseGet(meaning::ignoresSigterm)) {
       return new Leaving(NEVER, 0);
     }
-    // With an init process before it the signal reaches a process that sets no handler.
+    // Under an init process the command is not PID 1, so SIGTERM ends it even without a handler.
     boolean dies =
         container.isOwn()
             && container.task().getSpec().getContainer().getInit()

@@ -21,9 +21,15 @@ import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** The life of one container on one machine, from the wish for it to its removal. */
+/**
+ * Lifecycle of one container, from create to remove.
+ *
+ * <p>{@link Startup} pulls the image, then creates and starts the container. {@link Ending} decides
+ * when it exits or runs out of memory, {@link Leaving} how it reacts to a stop, and {@link
+ * HealthProbe} whether it is healthy.
+ */
 public final class Life {
-  /** Exit code of a container that was killed: 128 + SIGKILL. */
+  /** Exit code after SIGKILL (128 + 9): out of memory, stop grace period expired, or killed. */
   public static final int KILLED = 137;
 
   private static final String UNHEALTHY = "dockerexec: unhealthy container";
@@ -33,7 +39,7 @@ public final class Life {
   private final Behaviour behaviour;
   private final Function<String, RandomGenerator> dice;
 
-  /** What is under way with the container: being made, started, or ended. */
+  /** The pending transition: create, start or exit. */
   private final Alarm alarm;
 
   private final Startup startup;
@@ -43,24 +49,24 @@ public final class Life {
   private Optional<Container> container = Optional.empty();
   private Optional<HealthProbe> probe = Optional.empty();
 
-  /** How many faults make its health checks fail, and how many let its process stand still. */
+  /** Numbers of active faults that fail the health check and that hang the process. */
   private int illnesses;
 
   private int hangs;
 
-  /** Whether it was asked to end, or is to be killed: what its command would do matters no more. */
+  /** Whether a stop or kill is in progress, which overrides the command's planned exit. */
   private boolean leaving;
 
   /**
-   * A life that has not begun.
+   * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
    *
-   * @param diceNames tell its dice from all others
+   * @param diceNames names that distinguish its random streams from those of other containers
    */
   public Life(Ground ground, Task task, Behaviour behaviour, String... diceNames) {
     this(ground, task, Optional.empty(), behaviour, diceNames);
   }
 
-  /** The same of a container of one's own. */
+  /** Creates the lifecycle of a standalone container ({@code docker run}). */
   public Life(Ground ground, ContainerPlan own, Behaviour behaviour, String... diceNames) {
     this(ground, own.task(), Optional.of(own), behaviour, diceNames);
   }
@@ -82,29 +88,30 @@ public final class Life {
         new Processes(ground, this::container, this::disturbed, () -> stopByHand(Long.MAX_VALUE));
   }
 
-  /** The container; empty until it was created. */
+  /** Returns the container; empty until it is created. */
   public Optional<Container> container() {
     return container;
   }
 
-  /** The task it is for. */
+  /** Returns the task that the container runs. */
   public Task task() {
     return task;
   }
 
-  /** Whether it runs. */
+  /** Returns whether the container has started and not exited. */
   public boolean runs() {
     return container.filter(known -> known.state().alive()).isPresent();
   }
 
   /**
-   * Fetches the image and makes the container; or says at once that it is there.
+   * Pulls the image and creates the container. An existing container is reported as prepared
+   * immediately.
    *
-   * @param command what will run in it, as `docker ps` shows it
+   * @param command the command as {@code docker ps} shows it
    */
   public void prepare(String command) {
     if (container.isPresent()) {
-      // Asked again after a restart of the daemon.
+      // The agent repeats the request after a daemon restart.
       alarm.after(0, () -> ground.tell(new ContainerEvent.Prepared(task.getId())));
       return;
     }
@@ -117,10 +124,11 @@ public final class Life {
     ground.tell(new ContainerEvent.Prepared(task.getId()));
   }
 
-  /** Starts the container that was prepared. */
+  /** Starts the prepared container. */
   public void start() {
     if (runs()) {
-      // Asked again, by an agent that is new. Of one that is about to end it will hear the end.
+      // A restarted agent repeats the request. If the container is stopping, the exit event
+      // follows.
       if (!leaving) {
         alarm.after(0, this::tellStarted);
       }
@@ -152,24 +160,26 @@ public final class Life {
         behaviour, task.getSpec(), processes.meaning(), start, ground.plan(), dice.apply("exit"));
   }
 
-  /** Its command may have waited for a file or a line: then it ends at another time. */
+  /**
+   * Recomputes the exit time, because the command may have been waiting for a file or for input.
+   */
   private void disturbed() {
     if (!leaving && processes.goOn()) {
       countdown.correct(ending(), processes.ageNanos());
     }
   }
 
-  /** Runs a command in it beside its own process; it must run. */
+  /** Runs a command in the container ({@code docker exec}), which must be running. */
   public ExecProcess enter(ExecPlan plan, ExecReader reader) {
     return processes.enter(plan, reader);
   }
 
-  /** Lets somebody read what its own process prints from now on, and send it lines. */
+  /** Attaches a client to the main process's future output and returns its standard input. */
   public LineTaker attach(ExecReader reader) {
     return processes.attach(reader);
   }
 
-  /** A task with a health check starts until the check says it is healthy. */
+  /** Reports the start to the agent, unless the health check has yet to pass. */
   private void tellStarted() {
     if (container.map(Container::health).orElseThrow() != Container.Health.STARTING) {
       Container now = container.orElseThrow();
@@ -194,12 +204,12 @@ public final class Life {
       tellStarted();
     }
 
-    /** The agent has it stopped; a sick process does not listen, and is killed. */
+    /** Stops a task's container. An unhealthy process ignores SIGTERM, so it is killed. */
     @Override
     public void unhealthy() {
       container = container.map(known -> known.with(Container.Health.UNHEALTHY));
       if (container.orElseThrow().isOwn()) {
-        // Nobody replaces it: it runs on, and may recover.
+        // A standalone container is not replaced: it keeps running and may recover.
         return;
       }
       probe.ifPresent(HealthProbe::end);
@@ -213,14 +223,14 @@ public final class Life {
     ended(new ContainerEvent.Exited(task.getId(), code, reason), code, outOfMemory);
   }
 
-  /** Those who wait for its end come after the agent, who must hear of it first. */
+  /** Records the exit and notifies the agent before any client that waits for it. */
   private void ended(ContainerEvent event, int code, boolean outOfMemory) {
     close(code, outOfMemory);
     ground.tell(event);
     wake(code);
   }
 
-  /** Asks the container to end, and kills it after the grace period if it does not. */
+  /** Stops the container for the agent: SIGTERM, then SIGKILL after the grace period. */
   public void stop(long graceNanos) {
     if (!runs()) {
       int code = container.map(Container::exitCode).orElse(0);
@@ -231,10 +241,10 @@ public final class Life {
   }
 
   /**
-   * Somebody other than the agent asks it to end, and kills it after the grace period; the agent
-   * sees it exit.
+   * Stops the container for a user: SIGTERM, then SIGKILL after the grace period. The agent sees an
+   * unrequested exit.
    *
-   * @param graceNanos how long it may take; {@code Long.MAX_VALUE} to ask only
+   * @param graceNanos the grace period; {@code Long.MAX_VALUE} to send only SIGTERM
    */
   public void stopByHand(long graceNanos) {
     if (runs()) {
@@ -266,7 +276,7 @@ public final class Life {
         () -> ended.accept(killed ? KILLED : manner.code()));
   }
 
-  /** Its process stands still from now on, or goes on; what it would have done waits so long. */
+  /** Pauses or unpauses the container. Its planned exit is postponed by the length of the pause. */
   public void pause(boolean still) {
     hang(still);
     if (still) {
@@ -279,26 +289,26 @@ public final class Life {
     }
   }
 
-  /** Completes with its exit code when it ends the next time, by whatever. */
+  /** Returns a future for the exit code of the next exit, whatever its cause. */
   public CompletableFuture<Integer> nextEnd() {
     var waits = new CompletableFuture<Integer>();
     awaitEnd.add(waits);
     return waits;
   }
 
-  /** Changes what is known of the container besides its life. */
+  /** Updates container attributes other than its lifecycle state. */
   public void edit(UnaryOperator<Container> change) {
     container = container.map(change);
   }
 
-  /** It ends by somebody's hand other than the agent's, who sees it exit. */
+  /** Kills the container with the given exit code. The agent sees an unrequested exit. */
   public void die(int code) {
     if (runs()) {
       exited(code, "", false);
     }
   }
 
-  /** It ends, and nobody is told; nothing more happens in this life by itself. */
+  /** Ends the container without notifying the agent, and cancels its timers. */
   public void end(int code, boolean outOfMemory) {
     boolean ran = runs();
     close(code, outOfMemory);
@@ -321,29 +331,32 @@ public final class Life {
     waiting.forEach(waits -> waits.complete(code));
   }
 
-  /** One cause more, or one less, for every probe of the health check to fail. */
+  /** Adds ({@code true}) or removes one fault that makes every health probe fail. */
   public void sick(boolean now) {
     illnesses += now ? 1 : -1;
     probe.ifPresent(known -> known.sick(illnesses > 0));
   }
 
-  /** Lets its process stand still: it fails its health check, and does not hear a signal. */
+  /**
+   * Adds ({@code true}) or removes one fault that hangs the process, which then fails its health
+   * check and ignores signals.
+   */
   public void hang(boolean now) {
     hangs += now ? 1 : -1;
     sick(now);
   }
 
-  /** What runs in it, as it was called; its own process first. */
+  /** Returns the command lines of the running processes, the main process first. */
   public List<String> commands() {
     return runs() ? processes.commands() : List.of();
   }
 
-  /** What processes have done to its files. */
+  /** Returns the files changed since the container was created. */
   public List<ChangedFile> changedFiles() {
     return processes.changedFiles();
   }
 
-  /** What it has printed. */
+  /** Returns the container's log lines. */
   public List<LogLine> logs() {
     return container
         .map(
@@ -357,7 +370,7 @@ public final class Life {
         .orElse(List.of());
   }
 
-  /** Whatever was to come does not. */
+  /** Cancels the pending transition and health probes. */
   public void cancel() {
     alarm.cancel();
     probe.ifPresent(HealthProbe::end);

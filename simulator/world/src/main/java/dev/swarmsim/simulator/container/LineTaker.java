@@ -2,17 +2,17 @@ package dev.swarmsim.simulator.container;
 
 import java.util.List;
 
-/** A process that somebody sends lines to. */
+/** Write end of a process's standard input. */
 public interface LineTaker {
-  /** Lines come in on its standard input, all at once. */
+  /** Writes lines in one batch. */
   void lines(List<String> texts);
 
-  /** Somebody presses Ctrl-C. */
+  /** Sends Ctrl-C. */
   void interrupt();
 
-  /** Nothing more comes in. */
+  /** Closes standard input. */
   void endInput();
 
-  /** Whether it has ended. */
+  /** Returns whether the process has exited. */
   boolean over();
 }

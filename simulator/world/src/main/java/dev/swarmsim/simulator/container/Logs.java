@@ -11,8 +11,8 @@ import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * What containers print. Nothing happens for it: the lines are found out when somebody asks, from
- * the same dice each time. Of endless ones only the last 10,000 are kept.
+ * Computes container logs on demand. Logging schedules no events: each request regenerates the
+ * lines from the same random streams. Only the last 10,000 lines are returned.
  */
 final class Logs {
   private static final int MOST = 10_000;
@@ -20,11 +20,11 @@ final class Logs {
   private Logs() {}
 
   /**
-   * What a container has printed between its start and its end, or now.
+   * Returns the lines logged from the container's start until its exit, or until now.
    *
-   * @param meaning what its command does
-   * @param nowNanos the time of the asking
-   * @param dice those of each kind of line, at their beginning
+   * @param meaning the model of its command
+   * @param nowNanos time of the request
+   * @param dice creates a fresh random stream for each log pattern, by index
    */
   static List<LogLine> of(
       Container container,

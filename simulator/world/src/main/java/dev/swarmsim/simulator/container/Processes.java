@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The processes of one container: its own, and those that are run in it besides. They share its
- * files, which outlast them.
+ * The main process and the exec processes of one container. They share the container's files, which
+ * persist after they exit.
  */
 final class Processes {
   private final Ground ground;
@@ -30,19 +30,21 @@ final class Processes {
   private final List<Input.Piece> sent = new ArrayList<>();
   private final TreeMap<String, String> files = new TreeMap<>();
 
-  /** What was put into the container when it was made. */
+  /** Files added when the container was created. */
   private final TreeMap<String, String> given = new TreeMap<>();
 
-  /** When the container's own process was asked to stop, after its start. */
+  /** Time of SIGTERM, relative to the start of the main process. */
   private long sigtermNanos = Long.MAX_VALUE;
 
   private Optional<Map<String, String>> left = Optional.empty();
 
   /**
-   * @param container as it is now
-   * @param disturbed run when the container's own process may go on otherwise than it would have:
-   *     another has changed files, or somebody has sent it something
-   * @param interrupted run when somebody presses Ctrl-C at a process that is not known here
+   * Creates the process table of a container.
+   *
+   * @param container supplies the container's current state
+   * @param disturbed called when input or another process's file change may affect the main process
+   * @param interrupted called on Ctrl-C if the main process is not an interactive shell or {@code
+   *     cat}
    */
   Processes(
       Ground ground,
@@ -61,7 +63,7 @@ final class Processes {
     given.putAll(more);
   }
 
-  /** What processes have done to its files since it was made. */
+  /** Returns the files changed since the container was created. */
   List<ChangedFile> changedFiles() {
     Container now = container();
     return now.startedAtNanos() == 0
@@ -69,11 +71,11 @@ final class Processes {
         : FileDiff.between(Interior.files(now, given), files());
   }
 
-  /** What the container's own process does. */
+  /** Returns the model of the main process, given the input and file changes so far. */
   ShellMeaning meaning() {
     Container now = container();
     ContainerSpec spec = now.task().getSpec().getContainer();
-    // At a terminal a process waits, though nobody can type there.
+    // With a terminal, reads block even if standard input is not open.
     Input input =
         spec.getOpenStdin() || spec.getTty()
             ? new Input(spec.getTty(), sent).since(now.startedAtNanos())
@@ -83,7 +85,7 @@ final class Processes {
         .askedToStop(sigtermNanos);
   }
 
-  /** The container's own process is asked to stop now. */
+  /** Sends SIGTERM to the main process. */
   void askToStop() {
     sigtermNanos = ageNanos();
   }
@@ -92,12 +94,14 @@ final class Processes {
     return container.get().orElseThrow();
   }
 
-  /** What the container's own process has done by now; empty if it does not run or is not known. */
+  /**
+   * Evaluates the main process up to now; empty if it is not running or its command is unsupported.
+   */
   Optional<Shell> walk() {
     return goOn() ? meaning().walk(ageNanos()) : Optional.empty();
   }
 
-  /** What runs in the container, as it was called: its own process, and what that waits for. */
+  /** Returns the command lines of the main process and of the child that it waits for. */
   List<String> commands() {
     List<String> words = ShellMeaning.words(container().task().getSpec().getContainer());
     String own = words.isEmpty() ? container().command() : String.join(" ", words);
@@ -106,14 +110,14 @@ final class Processes {
     return commands;
   }
 
-  /** How long its own process runs; once it has ended, how long it ran. */
+  /** Returns how long the main process has been running, or ran until it exited. */
   long ageNanos() {
     Container now = container();
     long until = now.endedAtNanos() == 0 ? ground.nowNanos() : now.endedAtNanos();
     return until - now.startedAtNanos();
   }
 
-  /** The files that there are now. */
+  /** Returns the current file contents by path. */
   Map<String, String> files() {
     return meaning().files(ageNanos());
   }
@@ -126,7 +130,7 @@ final class Processes {
         .toList();
   }
 
-  /** What all others have done to files since a moment. */
+  /** Returns the file changes of all other processes since the given time. */
   List<FileChange> changesBesides(ExecProcess process, long sinceNanos) {
     var changes = new ArrayList<>(meaning().changes(ageNanos()));
     changes.addAll(changesOfEntered(process));
@@ -135,12 +139,12 @@ final class Processes {
     return changes;
   }
 
-  /** Whether they run now: a container that is paused has processes that stand still. */
+  /** Returns whether the container is running and not paused. */
   boolean goOn() {
     return container.get().filter(now -> now.state() == Container.State.RUNNING).isPresent();
   }
 
-  /** Runs a command besides. */
+  /** Starts an exec process. */
   ExecProcess enter(ExecPlan plan, ExecReader reader) {
     entered.removeIf(process -> process.exitCode().isPresent() && process.changes().isEmpty());
     var process = new ExecProcess(this, ground, plan, reader);
@@ -153,14 +157,14 @@ final class Processes {
     disturbed.run();
   }
 
-  /** Somebody comes to the container's own process. */
+  /** Attaches a client to the main process. */
   LineTaker attach(ExecReader reader) {
     var attachment = new Attachment(this, ground, reader);
     attached.add(attachment);
     return attachment;
   }
 
-  /** Somebody presses Ctrl-C at the container's own process. */
+  /** Sends Ctrl-C to the main process. */
   void interrupt() {
     if (ShellMeaning.isTypedAt(container().task().getSpec().getContainer())) {
       send(List.of(new Input.Interrupt(ground.nowNanos())));
@@ -169,7 +173,7 @@ final class Processes {
     }
   }
 
-  /** Something comes in for the container's own process, at a moment of virtual time. */
+  /** Sends input to the main process. The timestamps are absolute virtual times. */
   void send(List<Input.Piece> pieces) {
     boolean over = !sent.isEmpty() && sent.getLast() instanceof Input.End;
     if (!over) {
@@ -179,13 +183,13 @@ final class Processes {
     }
   }
 
-  /** They stood still, and go on. */
+  /** Resumes all processes after a pause. */
   void resume() {
     List.copyOf(attached).forEach(Attachment::step);
     List.copyOf(entered).forEach(ExecProcess::step);
   }
 
-  /** The container's own process begins anew, with the files that its last run has left. */
+  /** Starts the main process, with the files of its previous run if this is a restart. */
   void begin() {
     entered.clear();
     sigtermNanos = Long.MAX_VALUE;
@@ -200,13 +204,13 @@ final class Processes {
   }
 
   /**
-   * The container's own process ends now, and all others with it.
+   * Ends the main process and kills all exec processes.
    *
-   * @param code how it ends
+   * @param code exit code of the main process
    */
   void end(int code) {
     if (container().isOwn()) {
-      // Only these can start again.
+      // Only standalone containers can restart.
       left = Optional.of(files());
     }
     List.copyOf(entered).forEach(process -> process.end(Life.KILLED));

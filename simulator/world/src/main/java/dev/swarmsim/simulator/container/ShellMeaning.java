@@ -14,16 +14,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a container's command means: when and how it ends, what it prints, which files it leaves. A
- * command is words, or {@code sh -c SCRIPT} (also bash, ash) in the small shell of {@link
- * dev.swarmsim.simulator.container.shell}. What is not known there runs on from where it stands.
+ * Model of a container's command: its exit time, exit code, output and file changes.
+ *
+ * <p>A command is an argument list or {@code sh -c SCRIPT} (also bash, ash), evaluated by {@link
+ * dev.swarmsim.simulator.container.shell}. A process that reaches an unsupported command keeps
+ * running forever.
  */
 public final class ShellMeaning {
   private static final Pattern SHELL = Pattern.compile("(/bin/|/usr/bin/)?(sh|bash|ash)");
   private static final long FOR_EVER = Long.MAX_VALUE;
   private static final Script NOTHING = new Script(List.of());
 
-  /** Empty if there is no command, or one that is not understood. */
+  /** Empty if there is no command or it cannot be parsed. */
   private final Optional<Script> script;
 
   private final Surroundings around;
@@ -39,43 +41,46 @@ public final class ShellMeaning {
   }
 
   /**
-   * An end.
+   * The exit of a command.
    *
-   * @param afterNanos how long after the start
+   * @param afterNanos time since the start
    * @param code the exit code
    */
   public record End(long afterNanos, int code) {}
 
-  /** What the command of a container means that finds this around it. */
+  /** Models a container's command in the given context. */
   static ShellMeaning of(ContainerSpec spec, Surroundings around) {
     return new ShellMeaning(
         script(isShell(spec) ? List.of("sh") : words(spec)), around, spec.getInit(), FOR_EVER);
   }
 
-  /** What a command means, word by word. */
+  /** Models an argument list in an empty context. */
   public static ShellMeaning of(List<String> words) {
     return of(words, Map.of());
   }
 
-  /** What a command means, word by word, that finds these files. */
+  /** Models an argument list that can read the given files. */
   static ShellMeaning of(List<String> words, Map<String, String> files) {
     return new ShellMeaning(
         script(words), new Surroundings("", Map.of(), files, 0), false, FOR_EVER);
   }
 
-  /** The words that a container runs; none if the image's own. */
+  /** Returns a container's command and arguments; empty if it uses the image's default. */
   public static List<String> words(ContainerSpec spec) {
     var words = new ArrayList<>(spec.getCommandList());
     words.addAll(spec.getArgsList());
     return words;
   }
 
-  /** Whether a container runs a shell, or {@code cat}, at which somebody may type. */
+  /** Returns whether a container runs a shell or {@code cat} with standard input open. */
   static boolean isTypedAt(ContainerSpec spec) {
     return spec.getOpenStdin() && (isShell(spec) || words(spec).equals(List.of("cat")));
   }
 
-  /** An image that is given a terminal and no command is taken for one whose command is a shell. */
+  /**
+   * Returns whether the command is an interactive shell, which is assumed for an image that has a
+   * terminal and no command.
+   */
   private static boolean isShell(ContainerSpec spec) {
     List<String> words = words(spec);
     return words.isEmpty()
@@ -105,26 +110,26 @@ public final class ShellMeaning {
     }
   }
 
-  /** How it ends; empty if it runs on. */
+  /** Returns the exit; empty if the command runs forever. */
   public Optional<End> end() {
     return ended().map(shell -> new End(shell.nanos(), shell.status()));
   }
 
-  /** What it has done when it ends; empty if it runs on. */
+  /** Returns the shell's final state; empty if the command runs forever. */
   Optional<Shell> ended() {
     return walk(FOR_EVER).filter(Shell::ended);
   }
 
   /**
-   * The same command, asked to stop at a moment.
+   * Returns a copy that receives SIGTERM.
    *
-   * @param afterNanos after its start
+   * @param afterNanos time of the signal since the start
    */
   ShellMeaning askedToStop(long afterNanos) {
     return new ShellMeaning(script, around, init, afterNanos);
   }
 
-  /** How it ends by what it does ({@code trap}) when it is asked to stop; empty if it does not. */
+  /** Returns the exit that follows a SIGTERM {@code trap}; empty if there is none. */
   Optional<End> caughtEnd() {
     return walk(FOR_EVER)
         .filter(shell -> shell.caught() && shell.ended())
@@ -132,36 +137,36 @@ public final class ShellMeaning {
   }
 
   /**
-   * Whether it is a process that sets no handler: as process 1 of a container the kernel then keeps
-   * the signal from it.
+   * Returns whether SIGTERM has no default effect: the kernel does not deliver it to a container's
+   * PID 1 unless that has a handler.
    */
   public boolean ignoresSigterm() {
     return !init && walk(FOR_EVER).filter(shell -> !shell.unknown()).isPresent();
   }
 
-  /** The same without an init process before it. */
+  /** Returns a copy that runs without an init process. */
   ShellMeaning withoutInit() {
     return new ShellMeaning(script, around, false, sigtermNanos);
   }
 
-  /** The lines it has printed by a moment after its start. */
+  /** Returns the lines printed up to a time since the start. */
   public List<Printed> prints(long untilNanos) {
     return walk(untilNanos).map(Shell::lines).orElse(List.of());
   }
 
-  /** The files it has made by a moment after its start, with what is in them. */
+  /** Returns the file contents by path at a time since the start. */
   public Map<String, String> files(long untilNanos) {
     return walk(untilNanos)
         .orElseGet(() -> Shell.walk(NOTHING, around, untilNanos, FOR_EVER))
         .files();
   }
 
-  /** What it has done to files by a moment after its start, oldest first. */
+  /** Returns the file changes up to a time since the start, oldest first. */
   List<FileChange> changes(long untilNanos) {
     return walk(untilNanos).map(Shell::changes).orElse(List.of());
   }
 
-  /** What it has done by a moment after its start; empty if it is not understood. */
+  /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */
   Optional<Shell> walk(long untilNanos) {
     return script.map(read -> Shell.walk(read, around, untilNanos, sigtermNanos));
   }

@@ -13,12 +13,12 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * How a container comes to run: what was wished is looked at, its image is fetched, it is made, and
- * started. Each step takes its time and may fail, which the agent is told.
+ * Startup sequence of a container: validate the spec, pull the image, create, start. Each step
+ * takes time and may fail; failures are reported to the agent.
  *
- * @param alarm wakes it for the next step
- * @param own how it was wished, if it is no task's
- * @param dice those of this container, by purpose
+ * @param alarm schedules the next step
+ * @param own the request for a standalone container; empty for a task's container
+ * @param dice creates the container's random streams, by purpose
  */
 record Startup(
     Ground ground,
@@ -28,7 +28,7 @@ record Startup(
     Behaviour behaviour,
     Function<String, RandomGenerator> dice) {
 
-  /** How long making a container takes once its image is there. */
+  /** Time to create a container once its image is available. */
   private static final long CREATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final String NOT_RUNNABLE =
@@ -36,10 +36,10 @@ record Startup(
           + "unable to start container process: exec format error: unknown";
 
   /**
-   * Fetches the image and makes the container.
+   * Pulls the image and creates the container.
    *
-   * @param command what will run in it, as `docker ps` shows it
-   * @param made takes the container
+   * @param command the command as {@code docker ps} shows it
+   * @param made receives the new container
    */
   void create(String command, Consumer<Container> made) {
     Optional<String> refusal = CreateChecks.refusal(task, ground.plan().nanoCpus());
@@ -101,7 +101,7 @@ record Startup(
   /**
    * Starts the container.
    *
-   * @param started is run when its process runs
+   * @param started called once its process is running
    */
   void start(Runnable started) {
     alarm.after(

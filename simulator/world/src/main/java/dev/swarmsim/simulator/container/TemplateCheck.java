@@ -8,8 +8,8 @@ import dev.swarmsim.simulator.template.TemplateException;
 import java.util.Optional;
 
 /**
- * Whether the templates of a service's container can be filled in for any task at all. Managers try
- * it with made-up values before they take a service (SwarmKit, {@code controlapi/service.go}).
+ * Validates the templates in a service's container spec. Managers expand them with placeholder
+ * values before they accept a service (SwarmKit, {@code controlapi/service.go}).
  */
 public final class TemplateCheck {
   private final Templates templates;
@@ -26,7 +26,7 @@ public final class TemplateCheck {
             "");
   }
 
-  /** Why they cannot be, in SwarmKit's words; empty if they can. */
+  /** Returns SwarmKit's error message for the first invalid template, if any. */
   public static Optional<String> complaint(TaskSpec spec) {
     return new TemplateCheck(spec).complaint(spec.getContainer());
   }

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Fills in what the host name, the environment and the mounts of a service's container say of the
- * task: {@code {{.Service.ID}}}, {@code .Service.Name}, {@code .Service.Labels}, {@code .Node.ID},
- * {@code .Node.Hostname}, {@code .Node.Platform.OS}, {@code .Node.Platform.Architecture}, {@code
- * .Task.ID}, {@code .Task.Name}, {@code .Task.Slot} (SwarmKit, {@code template/expand.go}).
- * Managers refuse a service that asks for others.
+ * Expands templates in the host name, environment and mounts of a task's container.
+ *
+ * <p>The fields are {@code {{.Service.ID}}}, {@code .Service.Name}, {@code .Service.Labels}, {@code
+ * .Node.ID}, {@code .Node.Hostname}, {@code .Node.Platform.OS}, {@code
+ * .Node.Platform.Architecture}, {@code .Task.ID}, {@code .Task.Name} and {@code .Task.Slot}
+ * (SwarmKit, {@code template/expand.go}). Managers reject a service that uses any other field.
  */
 final class Templates {
   private final Task task;
@@ -27,7 +28,7 @@ final class Templates {
   }
 
   /**
-   * The task as its container gets it.
+   * Returns the task with its templates expanded.
    *
    * @param host the host name of its machine
    */
@@ -35,12 +36,15 @@ final class Templates {
     return new Templates(task, host).filled();
   }
 
-  /** What fills in texts for a task. */
+  /** Creates an expander for a task on a host. */
   static Templates of(Task task, String host) {
     return new Templates(task, host);
   }
 
-  /** The name of a task's container: service, slot or node, task. */
+  /**
+   * Returns the name of a task's container: {@code SERVICE.SLOT.TASK}, with the node id if there is
+   * no slot.
+   */
   static String name(Task task) {
     String slot = task.getSlot() == 0 ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
     return "%s.%s.%s".formatted(task.getServiceAnnotations().getName(), slot, task.getId());
@@ -75,15 +79,15 @@ final class Templates {
   }
 
   /**
-   * A text with everything filled in.
+   * Expands one template.
    *
-   * @throws TemplateException if something cannot be
+   * @throws TemplateException if it is invalid
    */
   String expanded(String template) {
     return template.contains("{{") ? Template.parse(template).fill(context()) : template;
   }
 
-  /** What SwarmKit's {@code template.Context} has. */
+  /** Builds SwarmKit's {@code template.Context}. */
   private Struct context() {
     var platform = new Struct("template.Platform", Map.of("OS", "linux", "Architecture", "x86_64"));
     return new Struct(

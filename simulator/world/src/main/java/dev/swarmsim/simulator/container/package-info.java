@@ -1,12 +1,23 @@
 /**
- * Simulated containers: what becomes of one between the wish for it and its end.
+ * Simulated containers: image pull, start, health checks, logs, exec, stop and exit.
  *
- * <p>Start at {@link dev.swarmsim.simulator.container.Life}. What a container does is data, a
- * {@link dev.swarmsim.simulator.scenario.Behaviour}; what its command means is read by {@link
- * dev.swarmsim.simulator.container.ShellMeaning}. A life acts on a {@link
- * dev.swarmsim.simulator.container.Ground}, the machine it is on. Commands that are run in it later
- * ({@link dev.swarmsim.simulator.container.ExecProcess}) share its files. Each use of chance has
- * dice of its own, named after the machine, the slot and how many containers of it were there
- * before, so that one container more does not change the fate of others.
+ * <p>Start at {@link Life}. It runs on a {@link Ground} and follows the scenario's {@link
+ * dev.swarmsim.simulator.scenario.Behaviour}.
+ *
+ * <ul>
+ *   <li>{@link Startup}, {@link CreateChecks}, {@link ImageStore}: pull, create and start, and how
+ *       they fail.
+ *   <li>{@link Ending}: when a container exits, and why running out of memory gives exit code 137.
+ *   <li>{@link Leaving}: the reaction to SIGTERM.
+ *   <li>{@link HealthProbe}: health checks.
+ *   <li>{@link ShellMeaning}, {@link Logs}: what the command does and prints.
+ *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes
+ *       share the container's files.
+ * </ul>
+ *
+ * <p>Each use of randomness has its own stream, named after the machine, the slot and the number of
+ * earlier containers in it, so an additional container does not affect the rest.
+ *
+ * <p>No real process is started, and this package decides neither placement nor restarts.
  */
 package dev.swarmsim.simulator.container;

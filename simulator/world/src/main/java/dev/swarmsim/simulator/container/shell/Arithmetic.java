@@ -6,12 +6,12 @@ import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What stands in {@code $((…))}: whole numbers, names of variables, and C's operators for them. */
+/** Evaluates {@code $((…))}: integers, variable names and C's operators. */
 final class Arithmetic {
   private static final Pattern TOKEN =
       Pattern.compile("\\s*(\\d{1,18}|[A-Za-z_]\\w*|<=|>=|==|!=|&&|\\|\\||[-+*/%()<>!])");
 
-  /** Operators with two sides, those that bind least first. */
+  /** Binary operators, lowest precedence first. */
   private static final String[][] LEVELS = {
     {"||"}, {"&&"}, {"==", "!="}, {"<=", ">=", "<", ">"}, {"+", "-"}, {"*", "/", "%"}
   };
@@ -26,9 +26,9 @@ final class Arithmetic {
   }
 
   /**
-   * Works a text out.
+   * Evaluates an expression.
    *
-   * @throws IllegalArgumentException if it is malformed, or divides by zero
+   * @throws IllegalArgumentException if it is malformed or divides by zero
    */
   static long value(String text, Map<String, String> variables) {
     var arithmetic = new Arithmetic(text, variables);

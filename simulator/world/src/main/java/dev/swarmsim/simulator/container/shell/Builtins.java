@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The commands that are known: {@code : break cat continue date echo env exec exit export false
- * hostname ls mkdir printenv pwd read rm set sh sleep test touch trap true [}, also with their
- * usual directory.
+ * The supported commands: {@code : break cat continue date echo env exec exit export false hostname
+ * ls mkdir printenv pwd read rm set sh sleep test touch trap true [}. They may have a standard
+ * directory prefix such as {@code /bin/}.
  */
 final class Builtins {
   private static final Pattern SLEEP = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)([smhd]?)");
@@ -25,7 +25,7 @@ final class Builtins {
       DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss 'UTC' yyyy", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** Those that are files, which can be run without a shell. */
+  /** Commands that exist as executables and can run without a shell. */
   private static final Set<String> PROGRAMS =
       Set.of(
           "cat",
@@ -59,12 +59,12 @@ final class Builtins {
     this.files = new FileCommands(shell);
   }
 
-  /** Whether there is a file of that name to be run. */
+  /** Returns whether a name or path is a supported executable. */
   static boolean isProgram(String word) {
     return PROGRAMS.contains(DIRECTORY.matcher(word).replaceFirst(""));
   }
 
-  /** Whether it is known at all. */
+  /** Returns whether a name is a supported executable or shell builtin. */
   static boolean known(String word) {
     return isProgram(word) || OF_THE_SHELL.contains(word);
   }
@@ -72,7 +72,7 @@ final class Builtins {
   /**
    * Runs a command.
    *
-   * @throws IllegalArgumentException if its words are not understood
+   * @throws IllegalArgumentException if its arguments cannot be parsed
    */
   Flow run(List<String> words, Output output) {
     List<String> rest = words.subList(1, words.size());
@@ -118,7 +118,7 @@ final class Builtins {
     return print(open ? text : text + "\n", output);
   }
 
-  /** Takes a line of the input into a variable; 1 at its end. */
+  /** Reads an input line into a variable. The status is 1 at end of input. */
   private Flow read(List<String> rest) {
     List<String> names = rest.stream().filter(word -> !word.equals("-r")).toList();
     if (names.size() != 1) {
@@ -139,7 +139,7 @@ final class Builtins {
         .collect(Collectors.joining());
   }
 
-  /** One variable is printed; a command to be run with others is not known. */
+  /** Prints one variable. Running a command with a modified environment is unsupported. */
   private Flow env(List<String> rest, Output output) {
     String value = shell.variables().get(rest.getFirst());
     if (rest.size() > 1 || value == null) {
@@ -214,7 +214,7 @@ final class Builtins {
     return rest.isEmpty() ? Flow.UNKNOWN : shell.sleep(nanos);
   }
 
-  /** What is done when the container is asked to stop; other signals do not come. */
+  /** Sets the SIGTERM handler. Handlers of other signals never run. */
   private Flow trap(List<String> rest) {
     if (rest.size() < 2
         || rest.subList(1, rest.size()).stream().anyMatch(END_OF_SCRIPT::contains)) {

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.List;
 import java.util.Optional;
 
-/** A command of a script. */
+/** Syntax tree node for one shell command. */
 sealed interface Command {
   /** Assignments, a command's words, or both. */
   record Simple(List<Assignment> assignments, List<Word> words, Output output) implements Command {
@@ -17,9 +17,9 @@ sealed interface Command {
   record Assignment(String name, Word value) {}
 
   /**
-   * A loop.
+   * A {@code while} or {@code until} loop.
    *
-   * @param until whether it ends when the condition is true, not when it is false
+   * @param until whether a true condition ends the loop
    */
   record Loop(Script condition, boolean until, Script body) implements Command {}
 
@@ -37,13 +37,13 @@ sealed interface Command {
     }
   }
 
-  /** A condition and what is done if it is true. */
+  /** A condition and the commands that run if it is true. */
   record Branch(Script condition, Script then) {}
 
   /**
    * Commands in braces or parentheses.
    *
-   * @param apart whether {@code exit} ends them alone
+   * @param apart whether this is a subshell, in which {@code exit} ends only the group
    */
   record Group(Script script, boolean apart) implements Command {}
 }

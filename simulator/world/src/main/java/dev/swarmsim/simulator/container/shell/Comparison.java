@@ -4,15 +4,15 @@ import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code test}, also written {@code [ … ]}. */
+/** Evaluates {@code test} and {@code [ … ]}. */
 final class Comparison {
   private Comparison() {}
 
   /**
-   * Whether it holds.
+   * Returns whether the expression is true.
    *
-   * @param exists whether there is a file of a name
-   * @throws IllegalArgumentException if it is none that is known
+   * @param exists tests whether a path exists
+   * @throws IllegalArgumentException if the expression is unsupported
    */
   static boolean holds(List<String> words, Predicate<String> exists) {
     if (words.isEmpty()) {

@@ -3,14 +3,14 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.List;
 import java.util.Optional;
 
-/** Which loops have no way out, as can be seen without walking through them. */
+/** Detects infinite loops without evaluating them. */
 final class Endless {
   private static final List<String> TRUE = List.of(":", "true");
   private static final List<String> WAYS_OUT = List.of("break", "exit", "exec", "set");
 
   private Endless() {}
 
-  /** Whether a loop's condition always holds, and nothing in it leads out. */
+  /** Returns whether the condition is always true and the body cannot leave the loop. */
   static boolean is(Command.Loop loop) {
     List<Script.Step> condition = loop.condition().steps();
     return !loop.until()
@@ -39,7 +39,7 @@ final class Endless {
     };
   }
 
-  /** The command's name, if it is written out. */
+  /** Returns the command's name if it is a literal. */
   private static Optional<String> firstWord(Command command) {
     if (command instanceof Command.Simple simple
         && !simple.words().isEmpty()

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Fills in what words hold, and splits them at blanks where nothing is quoted. */
+/**
+ * Word expansion: substitutes variables, arithmetic and commands, and splits unquoted results at
+ * whitespace.
+ */
 final class Expansion {
   private final Shell shell;
 
@@ -13,12 +16,12 @@ final class Expansion {
     this.shell = shell;
   }
 
-  /** The text of a word that is not split. */
+  /** Expands a word into a single string. */
   String text(Word word) {
     return String.join(" ", fields(word));
   }
 
-  /** The words that a word becomes. */
+  /** Expands a word and splits it into fields. */
   List<String> fields(Word word) {
     List<String> fields = new ArrayList<>();
     var field = new StringBuilder();

@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.Optional;
 
 /**
- * Something that a process did to a file.
+ * A write or deletion of a file by a process.
  *
- * @param atNanos when, in virtual nanoseconds
- * @param path of the file, or of a directory whose files are gone
- * @param text what is in it from then on; empty if it is gone
+ * @param atNanos virtual time of the change
+ * @param path the file, or a directory that was deleted with its files
+ * @param text the new content; empty for a deletion
  */
 public record FileChange(long atNanos, String path, Optional<String> text) {}

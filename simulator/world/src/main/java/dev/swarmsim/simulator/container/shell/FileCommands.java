@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** The commands that show, make and remove files: {@code cat ls mkdir rm touch}. */
+/** The file commands: {@code cat ls mkdir rm touch}. */
 final class FileCommands {
   private final Shell shell;
 
@@ -31,14 +31,16 @@ final class FileCommands {
     return shell.ended(all ? 0 : 1);
   }
 
-  /** In a container's own process a command says nothing of what it misses. */
+  /**
+   * Prints an error, except in a main process, whose image may have files that are not simulated.
+   */
   private void complain(String text) {
     if (shell.around().whole()) {
       shell.outputs().print(text + "\n", Output.Kind.STDERR, "");
     }
   }
 
-  /** Names only, one a line. */
+  /** Lists names only, one per line. */
   Flow ls(List<String> words, Output output) {
     if (words.stream().anyMatch(word -> word.startsWith("-") && !word.equals("-1"))) {
       return Flow.UNKNOWN;
@@ -64,7 +66,7 @@ final class FileCommands {
     return shell.ended(all ? 0 : 1);
   }
 
-  /** Makes what is not there yet; a directory is a file without a text. */
+  /** Creates missing paths. A directory is modelled as an empty file. */
   Flow make(List<String> words) {
     for (String path : paths(words)) {
       if (!shell.tree().exists(path)) {

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The files that a process sees: what it found, what others change as time passes, its own. */
+/**
+ * One process's view of the files: the initial contents, its own changes, and those of other
+ * processes over time.
+ */
 final class FileTree {
   private final Shell shell;
   private final TreeMap<String, String> texts;
@@ -21,7 +24,7 @@ final class FileTree {
     this.foreign = around.changes();
   }
 
-  /** Time has passed: what others have done until now is seen. */
+  /** Applies the changes of other processes up to the given time. */
   void pass(long nowNanos) {
     while (taken < foreign.size() && foreign.get(taken).atNanos() <= nowNanos) {
       apply(foreign.get(taken));
@@ -51,7 +54,7 @@ final class FileTree {
     change(path, Optional.of(text));
   }
 
-  /** Removes a file, or a directory with all that is in it; false if there is none. */
+  /** Removes a file or directory tree. Returns false if it does not exist. */
   boolean remove(String path) {
     boolean there = exists(path);
     if (there) {
@@ -64,12 +67,12 @@ final class FileTree {
     return Optional.ofNullable(texts.get(path));
   }
 
-  /** Whether there is a file, or one below that path. */
+  /** Returns whether a file exists at or below a path. */
   boolean exists(String path) {
     return !in(path).isEmpty();
   }
 
-  /** The files at or below a path. */
+  /** Returns the files at or below a path. */
   SortedMap<String, String> in(String path) {
     var found = new TreeMap<String, String>();
     for (var file : texts.subMap(path, path + Character.MAX_VALUE).entrySet()) {
@@ -84,7 +87,7 @@ final class FileTree {
     return texts;
   }
 
-  /** What the process itself did, oldest first. */
+  /** Returns this process's changes, oldest first. */
   List<FileChange> own() {
     return own;
   }

@@ -1,20 +1,20 @@
 package dev.swarmsim.simulator.container.shell;
 
-/** How a command leaves the script. */
+/** Control flow after a command. */
 enum Flow {
   ON,
   BREAK,
   CONTINUE,
-  /** The process ends. */
+  /** The process exits. */
   EXIT,
-  /** Somebody has pressed Ctrl-C; a shell that is being typed to goes on. */
+  /** Interrupted by Ctrl-C. An interactive shell continues. */
   INTERRUPTED,
-  /** It stands where it is: the moment is reached, or it never goes on. */
+  /** Evaluation stops: the time limit is reached, or the process blocks forever. */
   STANDS,
-  /** It has become something that is not known. */
+  /** Evaluation stops at an unsupported command. */
   UNKNOWN;
 
-  /** Whether it has not stopped for good. */
+  /** Returns whether the command finished, rather than stopping the evaluation. */
   boolean goesOn() {
     return this != STANDS && this != UNKNOWN;
   }

@@ -3,25 +3,27 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.List;
 
 /**
- * What has come in on a process's standard input so far.
+ * Timestamped standard input that a process has received so far.
  *
- * @param terminal whether somebody types it, and is shown a prompt
- * @param pieces oldest first
+ * @param terminal whether it comes from a terminal, on which a shell prints prompts
+ * @param pieces input events, oldest first
  */
 public record Input(boolean terminal, List<Piece> pieces) {
-  /** Nothing, and nothing will come. */
+  /** Empty, closed input. */
   public static final Input NONE = new Input(false, List.of(new End(0)));
 
   public Input {
     pieces = List.copyOf(pieces);
   }
 
-  /** Lines that came in at once. */
+  /** Creates events for lines that arrive at the same time. */
   public static List<Piece> lines(long afterNanos, List<String> texts) {
     return texts.stream().<Piece>map(text -> new Line(afterNanos, text)).toList();
   }
 
-  /** The same, its times counted from a later moment; what came before it is there at once. */
+  /**
+   * Returns a copy with times relative to {@code nanos}. Earlier input is available immediately.
+   */
   public Input since(long nanos) {
     return new Input(
         terminal,
@@ -38,22 +40,22 @@ public record Input(boolean terminal, List<Piece> pieces) {
             .toList());
   }
 
-  /** Something that came in. */
+  /** An input event. */
   public sealed interface Piece {
-    /** How long after the process's start. */
+    /** Returns the time since the process started. */
     long afterNanos();
   }
 
   /**
-   * A line.
+   * An input line.
    *
-   * @param text without its end
+   * @param text the line without its terminator
    */
   public record Line(long afterNanos, String text) implements Piece {}
 
-  /** Somebody at a terminal pressed Ctrl-C. */
+  /** Ctrl-C at a terminal. */
   public record Interrupt(long afterNanos) implements Piece {}
 
-  /** Nothing more will come. */
+  /** End of input. */
   public record End(long afterNanos) implements Piece {}
 }

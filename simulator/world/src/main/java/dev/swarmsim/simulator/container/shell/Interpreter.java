@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Goes through the commands of a script, as its lists, loops and choices say. */
+/** Executes the lists, loops and conditionals of a script. */
 final class Interpreter {
   private static final int NOT_FOUND = 127;
 
@@ -20,7 +20,7 @@ final class Interpreter {
     this.builtins = new Builtins(shell);
   }
 
-  /** A command that fails ends the script from now on. */
+  /** Enables {@code set -e}: a failing command ends the script. */
   void strict() {
     strict = true;
   }
@@ -49,7 +49,9 @@ final class Interpreter {
     return Flow.ON;
   }
 
-  /** Whether no other command asks how this one ended ({@code set -e}). */
+  /**
+   * Returns whether a step is the last of its and-or list, so that {@code set -e} applies to it.
+   */
   private static boolean last(Script script, Script.Step step) {
     int next = script.steps().indexOf(step) + 1;
     return next == script.steps().size() || script.steps().get(next).joint() == Script.Joint.ALWAYS;
@@ -95,7 +97,7 @@ final class Interpreter {
     return condition.steps().isEmpty() || shell.status() == 0;
   }
 
-  /** A condition may fail, whatever {@code set -e} says. */
+  /** Runs a condition, which is exempt from {@code set -e}. */
   private Flow condition(Script condition) {
     boolean before = strict;
     strict = false;

@@ -1,19 +1,21 @@
 package dev.swarmsim.simulator.container.shell;
 
 /**
- * Where a command's output goes.
+ * Destination of a command's output.
  *
- * @param file its name; without meaning unless the kind is a file
+ * @param file the file name; ignored unless the kind is a file
  */
 record Output(Kind kind, Word file) {
   static final Output TO_STDOUT = new Output(Kind.STDOUT, Word.literal(""));
 
-  /** Where what comes after a first piece goes: a file is not begun anew. */
+  /**
+   * Returns the destination for subsequent writes, which append to a file instead of truncating it.
+   */
   Output further() {
     return kind == Kind.FILE ? new Output(Kind.FILE_APPENDED, file) : this;
   }
 
-  /** The ways out. */
+  /** Type of destination. */
   enum Kind {
     STDOUT,
     STDERR,

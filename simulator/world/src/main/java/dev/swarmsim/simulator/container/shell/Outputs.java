@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** What a script has printed, piece by piece. */
+/** Collects a script's output in chunks, one per write. */
 final class Outputs {
   private static final int WAYS = 2;
 
@@ -20,7 +20,7 @@ final class Outputs {
     this.shell = shell;
   }
 
-  /** The lines, oldest first, with what has no end of line yet. */
+  /** Returns the lines, oldest first, including unterminated ones. */
   List<Printed> lines() {
     var lines = new ArrayList<Printed>();
     var open = new StringBuilder[] {new StringBuilder(), new StringBuilder()};
@@ -43,18 +43,18 @@ final class Outputs {
     return lines;
   }
 
-  /** How many pieces have been printed. */
+  /** Returns the number of chunks printed. */
   long count() {
     return printed;
   }
 
-  /** What was printed after so many pieces, as far as it is kept. */
+  /** Returns the retained chunks after the first {@code count}. */
   List<Printed> after(long count) {
     long skipped = Math.max(0, count - (printed - pieces.size()));
     return pieces.stream().skip(skipped).toList();
   }
 
-  /** What is printed on standard output while something is done; empty if that does not end. */
+  /** Captures standard output while an action runs; empty if the action does not finish. */
   Optional<String> caught(BooleanSupplier ends) {
     Optional<StringBuilder> outside = caught;
     var text = new StringBuilder();
@@ -64,7 +64,7 @@ final class Outputs {
     return ended ? Optional.of(text.toString()) : Optional.empty();
   }
 
-  /** Prints a text, or puts it into a file. */
+  /** Writes text to standard output, standard error or a file. */
   void print(String text, Output.Kind kind, String file) {
     switch (kind) {
       case STDOUT -> {

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.container.shell;
 
 /**
- * A line of output.
+ * A line or chunk of output.
  *
- * @param afterNanos how long after the start
- * @param text without the end of the line
+ * @param afterNanos time since the process started
+ * @param text the text; a line has no terminator
  * @param error whether it went to standard error
  */
 public record Printed(long afterNanos, String text, boolean error) {}

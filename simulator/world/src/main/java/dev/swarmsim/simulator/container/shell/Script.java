@@ -8,7 +8,7 @@ public record Script(List<Step> steps) {
     steps = List.copyOf(steps);
   }
 
-  /** When a command is run: always, or depending on how the one before it ended. */
+  /** Operator before a command: {@code ;}, {@code &&} or {@code ||}. */
   enum Joint {
     ALWAYS,
     IF_TRUE,
@@ -18,11 +18,11 @@ public record Script(List<Step> steps) {
   /**
    * A command in a list.
    *
-   * @param negated whether {@code !} stands before it
+   * @param negated whether {@code !} precedes it
    */
   record Step(Joint joint, boolean negated, Command command) {}
 
-  /** A script of one command, whose words are taken as they are. */
+  /** Creates a script of one command with literal arguments. */
   public static Script ofWords(List<String> words) {
     return new Script(
         List.of(

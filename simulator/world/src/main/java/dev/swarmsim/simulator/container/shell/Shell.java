@@ -7,21 +7,23 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * A script walked through up to a moment. Equal scripts, surroundings and moments give equal
- * answers. One that loops without end or without sleep is left standing after {@link #MOST_STEPS}
- * commands; of its lines the last {@link #MOST_LINES} are kept.
+ * State of a script evaluated up to a given time.
+ *
+ * <p>The result depends only on the script, the context and the time. Evaluation is suspended after
+ * {@link #MAX_STEPS} commands, which bounds infinite and busy loops. The last {@link #MAX_CHUNKS}
+ * chunks of output are kept.
  */
 public final class Shell {
-  /** What a command ends with whose words are not understood. */
+  /** Exit status for a syntax error or unsupported arguments. */
   static final int MISUSED = 2;
 
-  /** How many commands are walked through. */
+  /** Maximum number of commands per evaluation. */
   static final int MOST_STEPS = 200_000;
 
-  /** How many pieces of output are kept. */
+  /** Maximum number of output chunks kept. */
   static final int MOST_LINES = 10_000;
 
-  /** What a command ends with that was interrupted: 128 + SIGINT. */
+  /** Exit status of an interrupted command: 128 + SIGINT. */
   private static final int INTERRUPTED = 130;
 
   private final Surroundings around;
@@ -51,10 +53,10 @@ public final class Shell {
   }
 
   /**
-   * Walks through a script until a moment.
+   * Evaluates a script from its start up to a given time.
    *
-   * @param untilNanos after the start; what happens at that very moment is done
-   * @param sigtermNanos when it is asked to stop, after the start; {@code Long.MAX_VALUE} if never
+   * @param untilNanos time since the start, inclusive
+   * @param sigtermNanos time of SIGTERM since the start; {@code Long.MAX_VALUE} for never
    */
   public static Shell walk(Script script, Surroundings around, long untilNanos, long sigtermNanos) {
     var shell = new Shell(around, untilNanos, sigtermNanos);
@@ -64,72 +66,72 @@ public final class Shell {
     return shell;
   }
 
-  /** Whether there is a program of that name, or path, which can be run without a shell. */
+  /** Returns whether a name or path is a supported executable, which can run without a shell. */
   public static boolean isProgram(String word) {
     return Builtins.isProgram(word);
   }
 
-  /** Whether it has ended by the moment. */
+  /** Returns whether the script finished within the evaluated time. */
   public boolean ended() {
     return end.goesOn();
   }
 
-  /** Whether it has come to something that is not known. */
+  /** Returns whether the script reached an unsupported command. */
   public boolean unknown() {
     return end == Flow.UNKNOWN;
   }
 
-  /** Whether it was asked to stop and did what it had set for that. */
+  /** Returns whether a SIGTERM trap has run. */
   public boolean caught() {
     return trap.caught();
   }
 
-  /** When it ended, after the start. */
+  /** Returns the time since the start that the script has reached; its exit time if it finished. */
   public long nanos() {
     return nanos;
   }
 
-  /** How the last command ended, from 0 to 255. */
+  /** Returns the exit status of the last command, 0 to 255. */
   public int status() {
     return status;
   }
 
-  /** The lines it has printed, oldest first. */
+  /** Returns the printed lines, oldest first. */
   public List<Printed> lines() {
     return outputs.lines();
   }
 
-  /** What it has printed after so many pieces of output, as it was printed. */
+  /** Returns the raw output chunks after the first {@code count}. */
   public List<Printed> printedAfter(long count) {
     return outputs.after(count);
   }
 
-  /** How many pieces of output there have been. */
+  /** Returns the number of output chunks printed. */
   public long printedCount() {
     return outputs.count();
   }
 
-  /** The files that there are at the moment, with what is in them. */
+  /** Returns the file contents by path at the evaluated time. */
   public Map<String, String> files() {
     return new TreeMap<>(tree.all());
   }
 
-  /** What it has done to files, oldest first. */
+  /** Returns the script's file changes, oldest first. */
   public List<FileChange> changes() {
     return List.copyOf(tree.own());
   }
 
-  /** When it goes on by itself, after the start; {@code Long.MAX_VALUE} if it does not. */
+  /** Returns when the current sleep ends, since the start; {@code Long.MAX_VALUE} for never. */
   public long wakesNanos() {
     return wakesNanos;
   }
 
-  /** The program that it waits for, as it was called; empty if it waits for none. */
+  /** Returns the command line of the child process that the shell is waiting for, if any. */
   public Optional<String> child() {
     return ended() || unknown() || child.isEmpty() ? Optional.empty() : Optional.of(child);
   }
 
-  /** It calls a program that takes its time. */
+  /** Records the child process that the shell is about to wait for. */
   void runs(String command) {
     child = command;
   }
@@ -158,7 +160,7 @@ public final class Shell {
     return typed;
   }
 
-  /** Now, in virtual nanoseconds. */
+  /** Returns the script's current time as absolute virtual time. */
   long nowNanos() {
     return at(nanos);
   }
@@ -167,26 +169,26 @@ public final class Shell {
     return around.startedAtNanos() + afterNanos;
   }
 
-  /** Prints a text, or puts it where it is led to. */
+  /** Writes text to a possibly redirected output. */
   void print(String text, Output output) {
     outputs.print(text, output.kind(), expansion.text(output.file()));
   }
 
-  /** A command has ended. */
+  /** Sets the exit status of the current command. */
   Flow ended(int code) {
     status = code & 0xff;
     return Flow.ON;
   }
 
-  /** Lets time pass. */
+  /** Sleeps for a duration. */
   Flow sleep(long forNanos) {
     return waitUntil(forNanos > Long.MAX_VALUE - nanos ? Long.MAX_VALUE : nanos + forNanos);
   }
 
   /**
-   * Waits until a moment after the start, unless somebody interrupts it.
+   * Waits until a time since the start, unless Ctrl-C interrupts.
    *
-   * @param goalNanos {@code Long.MAX_VALUE} to wait for ever
+   * @param goalNanos {@code Long.MAX_VALUE} to wait forever
    */
   Flow waitUntil(long goalNanos) {
     OptionalLong interrupt = typed.interruptedBefore(goalNanos);
@@ -201,7 +203,7 @@ public final class Shell {
     }
     pass(goalNanos);
     child = "";
-    // A shell hears a signal when the command that it waits for has ended.
+    // A shell runs a trap only after the foreground command has finished.
     Flow flow = trap.goesOff(nanos).map(this::run).orElse(Flow.ON);
     return flow == Flow.ON ? ended(0) : flow;
   }
@@ -211,24 +213,24 @@ public final class Shell {
     tree.pass(nowNanos());
   }
 
-  /** Runs commands in it. */
+  /** Runs a script in this shell. */
   Flow run(Script script) {
     return interpreter.run(script);
   }
 
-  /** A command that fails ends it from now on ({@code set -e}). */
+  /** Enables {@code set -e}: a failing command ends the script. */
   void strict() {
     interpreter.strict();
   }
 
-  /** Whether neither a moment nor a signal will stop it. */
+  /** Returns whether there is neither a time limit nor a pending trap. */
   boolean undisturbed() {
     return untilNanos == Long.MAX_VALUE && !trap.isSet();
   }
 
   /**
-   * What was to be run is malformed, or not there. A container's own process may be more than is
-   * known here; others are nothing else.
+   * Handles a malformed or unsupported command. It fails in a fully simulated process. A main
+   * process keeps running instead, because the command may exist in its image.
    */
   Flow refused(String why, int code) {
     if (!around.whole()) {

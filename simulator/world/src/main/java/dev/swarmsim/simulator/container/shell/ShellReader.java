@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads scripts. What it does not understand it refuses as a whole. */
+/** Parses shell scripts. Any unsupported syntax rejects the whole script. */
 public final class ShellReader {
   private static final Pattern REDIRECTION =
       Pattern.compile("([12]?)(>>|>)[ \\t]*(&[12]|/dev/null)?");
@@ -24,10 +24,10 @@ public final class ShellReader {
   }
 
   /**
-   * Reads a script.
+   * Parses a script.
    *
-   * @throws IllegalArgumentException if it is malformed, or has pipes, input, background commands,
-   *     functions or case distinctions
+   * @throws IllegalArgumentException if it is malformed or uses pipes, input redirection,
+   *     background commands, functions or {@code case}
    */
   public static Script read(String text) {
     var in = new WordReader(text);
@@ -38,7 +38,7 @@ public final class ShellReader {
     return script;
   }
 
-  /** Reads on until one of some keywords, a closing parenthesis, or the end. */
+  /** Parses up to one of the given keywords, a closing parenthesis, or the end. */
   Script script(Set<String> ends) {
     List<Script.Step> steps = new ArrayList<>();
     var joint = Script.Joint.ALWAYS;
@@ -163,7 +163,7 @@ public final class ShellReader {
     return new Command.Simple(assignments, words, output);
   }
 
-  /** What a command of ours says on standard error is left out, so only its output is led. */
+  /** Parses a redirection. Redirections of standard error are accepted and ignored. */
   private Output redirected(Matcher redirection, Output before) {
     String target = redirection.group(3);
     boolean errors = redirection.group(1).equals("2");

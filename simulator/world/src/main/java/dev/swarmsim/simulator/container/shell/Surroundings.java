@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a process finds around it.
+ * Context in which a process runs: host name, environment, files and input.
  *
  * @param host the container's host name
- * @param variables its environment
- * @param files what there is when it begins: contents by path
- * @param startedAtNanos when it began, in virtual nanoseconds
- * @param changes what other processes did to files since, as far as it is known, oldest first
- * @param input its standard input
- * @param whole whether there is nothing besides what the shell knows: what it does not know is then
- *     not found. A container's own process may be anything, and runs on from there
+ * @param variables the environment
+ * @param files file contents by path at the start
+ * @param startedAtNanos virtual time of the start
+ * @param changes file changes by other processes since then, as far as known, oldest first
+ * @param input standard input
+ * @param whole whether only the supported commands exist, so that any other is "not found". If
+ *     false, as for most main processes, an unsupported command runs forever
  */
 public record Surroundings(
     String host,
@@ -30,7 +30,7 @@ public record Surroundings(
     changes = List.copyOf(changes);
   }
 
-  /** Those of a container's own process that nobody disturbs and that has nothing to read. */
+  /** Creates the context of a main process without input or concurrent file changes. */
   public Surroundings(
       String host, Map<String, String> variables, Map<String, String> files, long startedAtNanos) {
     this(host, variables, files, startedAtNanos, List.of(), Input.NONE, false);

@@ -2,35 +2,37 @@ package dev.swarmsim.simulator.container.shell;
 
 import java.util.Optional;
 
-/** What a shell does when it is asked to stop ({@code trap}), once. */
+/** A shell's SIGTERM handler ({@code trap}), which runs at most once. */
 final class Trap {
   private final long sigtermNanos;
   private Optional<Script> action = Optional.empty();
   private boolean caught;
 
   /**
-   * @param sigtermNanos when it is asked, after its start; {@code Long.MAX_VALUE} if never
+   * Creates a trap without a handler.
+   *
+   * @param sigtermNanos time of SIGTERM since the start; {@code Long.MAX_VALUE} for never
    */
   Trap(long sigtermNanos) {
     this.sigtermNanos = sigtermNanos;
   }
 
-  /** Sets what is done; an empty text is nothing at all. */
+  /** Sets the handler. An empty text removes it. */
   void set(String text) {
     action = text.isEmpty() ? Optional.empty() : Optional.of(ShellReader.read(text));
   }
 
-  /** Whether it may still go off. */
+  /** Returns whether the handler may still run. */
   boolean isSet() {
     return sigtermNanos != Long.MAX_VALUE && !caught && action.isPresent();
   }
 
-  /** Whether it has gone off. */
+  /** Returns whether the handler has run. */
   boolean caught() {
     return caught;
   }
 
-  /** What is to be done now, if it goes off at this moment. */
+  /** Returns the handler and marks it as run, if the signal has arrived by the given time. */
   Optional<Script> goesOff(long nanos) {
     if (!isSet() || sigtermNanos > nanos) {
       return Optional.empty();

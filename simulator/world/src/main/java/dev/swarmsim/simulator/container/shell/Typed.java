@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** A process's standard input, as it is read. */
+/** Reads a process's standard input, and runs the prompt loop of an interactive shell. */
 final class Typed {
   private static final String PROMPT = "/ # ";
   private static final String GOES_ON = "> ";
@@ -13,7 +13,7 @@ final class Typed {
   private final Input input;
   private int read;
 
-  /** Where the next Ctrl-C is among the pieces, or their number; looked for when it is read. */
+  /** Index of the next Ctrl-C, or the number of input events if there is none. Computed lazily. */
   private int interrupt = -1;
 
   Typed(Shell shell, Input input) {
@@ -21,7 +21,9 @@ final class Typed {
     this.input = input;
   }
 
-  /** When somebody presses Ctrl-C before a moment; what was typed before that is lost. */
+  /**
+   * Returns the time of the next Ctrl-C up to {@code goalNanos}, and discards the input before it.
+   */
   OptionalLong interruptedBefore(long goalNanos) {
     List<Input.Piece> pieces = input.pieces();
     if (interrupt < read) {
@@ -37,7 +39,7 @@ final class Typed {
     return OptionalLong.of(pieces.get(interrupt).afterNanos());
   }
 
-  /** Reads a line and ends with 0, or with 1 at the end of the input. */
+  /** Reads a line. The status is 0, or 1 at end of input. */
   Flow line(Consumer<String> taken) {
     if (read == input.pieces().size()) {
       return shell.waitUntil(Long.MAX_VALUE);
@@ -58,7 +60,7 @@ final class Typed {
     };
   }
 
-  /** Reads all lines, and ends with 0. */
+  /** Reads all lines. The status is 0. */
   Flow each(Consumer<String> taken) {
     while (true) {
       Flow flow = line(taken);
@@ -71,7 +73,7 @@ final class Typed {
     }
   }
 
-  /** Reads commands and runs them; what is not finished on one line goes on on the next. */
+  /** Reads and runs commands. An incomplete command continues on the next line. */
   Flow commands() {
     var text = new StringBuilder();
     int status = shell.status();

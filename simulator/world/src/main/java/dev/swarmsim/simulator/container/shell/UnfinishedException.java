@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** A script ends in the middle of something. */
+/** Thrown when a script ends inside a quote or an incomplete command. */
 final class UnfinishedException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.List;
 import java.util.Optional;
 
-/** A word as it is written, before what it holds is filled in. */
+/** A shell word before expansion. */
 record Word(List<Part> parts) {
   Word {
     parts = List.copyOf(parts);
@@ -13,23 +13,23 @@ record Word(List<Part> parts) {
     return new Word(List.of(new Literal(text)));
   }
 
-  /** A piece of a word. */
+  /** A part of a word. */
   sealed interface Part {}
 
-  /** Text that stands for itself; an empty one makes an empty word. */
+  /** Literal text. An empty literal produces an empty word. */
   record Literal(String text) implements Part {}
 
   /**
-   * The value of a variable.
+   * A variable reference.
    *
-   * @param fallback what stands for it if it is unset or empty
-   * @param quoted whether blanks in it stay
+   * @param fallback the default if the variable is unset or empty
+   * @param quoted whether quotes prevent field splitting
    */
   record Variable(String name, Optional<Word> fallback, boolean quoted) implements Part {}
 
-  /** {@code $((…))}, whose text may hold variables. */
+  /** Arithmetic expansion, {@code $((…))}. The expression may contain variables. */
   record Calculation(Word text) implements Part {}
 
-  /** {@code $(…)}: what a script prints. */
+  /** Command substitution, {@code $(…)}. */
   record Result(Script script, boolean quoted) implements Part {}
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads words: quotes, variables, sums, and the place in the text at which a reader stands. */
+/** Lexer for shell words: quotes, variables and substitutions. Holds the parser's position. */
 final class WordReader {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
 
@@ -19,32 +19,32 @@ final class WordReader {
     this.text = text;
   }
 
-  /** Where it stands. */
+  /** Returns the current position. */
   int at() {
     return at;
   }
 
-  /** Stands somewhere else. */
+  /** Sets the current position. */
   void goTo(int place) {
     at = place;
   }
 
-  /** Whether nothing is left. */
+  /** Returns whether the whole text is consumed. */
   boolean atEnd() {
     return at == text.length();
   }
 
-  /** What a pattern finds at this very place. */
+  /** Returns a matcher that starts at the current position. */
   Matcher here(Pattern pattern) {
     return pattern.matcher(text).region(at, text.length());
   }
 
-  /** The next character, unless it is the end. */
+  /** Returns the next character without consuming it. Must not be called at the end. */
   char next() {
     return text.charAt(at);
   }
 
-  /** Whether a text stands here. */
+  /** Returns whether the remaining text starts with a prefix. */
   boolean starts(String prefix) {
     return text.startsWith(prefix, at);
   }
@@ -190,7 +190,7 @@ final class WordReader {
     return new Word.Variable(name.group(), Optional.of(inside(rest.substring(2))), quoted);
   }
 
-  /** Text with variables in it, as between double quotes. */
+  /** Parses text as if it were in double quotes. */
   private static Word inside(String text) {
     return new Word(new WordReader("\"" + text.replace("\"", "\\\"") + "\"").quoted());
   }

@@ -1,14 +1,13 @@
 /**
- * A small shell: what a script does, prints and leaves behind, as a function of time. Nothing runs
- * and nothing waits; a script is read once ({@link
- * dev.swarmsim.simulator.container.shell.ShellReader}) and walked through until a moment ({@link
- * dev.swarmsim.simulator.container.shell.Shell}).
+ * A small shell that computes a script's output, file changes and exit code as a function of time.
  *
- * <p>Understood are lists with {@code ;}, {@code &&}, {@code ||}, {@code !} and line ends, {@code
+ * <p>{@link ShellReader} parses a script, and {@link Shell} evaluates it up to a given time. No
+ * real process runs and no call blocks.
+ *
+ * <p>It supports lists with {@code ;}, {@code &&}, {@code ||}, {@code !} and newlines, {@code
  * while}, {@code until}, {@code for}, {@code if}, groups, variables, {@code $((…))}, {@code $(…)},
- * output to a file or to standard error, and the commands of {@link
- * dev.swarmsim.simulator.container.shell.Builtins}. Only {@code sleep} takes time. What is not
- * understood is a process that runs on from where it stands; where a command is run in a container
- * that has a process already, it does not exist.
+ * redirection to a file or standard error, and the commands in {@link Builtins}. Only {@code sleep}
+ * takes time. A container's main process that reaches anything unsupported keeps running forever.
+ * In {@code docker exec} and interactive shells, an unsupported command fails.
  */
 package dev.swarmsim.simulator.container.shell;
