@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.disk;
 
-/** What a crash does to what was written and not synced. */
+/** Effect of a crash on unsynced writes. */
 public enum CrashMode {
-  /** All of it is lost. */
+  /** All unsynced writes are lost. */
   LOSE_UNSYNCED,
-  /** All of it stays, as on a disk with a battery of its own. */
+  /** All unsynced writes survive, as with a battery-backed cache. */
   KEEP,
   /**
-   * Of each file a random prefix of its unsynced writes stays, the first lost one up to a random
-   * byte; of the names a random prefix of their unsynced changes stays.
+   * Torn writes: each file keeps a random prefix of its unsynced writes, and the next write up to a
+   * random byte. A random prefix of the unsynced directory changes also survives.
    */
   TEAR
 }

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.disk;
 
 /**
- * What a crash took.
+ * Data lost in a crash.
  *
- * @param lostWrites writes that are gone, wholly or in part
- * @param lostBytes bytes of those writes that are gone
- * @param lostNames creations, deletions and renames that are undone
+ * @param lostWrites writes lost in whole or in part
+ * @param lostBytes bytes lost from those writes
+ * @param lostNames creations, deletions and renames that were undone
  */
 public record CrashReport(long lostWrites, long lostBytes, long lostNames) {
-  /** Whether the crash took nothing: everything had been synced. */
+  /** Returns whether the crash lost nothing. */
   public boolean harmless() {
     return lostWrites == 0 && lostNames == 0;
   }

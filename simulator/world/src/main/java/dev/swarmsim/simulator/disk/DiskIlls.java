@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** What is wrong with a disk, and what has come of it. */
+/** Active faults of one disk, and counters of their effects. */
 public final class DiskIlls {
   private static final long UNLIMITED = Long.MAX_VALUE;
 
@@ -26,7 +26,7 @@ public final class DiskIlls {
 
   DiskIlls() {}
 
-  /** Lets the whole machine be slower from now on, its disk with it; 1 is normal. */
+  /** Sets the slowdown factor of the whole machine; 1 is normal. */
   void machineSlowness(double factor) {
     if (!(factor >= 0)) {
       throw new IllegalArgumentException("a disk is slowed by 0 or more, not by " + factor);
@@ -35,15 +35,15 @@ public final class DiskIlls {
     hurry();
   }
 
-  /** Lets the disk alone be slower from now on; 1 is normal. */
+  /** Sets the slowdown factor of the disk alone; 1 is normal. */
   public void slowness(double factor) {
     ownSlowness = factor;
     hurry();
   }
 
   /**
-   * Has somebody called once the disk is no longer slow: what it was slow with ends then. Not at
-   * all if it is not slow now.
+   * Registers a callback for the end of the slowdown, so that slowed syncs can complete then. Does
+   * nothing if the disk is not slow.
    */
   public void whenQuick(Runnable quick) {
     if (isSlow()) {
@@ -63,49 +63,49 @@ public final class DiskIlls {
     }
   }
 
-  /** The next writes return an error and write nothing. */
+  /** Makes the next {@code times} writes fail without writing anything. */
   public void failWrites(int times) {
     failingWrites = times;
   }
 
-  /** The next syncs return an error. */
+  /** Makes the next {@code times} syncs fail. */
   public void failSyncs(int times) {
     failingSyncs = times;
   }
 
-  /** The next writes and syncs return an error. */
+  /** Makes the next {@code times} writes or syncs fail. */
   public void failCalls(int times) {
     failingCalls = times;
   }
 
-  /** Nothing fails any more. */
+  /** Cancels pending write and sync failures. */
   public void failNothing() {
     failingWrites = 0;
     failingSyncs = 0;
     failingCalls = 0;
   }
 
-  /** The disk is full when its files hold that many bytes together. */
+  /** Limits the total size of all files. */
   public void capacity(long bytes) {
     capacityBytes = bytes;
   }
 
-  /** The disk has no limit again. */
+  /** Removes the capacity limit. */
   public void roomy() {
     capacityBytes = UNLIMITED;
   }
 
-  /** The next write lands somewhere else in its file. */
+  /** Misdirects the next write to a random offset in its file. */
   public void misdirect(RandomGenerator dice) {
     misdirection = Optional.of(dice);
   }
 
-  /** Nothing is answered from now on. */
+  /** Stalls the disk: no sync completes until {@link #release}. */
   public void stall() {
     stalled = true;
   }
 
-  /** Everything that waits is answered. */
+  /** Ends a stall and runs the waiting callbacks. */
   public void release() {
     stalled = false;
     List<Runnable> answered = List.copyOf(waiting);
@@ -113,38 +113,38 @@ public final class DiskIlls {
     answered.forEach(Runnable::run);
   }
 
-  /** Whether it answers nothing. */
+  /** Returns whether the disk is stalled. */
   public boolean stalled() {
     return stalled;
   }
 
-  /** Has somebody called when a disk that stalls answers again. */
+  /** Registers a callback for the end of the stall. */
   public void await(Runnable answered) {
     waited++;
     waiting.add(answered);
   }
 
-  /** How many syncs took longer than they would have. */
+  /** Returns the number of slowed syncs. */
   public long slowed() {
     return slowed;
   }
 
-  /** How many calls returned an error. */
+  /** Returns the number of failed calls. */
   public long failed() {
     return failed;
   }
 
-  /** How many syncs have waited for a disk that stalled. */
+  /** Returns the number of syncs that waited during a stall. */
   public long waited() {
     return waited;
   }
 
-  /** Which write was misdirected last, in words; empty if none was. */
+  /** Describes the last misdirected write; empty if there was none. */
   public String misdirected() {
     return misdirected;
   }
 
-  // ---- What the disk asks
+  // ---- Called by the disk
 
   double factor() {
     double factor = machineSlowness * ownSlowness;
@@ -185,7 +185,7 @@ public final class DiskIlls {
     return capacityBytes != UNLIMITED;
   }
 
-  /** How many bytes of a write have no room. */
+  /** Returns by how many bytes a write would exceed the capacity. */
   long missing(long usedBytes, long growth) {
     long missing = usedBytes + growth - capacityBytes;
     if (missing > 0) {
@@ -194,7 +194,7 @@ public final class DiskIlls {
     return missing;
   }
 
-  /** Where a write of so many bytes goes instead; empty if it goes where it should. */
+  /** Returns the offset to which a write is misdirected; empty for a normal write. */
   Optional<Integer> detour(String path, long offset, int bytes, int fileBytes) {
     if (misdirection.isEmpty() || fileBytes < bytes) {
       return Optional.empty();
@@ -206,18 +206,18 @@ public final class DiskIlls {
     return Optional.of(elsewhere);
   }
 
-  /** Power was lost: who waited waits no more. */
+  /** Drops the waiting callbacks after a power loss. */
   void crashed() {
     waiting.clear();
     lagging.clear();
   }
 
-  /** Nothing is wrong with it any more. */
+  /** Clears all disk faults. */
   public void cured() {
     roomy();
     failNothing();
     misdirection = Optional.empty();
-    // What waited goes on at once, and must not run into a fault that is over.
+    // Waiting operations resume immediately, so the other faults must be cleared first.
     release();
     slowness(1);
   }

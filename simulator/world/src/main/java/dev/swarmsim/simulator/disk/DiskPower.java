@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.disk;
 import dev.swarmsim.raft.storage.DiskException;
 
 /**
- * The power of a disk's machine: it may go off after so many changing operations, and a file that
- * was opened before a crash is of no use after it.
+ * Power state of a disk. Power can fail after a set number of mutating operations, and a boot
+ * counter invalidates files that were opened before a crash.
  */
 final class DiskPower {
   private static final long UNLIMITED = Long.MAX_VALUE;
@@ -13,29 +13,29 @@ final class DiskPower {
   private long operations;
   private int life;
 
-  /** How many operations that change something were asked for. */
+  /** Returns the number of mutating operations attempted. */
   long operations() {
     return operations;
   }
 
-  /** Which life of the machine this is; one more after each crash. */
+  /** Returns the boot counter, which increases with each crash. */
   int life() {
     return life;
   }
 
-  /** That many changing operations still work; then all fail until the next life. */
+  /** Allows this many more mutating operations. Later ones fail until the next boot. */
   void offAfter(long changingOperations) {
     operationsLeft = changingOperations;
   }
 
-  /** The power is back; what ran before is gone. */
+  /** Restores power and invalidates open files. */
   void nextLife() {
     life++;
     operationsLeft = UNLIMITED;
   }
 
   /**
-   * Begins an operation that changes something.
+   * Counts a mutating operation.
    *
    * @throws DiskException if the power is off
    */

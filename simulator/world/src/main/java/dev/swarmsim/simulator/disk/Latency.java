@@ -3,13 +3,13 @@ package dev.swarmsim.simulator.disk;
 import java.util.random.RandomGenerator;
 
 /**
- * How long a sync takes: a least time, and on top an exponentially distributed one.
+ * Sync latency: a minimum plus an exponentially distributed part.
  *
- * @param minNanos least time, in virtual nanoseconds, 0 or more
- * @param meanNanos mean of what comes on top, in virtual nanoseconds, 0 or more
+ * @param minNanos the minimum in virtual nanoseconds, 0 or more
+ * @param meanNanos mean of the additional part in virtual nanoseconds, 0 or more
  */
 public record Latency(long minNanos, long meanNanos) {
-  /** A solid-state disk: 0.2 ms, and 1 ms in the mean on top. */
+  /** A solid-state disk: 0.2 ms plus a mean of 1 ms. */
   public static final Latency DEFAULT = new Latency(200_000, 1_000_000);
 
   public Latency {
@@ -19,7 +19,7 @@ public record Latency(long minNanos, long meanNanos) {
     }
   }
 
-  /** Draws one. */
+  /** Draws a latency in nanoseconds. */
   public long draw(RandomGenerator dice) {
     // StrictMath, because Math.log may differ in its last bit between machines.
     return minNanos + (long) (-meanNanos * StrictMath.log(1 - dice.nextDouble()));

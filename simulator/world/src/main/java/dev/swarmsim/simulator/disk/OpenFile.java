@@ -4,7 +4,7 @@ import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.DiskFile;
 import java.util.Optional;
 
-/** A file of a {@link SimDisk} as a process has it open, with all that may go wrong on the way. */
+/** Handle of an open {@link SimDisk} file, which applies the disk's faults to writes and syncs. */
 final class OpenFile implements DiskFile {
   private final SimDisk disk;
   private final String path;
@@ -36,7 +36,7 @@ final class OpenFile implements DiskFile {
       place(Math.toIntExact(offset), bytes, length);
       return;
     }
-    // As a real disk does it: what fits is written.
+    // Like a real disk, write the part that fits.
     int fits = (int) Math.max(0, length - missing);
     if (fits > 0) {
       file.write(Math.toIntExact(offset), bytes, fits);
@@ -49,7 +49,7 @@ final class OpenFile implements DiskFile {
     Optional<Integer> detour = disk.ills().detour(path, offset, length, file.length());
     if (detour.isPresent()) {
       disk.damage();
-      // The file grows as its reader expects, over what was there before: nothing.
+      // The file still grows to the expected length, filled with zeros.
       int growth = Math.max(0, offset + length - file.length());
       file.write(file.length(), new byte[growth], growth);
     }

@@ -10,19 +10,19 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * A disk in memory that forgets in a crash what was not synced.
+ * In-memory disk that loses unsynced data in a crash.
  *
- * <p>The model is POSIX at its least generous. Bytes last once the file was synced; names (created,
- * renamed, deleted) last once their directory was synced, whatever was synced of the file. Before
- * that, reads see the latest writes, and a crash takes them: all, or all but a random part ({@link
- * CrashMode}). A rename is atomic. Making a directory is durable at once, as the port demands. What
- * is durable stays, unless it is made to rot.
+ * <p>It gives the weakest guarantees that POSIX allows. Bytes are durable once their file is
+ * synced. Creations, renames and deletions are durable only once their directory is synced. Until
+ * then, reads see the latest writes, and a crash loses all or a random part of them ({@link
+ * CrashMode}). A rename is atomic. A new directory is durable immediately, as {@link Disk}
+ * requires. Durable data only changes through injected corruption.
  *
- * <p>The disk knows no clock. Calls are done when they return; a host that wants a sync to take
- * time asks {@link #syncNanos()} and reports the sync that much later.
+ * <p>The disk has no clock: calls are complete when they return. To simulate latency, the host
+ * calls {@link #syncNanos()} and delays the sync by that time.
  *
- * <p>After {@link #crash} or {@link #wipe} files that were open before answer with an error. {@link
- * #close} does nothing: the disk outlives its process.
+ * <p>After {@link #crash} or {@link #wipe}, calls on previously opened files fail. {@link #close}
+ * does nothing, because the disk outlives its process.
  */
 public final class SimDisk implements Disk {
   private final SimNames names = new SimNames();
@@ -35,27 +35,27 @@ public final class SimDisk implements Disk {
   private boolean damaged;
 
   /**
-   * An empty disk.
+   * Creates an empty disk.
    *
-   * @param latency how long a sync takes
-   * @param latencyDice a stream of its own for that
+   * @param latency distribution of the sync latency
+   * @param latencyDice random stream used only for latencies
    */
   public SimDisk(Latency latency, RandomGenerator latencyDice) {
     this(latency::draw, latencyDice);
   }
 
   /**
-   * A new disk, empty.
+   * Creates an empty disk with a custom latency distribution.
    *
-   * @param latency draws how long a sync takes, in virtual nanoseconds
-   * @param latencyDice a stream of its own for that
+   * @param latency draws a sync latency in virtual nanoseconds
+   * @param latencyDice random stream used only for latencies
    */
   public SimDisk(ToLongFunction<RandomGenerator> latency, RandomGenerator latencyDice) {
     this.latency = latency;
     this.latencyDice = latencyDice;
   }
 
-  /** How long the next sync takes, in virtual nanoseconds; each call draws anew. */
+  /** Draws the latency of the next sync, in virtual nanoseconds. */
   public long syncNanos() {
     return (long) (latency.applyAsLong(latencyDice) * ills.factor());
   }
@@ -65,7 +65,7 @@ public final class SimDisk implements Disk {
     ills.machineSlowness(factor);
   }
 
-  /** What is wrong with it. */
+  /** Returns the disk's fault state. */
   public DiskIlls ills() {
     return ills;
   }
@@ -74,7 +74,7 @@ public final class SimDisk implements Disk {
     return power;
   }
 
-  /** A write went astray. */
+  /** Marks the disk as corrupted by a misdirected write. */
   void damage() {
     damaged = true;
   }
@@ -88,13 +88,11 @@ public final class SimDisk implements Disk {
     return crash(CrashMode.LOSE_UNSYNCED, dice);
   }
 
-  /**
-   * The machine loses power and comes back: unsynced writes and names are lost, as the mode says.
-   */
+  /** Simulates a power loss and reboot. The mode decides which unsynced changes are lost. */
   public CrashReport crash(CrashMode mode, RandomGenerator dice) {
     power.nextLife();
     ills.crashed();
-    // Files whose names are lost with them are losses too: count before the names fall back.
+    // Files that lose their directory entry count too, so list them before the entries roll back.
     var before = List.copyOf(names.files());
     SimFile.Loss loss = SimFile.Loss.NONE;
     for (SimFile file : before) {
@@ -112,12 +110,12 @@ public final class SimDisk implements Disk {
           case TEAR -> names.tear(dice);
           case KEEP -> names.keepUnsynced();
         };
-    // A file that had lost its name and has it back was not among those of before.
+    // A file whose deletion was rolled back is not in that list.
     names.files().stream().filter(file -> !before.contains(file)).forEach(SimFile::loseUnsynced);
     return new CrashReport(loss.writes(), loss.bytes(), lostNames);
   }
 
-  /** Another machine takes the place of this one: nothing is left, and no fault either. */
+  /** Removes all files and faults, as when the machine is replaced. */
   public void wipe() {
     power.nextLife();
     damaged = false;
@@ -127,30 +125,30 @@ public final class SimDisk implements Disk {
     ills.cured();
   }
 
-  /** The disk is full when its files hold that many bytes together. */
+  /** Limits the total size of all files. */
   public void capacity(long bytes) {
     ills.capacity(bytes);
   }
 
-  /** The next write returns an error and writes nothing. */
+  /** Makes the next write fail without writing anything. */
   public void failNextWrite() {
     ills.failWrites(1);
   }
 
   /**
-   * The next sync of a file returns an error. What it was to make durable never will be, not even
-   * by a later sync that succeeds, as Linux drops it.
+   * Makes the next file sync fail. As on Linux, its data never becomes durable, even if a later
+   * sync succeeds.
    */
   public void failNextSync() {
     ills.failSyncs(1);
   }
 
-  /** That many changing operations still work; then all fail until {@link #crash}. */
+  /** Allows this many more mutating operations. Later ones fail until {@link #crash}. */
   public void powerOffAfter(long changingOperations) {
     power.offAfter(changingOperations);
   }
 
-  /** Changes one bit of a file, on the platter and for every reader, as rot does. */
+  /** Simulates bit rot: flips one bit in both the durable and the cached content. */
   public void flipBit(String path, long offset, int bit) {
     SimFile file = file("flip a bit of", path);
     if (offset < 0 || offset >= file.length() || bit < 0 || bit > 7) {
@@ -162,42 +160,42 @@ public final class SimDisk implements Disk {
     damaged = true;
   }
 
-  /** Whether some bytes that were written are others by now, or lie elsewhere. */
+  /** Returns whether a bit flip or misdirected write has corrupted the disk. */
   public boolean damaged() {
     return damaged;
   }
 
-  /** How many operations that change something were asked for. */
+  /** Returns the number of mutating operations attempted. */
   public long operations() {
     return power.operations();
   }
 
-  /** How many syncs of files succeeded. */
+  /** Returns the number of successful file syncs. */
   public long syncs() {
     return syncs;
   }
 
-  /** All files, sorted. */
+  /** Returns all file paths, sorted. */
   public List<String> paths() {
     return names.paths();
   }
 
-  /** How many bytes all files hold together. */
+  /** Returns the total size of all files. */
   public long usedBytes() {
     return names.files().stream().mapToLong(SimFile::length).sum();
   }
 
-  /** How much a crash would take now. */
+  /** Returns how many bytes a crash would lose now. */
   public long unsyncedBytes() {
     return names.files().stream().mapToLong(file -> file.unsynced().bytes()).sum();
   }
 
-  /** How many bytes of one file a crash would take now. */
+  /** Returns how many bytes of one file a crash would lose now. */
   public long unsyncedBytes(String path) {
     return file("look at", path).unsynced().bytes();
   }
 
-  /** How long one file is, to those who only look: no fault of the disk meets them. */
+  /** Returns a file's length for inspection, unaffected by disk faults. */
   public long bytes(String path) {
     return file("look at", path).length();
   }

@@ -7,36 +7,38 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One file as an inode: what is written, and how to take back each change that is not durable yet.
- * So a sync, of which there are many, forgets a list, and a crash, of which there are few, works.
+ * Inode of one file: its content and an undo log of unsynced changes. A sync, which is frequent,
+ * only clears the log; a crash, which is rare, applies it.
  *
- * <p>After a failed sync there are two copies, until they are the same again: as on Linux the cache
- * then counts as clean, so that what was to be synced never reaches the platter, unless it is
- * written anew.
+ * <p>After a failed sync, the cached and the durable content are separate copies until they are
+ * equal again. As on Linux, the cache then counts as clean, so the affected data only becomes
+ * durable if it is written again.
  */
 final class SimFile {
   private byte[] content = {};
   private int length;
   private final List<Change> unsynced = new ArrayList<>();
 
-  /** What is on the platter without the changes in {@link #unsynced}, if a sync has failed. */
+  /**
+   * Durable content, without the changes in {@link #unsynced}. Present only after a failed sync.
+   */
   private Optional<byte[]> platter = Optional.empty();
 
   private Loss forgotten = Loss.NONE;
 
   /**
-   * Something done to the file, as what it takes to undo it.
+   * Undo record for a write or truncation.
    *
-   * @param write whether it was a write; else it was a cut
+   * @param write true for a write, false for a truncation
    * @param offset where the change begins
-   * @param bytes how many bytes were written or cut
-   * @param lengthBefore how long the file was
-   * @param before what was there, as far as the file went
+   * @param bytes number of bytes written or removed
+   * @param lengthBefore previous file length
+   * @param before previous content of the range, up to the previous length
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared, and nobody else holds the bytes.
+  @SuppressWarnings("ArrayRecordComponent") // Never compared, and the array is not shared.
   private record Change(boolean write, int offset, int bytes, int lengthBefore, byte[] before) {}
 
-  /** What a crash took from a file. */
+  /** Writes and bytes that a file lost in a crash. */
   record Loss(long writes, long bytes) {
     static final Loss NONE = new Loss(0, 0);
 
@@ -53,7 +55,7 @@ final class SimFile {
     return length;
   }
 
-  /** Writes the first {@code count} of those bytes; a gap before them reads as zeros. */
+  /** Writes the first {@code count} bytes. A gap before them reads as zeros. */
   void write(int offset, byte[] bytes, int count) {
     int end = Math.addExact(offset, count);
     unsynced.add(new Change(true, offset, count, length, before(offset, end)));
@@ -74,7 +76,7 @@ final class SimFile {
     return from >= length ? new byte[0] : Arrays.copyOfRange(content, from, Math.min(to, length));
   }
 
-  /** Beyond its end a file is all zeros, which is what a later gap reads as. */
+  /** Shortens the file and zeroes the rest of the buffer, so that a later gap reads as zeros. */
   private void cut(int newLength) {
     Arrays.fill(content, newLength, length, (byte) 0);
     length = newLength;
@@ -90,9 +92,7 @@ final class SimFile {
     unsynced.clear();
   }
 
-  /**
-   * A sync fails: a later one succeeds and still makes nothing durable of what this one was for.
-   */
+  /** Fails a sync. Later syncs succeed without making the affected changes durable. */
   void failSync() {
     byte[] durable = platter.orElseGet(this::withoutUnsynced);
     forgotten = unsynced();
@@ -100,12 +100,12 @@ final class SimFile {
     platter = Optional.of(durable);
   }
 
-  /** Everything unsynced at this moment, as a loss. */
+  /** Returns what a crash would lose now. */
   Loss unsynced() {
     return forgotten.plus(lossFrom(0));
   }
 
-  /** Falls back to what is durable. */
+  /** Rolls back to the durable content. */
   Loss loseUnsynced() {
     Loss loss = unsynced();
     undoFrom(0);
@@ -113,7 +113,7 @@ final class SimFile {
     return loss;
   }
 
-  /** Everything written since the last sync is on the platter. */
+  /** Crashes without losing the writes since the last sync. */
   Loss keepUnsynced() {
     Loss loss = forgotten;
     crashed();
@@ -144,7 +144,7 @@ final class SimFile {
     return loss;
   }
 
-  /** Changes one bit on the platter and in the cache, as rot does. */
+  /** Flips one bit in both the durable and the cached content. */
   void flipBit(int offset, int bit) {
     byte flipped = (byte) (1 << bit);
     content[offset] ^= flipped;
@@ -178,7 +178,7 @@ final class SimFile {
     return loss;
   }
 
-  /** What is in the cache is on the platter now, but for what a failed sync left behind. */
+  /** Makes the cached content durable, except for data dropped by a failed sync. */
   private void crashed() {
     sync();
     platter.ifPresent(
@@ -201,7 +201,7 @@ final class SimFile {
     return durable;
   }
 
-  /** The unsynced changes done to other bytes, as they are seen now. */
+  /** Applies the unsynced changes to {@code bytes}, taking the data from the current content. */
   private byte[] withUnsynced(byte[] bytes) {
     byte[] changed = bytes;
     for (Change change : unsynced) {

@@ -7,13 +7,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** The names of the files on a disk: those that last, those of now, and the changes in between. */
+/**
+ * Directory entries of a disk: the durable state, the current state, and the unsynced changes
+ * between them.
+ */
 final class SimNames {
   private final SortedMap<String, SimFile> durable = new TreeMap<>();
   private final SortedMap<String, SimFile> present = new TreeMap<>();
   private final List<Change> unsynced = new ArrayList<>();
 
-  /** Something done to the names of one directory. */
+  /** A change to the entries of one directory. */
   private sealed interface Change {
     String path();
   }
@@ -29,7 +32,7 @@ final class SimNames {
     return slash < 0 ? "" : path.substring(0, slash);
   }
 
-  /** The file of that name now, or null. */
+  /** Returns the file at a path, or null. */
   SimFile get(String path) {
     return present.get(path);
   }
@@ -76,7 +79,7 @@ final class SimNames {
     unsynced.addAll(kept);
   }
 
-  /** Falls back to what is durable, and then as many of the later changes as the count says. */
+  /** Rolls back to the durable entries plus the first {@code kept} unsynced changes. */
   private int fallBack(int kept) {
     int lost = unsynced.size() - kept;
     unsynced.subList(0, kept).forEach(change -> apply(change, durable));
@@ -87,7 +90,7 @@ final class SimNames {
   }
 
   /**
-   * Falls back to the durable names.
+   * Rolls back to the durable entries.
    *
    * @return how many changes were lost
    */

@@ -1,8 +1,11 @@
 /**
- * Simulated disks that lose what was not synced.
+ * Simulated disks that lose unsynced data in a crash.
  *
- * <p>Start at {@link dev.swarmsim.simulator.disk.SimDisk}: in memory, with durable content kept
- * apart from what was only written, faults on demand, and latencies for a host that waits on
- * virtual time. The disk itself knows no clock: a call is done when it returns.
+ * <p>Start at {@link SimDisk}. {@link SimFile} and {@link SimNames} track which contents and
+ * directory entries are durable. {@link DiskIlls} holds injected faults, and {@link OpenFile}
+ * applies them.
+ *
+ * <p>Everything is in memory, and there is no clock: the disk draws a {@link Latency}, and its host
+ * waits for it in virtual time.
  */
 package dev.swarmsim.simulator.disk;
