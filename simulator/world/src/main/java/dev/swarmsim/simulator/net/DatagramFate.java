@@ -3,9 +3,12 @@ package dev.swarmsim.simulator.net;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.random.RandomGenerator;
 
-/** What becomes of the datagrams of one direction between two hosts, on top of the usual. */
+/**
+ * Loss, duplication and reordering of datagrams on one link: injected faults combined with the
+ * {@link DatagramModel}.
+ */
 public final class DatagramFate {
-  /** How much later one that is to be overtaken arrives at most, in its own delay. */
+  /** Maximum extra delay of a reordered datagram, as a multiple of its normal delay. */
   private static final double LATEST = 20;
 
   private final RandomGenerator losses;
@@ -25,32 +28,32 @@ public final class DatagramFate {
     this.orders = streams.stream("datagram-order", from, to);
   }
 
-  /** Loses more of them than usual from now on: this chance on top; 0 for none. */
+  /** Sets the additional probability of loss; 0 for none. */
   public void loss(double chance) {
     loss = chance;
   }
 
-  /** Doubles more of them than usual from now on. */
+  /** Sets the additional probability of duplication; 0 for none. */
   public void duplication(double chance) {
     duplication = chance;
   }
 
-  /** Holds back more of them than usual from now on. */
+  /** Sets the probability that a datagram is held back; 0 for none. */
   public void reordering(double chance) {
     reordering = chance;
   }
 
-  /** How many were lost by chance. */
+  /** Returns the number of datagrams dropped at random. */
   public long lost() {
     return lost;
   }
 
-  /** How many arrived twice. */
+  /** Returns the number of duplicated datagrams. */
   public long duplicated() {
     return duplicated;
   }
 
-  /** How many were held back so that others overtake them. */
+  /** Returns the number of datagrams held back so that later ones overtake them. */
   public long reordered() {
     return reordered;
   }
@@ -67,7 +70,7 @@ public final class DatagramFate {
     return doubles;
   }
 
-  /** How long one travels that would usually take so long. */
+  /** Returns a datagram's actual delay, given its normal delay. */
   long delayNanos(DatagramModel model, long nowNanos, long usualNanos) {
     boolean held = orders.nextDouble() < reordering;
     if (held) {

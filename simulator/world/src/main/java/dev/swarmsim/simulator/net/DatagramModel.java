@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.net;
 
 /**
- * How a network treats datagrams.
+ * Baseline loss, duplication and reordering of datagrams.
  *
- * @param loss chance that one does not arrive, from 0 to 1
- * @param duplicate chance that one arrives twice, from 0 to 1
- * @param reorder whether one may overtake another; without it they arrive in order
+ * @param loss probability that a datagram is lost, 0 to 1
+ * @param duplicate probability that it arrives twice, 0 to 1
+ * @param reorder whether datagrams may arrive out of order
  */
 public record DatagramModel(double loss, double duplicate, boolean reorder) {
   public DatagramModel {

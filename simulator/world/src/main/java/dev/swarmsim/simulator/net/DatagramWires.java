@@ -9,8 +9,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Wires that carry some messages as datagrams, each in one of its own, and the rest as before. What
- * does not fit a datagram goes with the rest. Datagrams pass through the codec as bytes.
+ * Decorates {@link Wires} to send selected messages as datagrams, one message each.
+ *
+ * <p>Only Raft is designed to tolerate loss, duplication and reordering, so the simulator selects
+ * only Raft messages. Other messages, and any that are too large for a datagram, use the underlying
+ * streams. Datagrams are always encoded to bytes.
  */
 public final class DatagramWires implements Wires {
   private final Wires streams;
@@ -22,10 +25,10 @@ public final class DatagramWires implements Wires {
   private final Map<String, DatagramTransport<?>> sockets = new HashMap<>();
 
   /**
-   * Makes wires on top of others.
+   * Wraps stream-based wires.
    *
-   * @param streams what carries the rest
-   * @param carried which messages go as datagrams
+   * @param streams carries all other messages
+   * @param carried selects the messages to send as datagrams
    */
   public DatagramWires(Wires streams, DatagramModel model, Predicate<Object> carried) {
     this.streams = streams;
@@ -108,7 +111,7 @@ public final class DatagramWires implements Wires {
       }
     }
 
-    /** It has come to the other machine; if nobody listens there any more, it is gone. */
+    /** Delivers a datagram to the destination socket, or drops it if there is none. */
     private void arrived(String to, ByteBuf bytes) {
       DatagramTransport<?> there = sockets.get(to);
       if (there != null) {

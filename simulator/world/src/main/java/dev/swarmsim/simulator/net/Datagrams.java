@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.net;
 
 /**
- * What is sent without a connection, one message at a time: it may be lost, arrive twice, or be
- * overtaken, and nobody is told. A blocked link and a host that is down lose it.
+ * Connectionless delivery, like UDP: a message may be silently lost, duplicated or reordered. It is
+ * dropped if the link is blocked or the destination is down.
  */
 final class Datagrams {
-  /** UDP over IPv4 carries no more. */
+  /** Maximum payload of UDP over IPv4. */
   static final int LARGEST_BYTES = 65_507;
 
   private final SimNetwork network;
@@ -15,9 +15,9 @@ final class Datagrams {
   }
 
   /**
-   * Sends one.
+   * Sends a datagram.
    *
-   * @param arrival what happens when it arrives; twice if it was duplicated
+   * @param arrival called on arrival; twice for a duplicated datagram
    */
   void send(String from, String to, DatagramModel model, Runnable arrival) {
     Link link = network.link(from, to);

@@ -3,13 +3,13 @@ package dev.swarmsim.simulator.net;
 import java.util.random.RandomGenerator;
 
 /**
- * How long bytes travel one way: a fixed part, and on top an exponentially distributed one.
+ * One-way network delay: a minimum plus an exponentially distributed part.
  *
- * @param minNanos the fixed part
- * @param meanExtraNanos the mean of the other; 0 for none
+ * @param minNanos the minimum
+ * @param meanExtraNanos mean of the additional part; 0 for none
  */
 public record Delay(long minNanos, long meanExtraNanos) implements LinkDelay {
-  /** A quiet local network: 0.2 ms and 0.3 ms. */
+  /** An idle local network: 0.2 ms plus a mean of 0.3 ms. */
   public static final Delay DEFAULT = new Delay(200_000, 300_000);
 
   public Delay {
@@ -20,7 +20,7 @@ public record Delay(long minNanos, long meanExtraNanos) implements LinkDelay {
     }
   }
 
-  /** Draws one; takes one number from the generator, whatever the delay. */
+  /** Draws a delay. Always consumes exactly one random number. */
   @Override
   public long draw(RandomGenerator random) {
     // StrictMath, because Math.log may differ in its last digit from one machine to another.

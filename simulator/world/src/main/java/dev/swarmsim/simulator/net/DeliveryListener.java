@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.net;
 
-/** Hears of everything the network delivers. */
+/** Callback for every delivery on the network. */
 @FunctionalInterface
 public interface DeliveryListener {
   /**
-   * One flush reached a host.
+   * Called when a flush reaches a host.
    *
-   * @param bytes its length; 0 on a wire without bytes
+   * @param bytes its length; 0 on the direct wire
    */
   void delivered(long timeNanos, String from, String to, int bytes);
 }

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.net;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The timers of a node without Netty: those of its transports' links. */
+/** Timers of a node on the direct wire: the link deadlines of its transports. */
 final class DirectTimers implements NodeGate.Timers {
   private final List<DirectTransport<?>> transports = new ArrayList<>();
 

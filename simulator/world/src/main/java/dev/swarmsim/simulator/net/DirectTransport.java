@@ -10,8 +10,8 @@ import dev.swarmsim.raft.transport.WireCodec;
 import dev.swarmsim.simulator.time.LocalClock;
 
 /**
- * A transport without bytes and without Netty: the same links over the same network, with frames as
- * objects.
+ * Transport that passes frames as objects, without Netty or serialization. It uses the same
+ * connection logic and network as the Netty transport.
  */
 final class DirectTransport<M> implements Transport<M> {
   private final SimNetwork network;
@@ -102,7 +102,7 @@ final class DirectTransport<M> implements Transport<M> {
     }
   }
 
-  /** A connection whose flushes are frames. */
+  /** A connection that sends one frame per flush. */
   private final class DirectConnection extends Connection<M> implements Endpoint {
     private final boolean dialler;
     private final String peer;
@@ -165,7 +165,7 @@ final class DirectTransport<M> implements Transport<M> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The other end is one of these, too.
+    @SuppressWarnings("unchecked") // The peer is also a DirectConnection.
     public void arrived(Object payload) {
       if (!over && !closed) {
         switchboard.received(nowNanos(), this, (Frame<M>) payload);

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Nodes that hand one another their messages as objects, over the simulated network: no bytes, no
- * Netty, for sweeps over many seeds. Links, delays and faults are those of {@link NettyWires}. Not
- * seen on these wires: frames that are too long, cut or corrupt.
+ * Fast wires for campaigns over many seeds, which pass messages as objects without Netty or
+ * serialization. Links, delays and faults are the same as with {@link NettyWires}. Oversized, split
+ * and corrupt frames do not occur.
  */
 public final class DirectWires implements Wires {
   private final SimNetwork network;
@@ -19,7 +19,7 @@ public final class DirectWires implements Wires {
   /** Looked up only, never iterated. */
   private final Map<String, DirectTimers> timers = new HashMap<>();
 
-  /** Wires of nodes that are that patient with one another. */
+  /** Creates wires with the given connection timeouts. */
   public DirectWires(SimNetwork network, LinkConfig links) {
     this.network = network;
     this.links = links;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.net;
 
-/** One end of a simulated connection, as its node sees it. Called only when the node runs. */
+/** Callbacks for one end of a simulated connection. They run on the node's {@link NodeGate}. */
 interface Endpoint {
-  /** The connection that this end dialled is made. */
+  /** Called when an outgoing connection is established. */
   void connected();
 
-  /** What one flush of the other side carried. */
+  /** Receives the payload of one flush by the peer. */
   void arrived(Object payload);
 
-  /** The connection has ended, or was not made; says why. */
+  /** Called with the reason when the connection closes or cannot be established. */
   void ended(String why);
 }

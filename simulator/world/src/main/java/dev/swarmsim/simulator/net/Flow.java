@@ -4,17 +4,17 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 
 /**
- * One direction of a connection: flushes arrive in order, late if the link is slow, much later if
- * it is blocked. Nothing is lost in the middle.
+ * One direction of a TCP connection, which delivers flushes in order and stalls them during a
+ * partition. A slow link delays them. Nothing is lost from the middle of the stream.
  */
 final class Flow {
-  /** What a flush without payload means. */
+  /** TCP control segments, which have no payload. */
   private enum Mark {
     /** The last step of the dialler's handshake. */
     OPENING,
     /** The sender closed. */
     FIN,
-    /** The sender knows nothing of this connection, or ended it rudely. */
+    /** The sender aborted the connection or has no record of it. */
     RST
   }
 
@@ -55,7 +55,7 @@ final class Flow {
     send(Mark.FIN);
   }
 
-  /** A reset is sent once and never repeated: a blocked link swallows it. */
+  /** Sends a reset. It is never retransmitted, so a blocked link drops it. */
   void sendReset() {
     if (!link.blocked) {
       send(Mark.RST);
@@ -63,7 +63,7 @@ final class Flow {
   }
 
   private void arriveAfter(long delayNanos, Object payload) {
-    // Behind all that went before: this is a stream.
+    // A stream preserves order: never arrive before an earlier flush.
     lastArrivalNanos = Math.max(network.queue().nowNanos() + delayNanos, lastArrivalNanos);
     network.queue().at(lastArrivalNanos, () -> arrive(payload));
   }
@@ -86,7 +86,7 @@ final class Flow {
     stalled.addLast(payload);
   }
 
-  /** The link, or the host at its end, works again: what has stalled is sent once more. */
+  /** Retransmits stalled flushes if the link is open and the destination is up. */
   void release() {
     if (stalled.isEmpty() || link.blocked || !target.up) {
       return;

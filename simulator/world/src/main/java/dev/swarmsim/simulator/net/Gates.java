@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.net;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The gates of the hosts that have been started. */
+/** The {@link NodeGate} of each started host. */
 final class Gates {
   private final SimNetwork network;
 

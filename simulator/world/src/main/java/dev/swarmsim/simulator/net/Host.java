@@ -4,16 +4,16 @@ import dev.swarmsim.simulator.time.LocalClock;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A machine on the network. */
+/** Network state of one machine: whether it is up, its clock and its listening ports. */
 final class Host {
   final String name;
 
-  /** The node that runs on it; null before the first start. */
+  /** Executor of the node on this machine; null before the first start. */
   NodeGate gate;
 
   boolean up;
 
-  /** What its nodes go by; it outlives them. */
+  /** The machine's clock, which persists across restarts. */
   final LocalClock clock;
 
   /** Looked up only, never iterated. */

@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.net;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.random.RandomGenerator;
 
-/** One direction between two hosts: how fast, whether at all, and what it did so far. */
+/** One direction between two hosts: its delay, partition state and traffic counters. */
 final class Link {
-  /** TCP repeats what is not acknowledged after 200 ms at the least. */
+  /** TCP's minimum retransmission timeout, 200 ms. */
   private static final long RETRANSMIT_NANOS = 200_000_000;
 
   final String from;
@@ -19,12 +19,12 @@ final class Link {
   private double slowness = 1.0;
   boolean blocked;
 
-  /** Whether attempts to connect are answered with a refusal. */
+  /** Whether connection attempts are rejected. */
   boolean refusing;
 
   private final RandomStreams streams;
 
-  /** Only where datagrams are sent. */
+  /** Created on first use. */
   private DatagramFate datagrams;
 
   /** When it was last blocked or healed. */
@@ -76,12 +76,12 @@ final class Link {
     return (long) (delay.draw(delays) * slowness) + extra;
   }
 
-  /** How long after the link's healing stalled bytes are sent once more. */
+  /** Draws the time from healing the link to retransmitting stalled bytes. */
   long drawRetransmit() {
     return (long) (retransmits.nextDouble() * RETRANSMIT_NANOS);
   }
 
-  /** Where to cut so many bytes in two, from 1 to one less. */
+  /** Draws the offset at which to split a buffer, from 1 to {@code bytes - 1}. */
   int drawCut(int bytes) {
     return 1 + (int) (cuts.nextDouble() * (bytes - 1));
   }

@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.net;
 
 import java.util.random.RandomGenerator;
 
-/** How long bytes travel one way. */
+/** Distribution of a link's one-way delay. */
 @FunctionalInterface
 public interface LinkDelay {
-  /** Draws one, in virtual nanoseconds, 0 or more. */
+  /** Draws a delay in virtual nanoseconds, 0 or more. */
   long draw(RandomGenerator dice);
 }

@@ -1,23 +1,23 @@
 package dev.swarmsim.simulator.net;
 
 /**
- * What a network, or one direction of a link, did so far. A fault that leaves its number at 0 met
- * nothing.
+ * Traffic counters of a network or of one link direction. A fault whose counter stays at 0 had no
+ * effect.
  *
  * @param delivered flushes that arrived
  * @param stalled flushes held up by a blocked link or a host that is down
- * @param lost flushes lost in a reset, or sent to a connection that is no more
- * @param silent attempts to connect that got no answer
- * @param refused attempts to connect to a port where nobody listens
+ * @param lost flushes lost in a reset or sent to a closed connection
+ * @param silent connection attempts without a response
+ * @param refused connection attempts rejected by a closed port or a fault
  * @param resets connections that were reset
- * @param delayed messages that took longer than usual
+ * @param delayed messages with an extra delay
  */
 public record NetCounters(
     long delivered, long stalled, long lost, long silent, long refused, long resets, long delayed) {
-  /** Nothing yet. */
+  /** All counters at zero. */
   public static final NetCounters NONE = new NetCounters(0, 0, 0, 0, 0, 0, 0);
 
-  /** Both together. */
+  /** Returns the sum of both counters. */
   public NetCounters plus(NetCounters other) {
     return new NetCounters(
         delivered + other.delivered,
@@ -29,7 +29,7 @@ public record NetCounters(
         delayed + other.delayed);
   }
 
-  /** What came on top of an earlier count. */
+  /** Returns the increase since an earlier reading. */
   public NetCounters minus(NetCounters earlier) {
     return new NetCounters(
         delivered - earlier.delivered,

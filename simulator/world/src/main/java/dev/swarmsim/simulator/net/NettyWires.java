@@ -10,7 +10,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Nodes that talk through the very pipelines that talk TCP, over the simulated network. */
+/** Wires that run the production Netty pipelines over the simulated network. */
 public final class NettyWires implements Wires {
   private static final ByteBufAllocator ALLOCATOR = new UnpooledByteBufAllocator(false, true);
 
@@ -21,7 +21,7 @@ public final class NettyWires implements Wires {
   /** Looked up only, never iterated. */
   private final Map<String, SimEventLoop> loops = new HashMap<>();
 
-  /** Wires of nodes that are that patient with one another. */
+  /** Creates wires with the given connection timeouts. */
   public NettyWires(SimNetwork network, LinkConfig links) {
     this.network = network;
     this.links = links;
@@ -61,13 +61,16 @@ public final class NettyWires implements Wires {
     return transport;
   }
 
-  /** The loop of a host that has been started. */
+  /** Returns the event loop of a started host. */
   SimEventLoop loop(String host) {
     gates.of(host);
     return loops.get(host);
   }
 
-  /** The world of a transport of somebody else on that host, which must have been started. */
+  /**
+   * Returns the event loop and channel factories of a started host, for a transport that the caller
+   * creates.
+   */
   public Wiring wiring(String host) {
     return new Wiring(
         loop(host),

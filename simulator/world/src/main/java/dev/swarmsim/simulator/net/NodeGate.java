@@ -5,20 +5,20 @@ import dev.swarmsim.simulator.time.LocalClock;
 import java.util.ArrayDeque;
 
 /**
- * Through which everything that a node does must pass: what arrives for it, its timers, and tasks
- * of the world. One thing at a time; nothing while the node is paused; nothing after its crash.
+ * Serial executor for everything that a node does: network input, timers and submitted tasks. Tasks
+ * wait while the node is paused and are dropped after it crashes.
  */
 public final class NodeGate {
   /** The timers of a node, on its machine's own clock. */
   interface Timers {
-    /** Takes a timer that is due; null if there is none. */
+    /** Removes and returns a due timer; null if there is none. */
     Runnable pollDue(long nowNanos);
 
-    /** When the next timer is due; {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next timer is due; {@link Long#MAX_VALUE} for never. */
     long nextNanos();
   }
 
-  /** Whose turn it is. One for all gates of a world, which share one thread. */
+  /** Records which node is running. Shared by all executors of a world, which use one thread. */
   static final class Turn {
     private NodeGate holder;
   }
@@ -43,24 +43,24 @@ public final class NodeGate {
     this.timers = timers;
   }
 
-  /** Whether the node is doing something right now. */
+  /** Returns whether a task of this node is running. */
   boolean running() {
     return turn.holder == this;
   }
 
-  /** Whether the node has crashed. */
+  /** Returns whether the node has crashed. */
   public boolean crashed() {
     return crashed;
   }
 
-  /** Whether the node stands still. */
+  /** Returns whether the node is paused. */
   public boolean paused() {
     return paused;
   }
 
   /**
-   * Lets the node do something at this moment, after what is already under way. Waits while the
-   * node is paused; is forgotten if it has crashed.
+   * Queues a task to run at the current virtual time, after those already queued. It waits while
+   * the node is paused and is dropped if the node has crashed.
    */
   public void execute(Runnable task) {
     if (!crashed) {
@@ -72,8 +72,8 @@ public final class NodeGate {
   }
 
   /**
-   * As {@link #execute}, but before this call returns if no node is doing anything: for events of
-   * the world's queue.
+   * Like {@link #execute}, but runs the task inline if no node is running. For callbacks of the
+   * event queue.
    */
   public void enter(Runnable task) {
     if (crashed) {
@@ -96,12 +96,12 @@ public final class NodeGate {
     }
   }
 
-  /** Stops the node as a debugger or a starved machine does: it notices nothing. */
+  /** Pauses the node without notifying it, as a debugger or CPU starvation would. */
   public void pause() {
     paused = true;
   }
 
-  /** Lets it go on: first with what has arrived meanwhile, then with the timers that are due. */
+  /** Resumes the node: queued tasks run first, then due timers. */
   public void resume() {
     if (paused) {
       paused = false;
@@ -109,12 +109,12 @@ public final class NodeGate {
     }
   }
 
-  /** How many things have had to wait so far because the node stood still. */
+  /** Returns the number of tasks that were queued during pauses. */
   public long heldUp() {
     return heldUp;
   }
 
-  /** The clock was set or runs at another speed: timers are due at other moments. */
+  /** Reschedules the timers after the clock was stepped or its rate changed. */
   public void clockChanged() {
     if (alarm != null) {
       alarm.cancel();
@@ -123,7 +123,7 @@ public final class NodeGate {
     setAlarm();
   }
 
-  /** Ends the node. Nothing of it runs any more. */
+  /** Stops the node permanently and drops its tasks and timers. */
   void crash() {
     crashed = true;
     tasks.clear();
@@ -155,7 +155,7 @@ public final class NodeGate {
     onTurnIfIdle();
   }
 
-  /** What comes next; null if the node has nothing to do, or may not do it. */
+  /** Returns the next task or due timer; null if there is none or the node cannot run. */
   private Runnable nextTask() {
     if (paused || crashed || failure != null) {
       return null;
@@ -168,7 +168,7 @@ public final class NodeGate {
     takeTurn(null);
   }
 
-  /** Lets the node do all there is, beginning with something that did not have to wait. */
+  /** Runs {@code first}, unless it is null, then all queued tasks and due timers. */
   private void takeTurn(Runnable first) {
     turn.holder = this;
     try {
@@ -186,7 +186,7 @@ public final class NodeGate {
     setAlarm();
   }
 
-  /** Sees to it that the node gets a turn when its next timer is due. */
+  /** Schedules a wake-up for the next timer. */
   void setAlarm() {
     long next = clock.virtualAt(timers.nextNanos());
     if (crashed || next == Long.MAX_VALUE || (alarm != null && alarm.timeNanos() <= next)) {

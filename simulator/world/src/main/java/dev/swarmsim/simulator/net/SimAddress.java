@@ -10,28 +10,28 @@ public final class SimAddress extends SocketAddress {
   private final String host;
   private final int port;
 
-  /** That port of that host. */
+  /** Creates the address {@code host:port}. */
   public SimAddress(String host, int port) {
     this.host = host;
     this.port = port;
   }
 
   /**
-   * Reads {@code host:port}.
+   * Parses {@code host:port}.
    *
-   * @throws IllegalArgumentException if it is none, saying what is wrong
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static SimAddress parse(String text) {
     HostPort parsed = HostPort.parse(text);
     return new SimAddress(parsed.host(), parsed.port());
   }
 
-  /** The host's name. */
+  /** Returns the host name. */
   public String host() {
     return host;
   }
 
-  /** The port. */
+  /** Returns the port. */
   public int port() {
     return port;
   }

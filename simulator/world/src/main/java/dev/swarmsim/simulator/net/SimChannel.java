@@ -21,8 +21,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A Netty channel over the simulated network. Its bytes leave with each flush and are never held up
- * by the sender: the simulated window is endless. Both directions close together.
+ * A Netty channel over the simulated network. Each flush is sent immediately, because the send
+ * window is unlimited. There is no half-close.
  */
 public final class SimChannel extends AbstractChannel implements Endpoint {
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
@@ -37,7 +37,7 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
   private final ChannelConfig config = new DefaultChannelConfig(this);
   private final boolean dialler;
 
-  /** Arrived, and not asked for yet. */
+  /** Received buffers that the pipeline has not read yet. */
   private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>();
 
   private boolean reading;
@@ -46,14 +46,14 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
   private ChannelPromise connecting;
   private ScheduledFuture<?> connectTimeout;
 
-  /** A channel that may dial. */
+  /** Creates an unconnected client channel. */
   public SimChannel(SimNetwork network) {
     super(null, new SimChannelId(network.nextChannelId()));
     this.network = network;
     this.dialler = true;
   }
 
-  /** The near end of an accepted connection. */
+  /** Creates the server side of an accepted connection. */
   SimChannel(Channel parent, SimNetwork network, SimConnection connection) {
     super(parent, new SimChannelId(network.nextChannelId()));
     this.network = network;
@@ -146,7 +146,7 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
     }
   }
 
-  /** All that one flush covers, as one buffer: it shares one fate. */
+  /** Merges the writes of one flush into one buffer, which is delayed or lost as a unit. */
   private ByteBuf everything(ChannelOutboundBuffer out) {
     if (out.size() == 1) {
       ByteBuf only = ((ByteBuf) out.current()).retain();
@@ -211,7 +211,7 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
   }
 
   private void read(ByteBuf bytes) {
-    // Asked for again, at the end of the read, if the channel reads by itself.
+    // With auto-read, Netty requests the next read when this one completes.
     reading = false;
     pipeline().fireChannelRead(bytes);
     pipeline().fireChannelReadComplete();

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.net;
 import io.netty.channel.ChannelId;
 
 /**
- * A channel's id from a counter. Netty's own come from clock, process and chance, and a hash set of
- * channels would iterate differently in each run.
+ * Deterministic channel id from a counter. Netty's default ids use the clock, the process id and
+ * randomness, so a hash set of channels would iterate differently in each run.
  */
 record SimChannelId(long number) implements ChannelId {
   private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.net;
 
 import io.netty.util.ReferenceCountUtil;
 
-/** A connection between two hosts, as TCP makes them. */
+/** A simulated TCP connection between two hosts. */
 final class SimConnection {
   private final SimNetwork network;
   private final long id;
@@ -13,18 +13,18 @@ final class SimConnection {
   private final Flow towardsAcceptor;
   private final Flow towardsDialler;
 
-  /** The node that dialled; replaced by none when it closes or dies. */
+  /** The client end; null after it closes or its node crashes. */
   private End dialler;
 
   private End acceptor;
   private boolean established;
 
-  /** The dialler's last step of the handshake is on its way. */
+  /** Whether the last handshake message is in flight. */
   private boolean opening;
 
   private boolean reset;
 
-  /** One end, and the node it lives in. */
+  /** An endpoint and the executor of its node. */
   private record End(NodeGate gate, Endpoint endpoint) {}
 
   SimConnection(
@@ -65,13 +65,13 @@ final class SimConnection {
     return reset;
   }
 
-  /** Whether it is between these two, either way. */
+  /** Returns whether this connects the two hosts, in either direction. */
   boolean between(String one, String other) {
     return (diallerHost.name.equals(one) && acceptorHost.name.equals(other))
         || (diallerHost.name.equals(other) && acceptorHost.name.equals(one));
   }
 
-  /** Sends what one flush carries. */
+  /** Sends the payload of one flush. */
   void send(boolean byDialler, Object payload) {
     if (reset) {
       ReferenceCountUtil.release(payload);
@@ -80,12 +80,12 @@ final class SimConnection {
     }
   }
 
-  /** Where to cut what arrives at that end in two. */
+  /** Draws the offset at which to split a buffer that arrives at the given end. */
   int drawCut(boolean atDialler, int bytes) {
     return (atDialler ? towardsDialler : towardsAcceptor).link().drawCut(bytes);
   }
 
-  /** The acceptor's host has answered: for the dialler the connection is made. */
+  /** Handles the SYN-ACK, which establishes the connection for the dialler. */
   void answered() {
     established = true;
     opening = true;
@@ -94,7 +94,7 @@ final class SimConnection {
     end.gate().enter(() -> end.endpoint().connected());
   }
 
-  /** The last step of the handshake has reached the acceptor. */
+  /** Handles the last handshake message at the acceptor. */
   void accept() {
     opening = false;
     SimServer server = acceptorHost.server(acceptorAddress.port());
@@ -102,13 +102,16 @@ final class SimConnection {
       answerWithReset(true);
       return;
     }
-    // The kernel has accepted; the node learns of it when it runs.
+    // The kernel accepts now; the node sees the connection when it next runs.
     var late = new LateEndpoint();
     acceptor = new End(acceptorHost.gate, late);
     acceptor.gate().enter(() -> late.endpoint = server.accept(this));
   }
 
-  /** An end that its node has not looked at yet. The gate keeps the order, so nothing is early. */
+  /**
+   * Placeholder until the node accepts the connection. Its executor preserves order, so no callback
+   * arrives before that.
+   */
   private static final class LateEndpoint implements Endpoint {
     private Endpoint endpoint;
 
@@ -137,7 +140,7 @@ final class SimConnection {
     end.gate().enter(() -> end.endpoint().arrived(payload));
   }
 
-  /** The end is told that the other is gone, and is gone with it. */
+  /** Closes one end and notifies it of the reason. */
   void end(boolean atAcceptor, String why) {
     End end = atAcceptor ? acceptor : dialler;
     if (end != null) {
@@ -146,12 +149,12 @@ final class SimConnection {
     }
   }
 
-  /** Something came for an end that is no more. */
+  /** Sends a reset in response to data for a closed end. */
   void answerWithReset(boolean atAcceptor) {
     (atAcceptor ? towardsDialler : towardsAcceptor).sendReset();
   }
 
-  /** A node closes its end; the other learns it after all that was sent before. */
+  /** Closes one end. The peer receives the FIN after all earlier data. */
   void close(boolean byDialler) {
     if (receives(!byDialler)) {
       forget(!byDialler);
@@ -161,7 +164,7 @@ final class SimConnection {
     }
   }
 
-  /** A host dies. Silently, or its kernel lives on and resets. */
+  /** Drops the ends on a host: silently for a machine crash, with a reset for a killed process. */
   void hostDied(Host host, boolean silently) {
     if (diallerHost == host && dialler != null) {
       forget(false);
@@ -177,7 +180,7 @@ final class SimConnection {
     }
   }
 
-  /** Both ends see it end at once; what is on its way is lost. */
+  /** Resets both ends immediately. Data in flight is lost. */
   void resetBoth() {
     reset = true;
     towardsAcceptor.link().resets++;
@@ -188,7 +191,7 @@ final class SimConnection {
     end(true, "connection reset");
   }
 
-  /** A link or a host works again. */
+  /** Retransmits stalled data after a link or host has recovered. */
   void release() {
     towardsAcceptor.release();
     towardsDialler.release();

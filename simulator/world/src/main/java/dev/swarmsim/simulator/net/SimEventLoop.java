@@ -49,12 +49,12 @@ public final class SimEventLoop extends AbstractScheduledEventExecutor implement
             });
   }
 
-  /** Which node's loop it is. */
+  /** Returns the name of the node's host. */
   public String host() {
     return host;
   }
 
-  /** The gate through which the node's tasks pass. */
+  /** Returns the executor that runs the node's tasks. */
   public NodeGate gate() {
     return gate;
   }
@@ -102,7 +102,7 @@ public final class SimEventLoop extends AbstractScheduledEventExecutor implement
     return promise;
   }
 
-  /** Ends the loop at once; its channels fall silent. */
+  /** Stops the loop immediately, without closing its channels. */
   @Override
   @Deprecated
   public void shutdown() {

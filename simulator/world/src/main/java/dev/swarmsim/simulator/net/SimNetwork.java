@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A network of hosts on virtual time. It decides when bytes arrive, and whether.
+ * Simulated network on virtual time, which applies partitions, delays and connection resets.
  *
- * <p>Its faults are those of TCP: a blocked link stalls bytes and leaves attempts to connect
- * without an answer; a reset loses what is on its way and both sides see it; nothing is lost in the
- * middle of a stream that lives. Stalled bytes arrive within 200 ms of the healing, if their
- * connection still lives. Fates are drawn per flush from the direction's own stream of chance.
+ * <p>A partition is a set of links blocked with {@link #block}. Faults behave as they do under TCP:
+ * a blocked link stalls bytes and drops connection attempts; a reset loses data in flight and both
+ * sides see it; an open stream never loses data in the middle. Stalled bytes arrive within 200 ms
+ * after the link heals, if their connection is still open. Delays are drawn per flush from a
+ * separate random stream for each direction.
  */
 public final class SimNetwork {
   private final EventQueue queue;
@@ -28,7 +29,7 @@ public final class SimNetwork {
   private LinkDelay usualDelay = Delay.DEFAULT;
   private boolean cutting;
 
-  /** A network without hosts; each gets its links to the others when it first needs them. */
+  /** Creates an empty network. Hosts and links are created on first use. */
   public SimNetwork(EventQueue queue, RandomStreams streams) {
     this.queue = queue;
     this.streams = streams;
@@ -46,7 +47,7 @@ public final class SimNetwork {
     return ++channelIds;
   }
 
-  /** Tells somebody of everything that is delivered from now on. */
+  /** Sets the listener for all later deliveries. */
   public void onDelivery(DeliveryListener listener) {
     deliveries = listener;
   }
@@ -56,42 +57,40 @@ public final class SimNetwork {
     deliveries.delivered(queue.nowNanos(), link.from, link.to, bytes);
   }
 
-  /**
-   * Stops (true) or lets through bytes from one host to another; the other direction is its own.
-   */
+  /** Applies a partition to one direction: blocks traffic from one host to another. */
   public void block(String from, String to) {
     link(from, to).blocked = true;
     link(from, to).changedAtNanos = queue.nowNanos();
   }
 
-  /** Heals one direction. Bytes that stalled are sent once more. */
+  /** Heals one direction and retransmits stalled bytes. */
   public void unblock(String from, String to) {
     link(from, to).blocked = false;
     link(from, to).changedAtNanos = queue.nowNanos();
     release(from, to);
   }
 
-  /** Whether bytes from one host to another are stopped. */
+  /** Returns whether traffic from one host to another is blocked. */
   public boolean blocked(String from, String to) {
     return link(from, to).blocked;
   }
 
-  /** When a direction was last stopped or healed; 0 if never. */
+  /** Returns when a direction was last blocked or healed; 0 if never. */
   public long changedAtNanos(String from, String to) {
     return link(from, to).changedAtNanos;
   }
 
-  /** Says how long bytes travel on links that are not yet in use. */
+  /** Sets the default delay for links that are not yet in use. */
   public void usualDelay(LinkDelay delay) {
     usualDelay = delay;
   }
 
-  /** Changes how long bytes of later flushes travel in one direction. */
+  /** Sets the delay of later flushes in one direction. */
   public void delay(String from, String to, LinkDelay delay) {
     link(from, to).delay(delay);
   }
 
-  /** Lets bytes of later flushes in one direction travel longer, on top of the usual. */
+  /** Sets an additional delay for later flushes in one direction. */
   public void extraDelay(String from, String to, LinkDelay extra) {
     link(from, to).extraDelay(extra);
   }
@@ -109,9 +108,10 @@ public final class SimNetwork {
   }
 
   /**
-   * Resets every connection between two hosts: what is on its way is lost, both sides see it.
+   * Resets every connection between two hosts. Data in flight is lost, and both sides see the
+   * reset.
    *
-   * @return how many there were
+   * @return the number of connections reset
    */
   public int reset(String one, String other) {
     int broken = 0;
@@ -124,7 +124,9 @@ public final class SimNetwork {
     return broken;
   }
 
-  /** Whether every flush arrives in two pieces, cut at a random byte. On wires with bytes only. */
+  /**
+   * Sets whether every flush arrives split in two at a random byte. No effect on the direct wire.
+   */
   public void cutFrames(boolean cut) {
     cutting = cut;
   }
@@ -133,12 +135,12 @@ public final class SimNetwork {
     return cutting;
   }
 
-  /** What one direction did so far. */
+  /** Returns the counters of one direction. */
   public NetCounters counters(String from, String to) {
     return link(from, to).counters();
   }
 
-  /** What the whole network did so far. */
+  /** Returns the counters of the whole network. */
   public NetCounters counters() {
     return links.values().stream()
         .flatMap(row -> row.values().stream())
@@ -146,17 +148,17 @@ public final class SimNetwork {
         .reduce(NetCounters.NONE, NetCounters::plus);
   }
 
-  /** What becomes of datagrams in one direction. */
+  /** Returns the datagram faults of one direction. */
   public DatagramFate datagrams(String from, String to) {
     return link(from, to).datagrams();
   }
 
-  /** Refuses attempts to connect from one host to another, or takes them again. */
+  /** Sets whether connection attempts from one host to another are rejected. */
   public void refuse(String from, String to, boolean refuses) {
     link(from, to).refusing = refuses;
   }
 
-  /** What the machine's nodes go by. */
+  /** Returns a machine's local clock. */
   public LocalClock clock(String host) {
     return host(host).clock;
   }
@@ -179,7 +181,7 @@ public final class SimNetwork {
     return hosts.computeIfAbsent(name, unused -> new Host(name, new LocalClock(queue)));
   }
 
-  /** A host comes up, with a node behind that gate. What stalled on its way there is sent again. */
+  /** Brings a host up with the given executor, and retransmits the data stalled for it. */
   void start(String name, NodeGate gate) {
     Host host = host(name);
     if (host.up && host.gate != null && !host.gate.crashed()) {
@@ -193,10 +195,10 @@ public final class SimNetwork {
   }
 
   /**
-   * A node dies.
+   * Terminates a node.
    *
-   * @param machine whether the whole machine does, so that its connections fall silent; else its
-   *     kernel resets them and refuses new ones
+   * @param machine true for a machine crash, after which its connections are silent; false for a
+   *     killed process, whose kernel resets them and rejects new ones
    */
   void die(String name, boolean machine) {
     Host host = host(name);
@@ -211,7 +213,7 @@ public final class SimNetwork {
     }
   }
 
-  /** Listens on a port. False if somebody else does. */
+  /** Listens on a port. Returns false if it is in use. */
   boolean listen(SimAddress address, SimServer server) {
     return host(address.host()).listen(address.port(), server);
   }
@@ -220,7 +222,10 @@ public final class SimNetwork {
     host(address.host()).unlisten(address.port(), server);
   }
 
-  /** Begins to connect: three messages, each of which a blocked link or a dead host may swallow. */
+  /**
+   * Starts the three-way handshake. A blocked link or a host that is down can stop any of its
+   * messages.
+   */
   SimConnection dial(String from, SimAddress to, Endpoint endpoint) {
     var connection =
         new SimConnection(this, ++connectionIds, host(from), host(to.host()), to, endpoint);
@@ -249,7 +254,7 @@ public final class SimNetwork {
     }
   }
 
-  /** One message of a handshake. */
+  /** Sends one handshake message, which a blocked link drops. */
   private void travel(Link link, Runnable arrival) {
     long delay = link.drawDelay();
     queue.after(

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.net;
 
-/** Somebody who listens on a port. Called only when the node runs. */
+/** Listener on a simulated port. Runs on the node's {@link NodeGate}. */
 @FunctionalInterface
 interface SimServer {
-  /** Takes a connection that a peer has made, and gives its near end. */
+  /** Accepts a connection and returns its local endpoint. */
   Endpoint accept(SimConnection connection);
 }

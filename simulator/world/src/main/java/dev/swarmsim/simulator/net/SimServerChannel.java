@@ -7,7 +7,7 @@ import io.netty.channel.EventLoop;
 import java.net.BindException;
 import java.net.SocketAddress;
 
-/** A Netty channel that listens on the simulated network. Gives each connection to its pipeline. */
+/** Netty server channel on the simulated network. Passes accepted connections to its pipeline. */
 public final class SimServerChannel extends AbstractServerChannel {
   private enum State {
     OPEN,
@@ -21,7 +21,7 @@ public final class SimServerChannel extends AbstractServerChannel {
   private State state = State.OPEN;
   private SimAddress address;
 
-  /** A channel that does not listen yet. */
+  /** Creates an unbound channel. */
   public SimServerChannel(SimNetwork network) {
     this.network = network;
   }
@@ -93,6 +93,6 @@ public final class SimServerChannel extends AbstractServerChannel {
 
   @Override
   protected void doBeginRead() {
-    // Connections are handed over as they come.
+    // Connections are passed to the pipeline as they arrive.
   }
 }

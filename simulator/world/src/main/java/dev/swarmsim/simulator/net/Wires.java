@@ -4,39 +4,43 @@ import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.WireCodec;
 
 /**
- * What nodes talk over in a simulated world: {@link NettyWires} with bytes and pipelines, or {@link
- * DirectWires} with neither. Both give the same deliveries at the same times.
+ * Creates the transports of simulated nodes, and starts, pauses and crashes their hosts.
+ *
+ * <p>{@link NettyWires}, the default, sends bytes through the production pipelines; {@link
+ * DirectWires} passes objects. Both use the connection logic of Raft's {@code PeerLink} and {@code
+ * Switchboard}, so they deliver the same messages at the same times and produce the same trace. A
+ * seed found on the fast wire therefore reproduces on Netty.
  */
 public interface Wires {
-  /** The network underneath, where links are broken and healed. */
+  /** Returns the underlying network, where partitions are applied and healed. */
   SimNetwork network();
 
   /**
-   * Starts a host, for the first time or after its crash: nothing of its past is left.
+   * Starts or restarts a host, without any earlier connections, timers or tasks.
    *
-   * @return the gate through which the node's own tasks pass
-   * @throws IllegalStateException if it is up
+   * @return the executor for the node's tasks
+   * @throws IllegalStateException if the host is already up
    */
   NodeGate start(String host);
 
   /**
    * Opens a transport on a host that is up. It listens as soon as the node runs.
    *
-   * @param port where it listens; its peers know it as {@code host:port}
-   * @param listener called as the node
+   * @param port the listening port; peers connect to {@code host:port}
+   * @param listener called on the node's executor
    */
   <M> Transport<M> open(
       String host, int port, String cluster, WireCodec<M> codec, Transport.Listener<M> listener);
 
-  /** The machine dies: its connections fall silent, and nobody answers there. */
+  /** Crashes the machine: its connections go silent, and new ones get no response. */
   void crash(String host);
 
-  /** The node's process dies: its connections are reset, and new ones refused. */
+  /** Kills the node's process: its connections are reset, and new ones are rejected. */
   void kill(String host);
 
-  /** The node stands still; what arrives for it waits. */
+  /** Pauses the node. Incoming messages are queued. */
   void pause(String host);
 
-  /** The node goes on. */
+  /** Resumes a paused node. */
   void resume(String host);
 }
