@@ -3,18 +3,18 @@ package dev.swarmsim.simulator.inspect;
 import java.util.List;
 
 /**
- * A disk at one moment.
+ * Snapshot of a disk.
  *
- * @param bytes how many bytes its files hold
- * @param unsynced how many bytes a crash would take now
- * @param syncs how many syncs have succeeded
- * @param files its files, by path
+ * @param bytes total size of its files
+ * @param unsynced bytes that a crash would lose now
+ * @param syncs number of successful syncs
+ * @param files its files, sorted by path
  */
 public record DiskPage(long bytes, long unsynced, long syncs, List<FilePage> files) {
   public DiskPage {
     files = List.copyOf(files);
   }
 
-  /** A file: its path, its length, and how much of it a crash would take now. */
+  /** A file's path, length, and the bytes that a crash would lose now. */
   public record FilePage(String path, long bytes, long unsynced) {}
 }

@@ -4,19 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All of one node at one moment.
+ * Snapshot of one node's state.
  *
  * @param node its host name
- * @param timeNanos the moment, in virtual nanoseconds
- * @param machine how the machine stands: {@code up}, {@code paused}, {@code without-engine} or
- *     {@code off}
- * @param clockOffsetNanos by how much its clock is fast, in nanoseconds; negative if it is slow
- * @param swarm what its Engine keeps of the swarm; empty outside one
- * @param raft its Raft member; empty unless a manager runs on it
- * @param store what its manager has of the swarm's objects; empty unless a manager runs on it
- * @param agent its agent; empty unless one runs
+ * @param timeNanos virtual time of the snapshot
+ * @param machine machine state: {@code up}, {@code paused}, {@code without-engine} or {@code off}
+ * @param clockOffsetNanos how far its clock is ahead; negative if it is behind
+ * @param swarm its swarm membership; empty outside a swarm
+ * @param raft its Raft member; empty unless it runs a manager
+ * @param store its copy of the swarm's store; empty unless it runs a manager
+ * @param agent its agent; empty unless one is running
  * @param disk its disk
- * @param links its links to the others, in order of their names
+ * @param links its links to other machines, sorted by name
  * @param containers its containers
  */
 public record NodePage(
@@ -37,12 +36,12 @@ public record NodePage(
   }
 
   /**
-   * What an Engine keeps of its swarm.
+   * Swarm membership as the Engine stores it.
    *
    * @param nodeId its node id
-   * @param role the role that its certificate names, in small letters
-   * @param locked whether it waits for the unlock key
-   * @param managers the addresses of the managers that it knows
+   * @param role the role in its certificate, in lower case
+   * @param locked whether it is waiting for the unlock key
+   * @param managers known manager addresses
    */
   public record Membership(String nodeId, String role, boolean locked, List<String> managers) {
     public Membership {
@@ -51,36 +50,36 @@ public record NodePage(
   }
 
   /**
-   * A node's agent.
+   * State of a node's agent.
    *
-   * @param inSession whether it is in session with a leader, as far as it knows
-   * @param tasks how many tasks it has been given
+   * @param inSession whether it has a dispatcher session, from the agent's point of view
+   * @param tasks number of assigned tasks
    */
   public record AgentPage(boolean inSession, int tasks) {}
 
   /**
-   * A link to another machine.
+   * State of the link to another machine.
    *
    * @param peer the other machine
-   * @param out how what is sent there passes: {@code open}, {@code slow} or {@code cut}
-   * @param in the same of what comes from there
-   * @param sent how many flushes arrived there
-   * @param received how many flushes came from there
-   * @param stalled how many flushes were held up, both ways
-   * @param lost how many flushes were lost, both ways
+   * @param out outgoing state: {@code open}, {@code slow} or {@code cut}
+   * @param in incoming state, with the same values
+   * @param sent flushes delivered to the peer
+   * @param received flushes received from the peer
+   * @param stalled flushes stalled in either direction
+   * @param lost flushes lost in either direction
    */
   public record LinkPage(
       String peer, String out, String in, long sent, long received, long stalled, long lost) {}
 
   /**
-   * A container.
+   * State of a container.
    *
-   * @param name {@code web.1.TASKID}
+   * @param name such as {@code web.1.TASKID}
    * @param image its image
    * @param state {@code created}, {@code running} or {@code exited}
-   * @param health what its checks say, in small letters, as Docker has it
-   * @param startedNanos when it started, in virtual nanoseconds; 0 before that
-   * @param exitCode its exit code once it has ended
+   * @param health Docker's health status, in lower case
+   * @param startedNanos virtual time of its start; 0 before that
+   * @param exitCode its exit code once it has exited
    */
   public record ContainerPage(
       String name, String image, String state, String health, long startedNanos, int exitCode) {}

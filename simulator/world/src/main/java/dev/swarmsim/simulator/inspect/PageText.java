@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Shows a node to people: a heading for each part, a line for each fact. */
+/** Formats a {@link NodePage} as text, with a heading per component and a line per value. */
 public final class PageText {
   private final NodePage page;
   private final List<String> lines = new ArrayList<>();
@@ -17,7 +17,7 @@ public final class PageText {
     this.page = page;
   }
 
-  /** The whole page, line by line. */
+  /** Returns the formatted lines. */
   public static List<String> lines(NodePage page) {
     var text = new PageText(page);
     text.head();

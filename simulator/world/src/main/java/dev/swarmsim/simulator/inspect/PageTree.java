@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Shows a node to programs, as a tree of maps, lists, texts and numbers in a defined order. The
- * names are those of the records; times are virtual nanoseconds.
+ * Converts a {@link NodePage} to ordered maps, lists, strings and numbers, for JSON output. Keys
+ * are the record component names; times are virtual nanoseconds.
  */
 public final class PageTree {
   private PageTree() {}
 
-  /** The whole page. */
+  /** Returns the page as a tree. */
   public static Map<String, Object> of(NodePage page) {
     var tree = new LinkedHashMap<String, Object>();
     tree.put("node", page.node());
@@ -108,7 +108,7 @@ public final class PageTree {
         "exitCode", container.exitCode());
   }
 
-  /** A map of names and values in turns, in that order. */
+  /** Builds an ordered map from alternating keys and values. */
   private static Map<String, Object> map(Object... namesAndValues) {
     var map = new LinkedHashMap<String, Object>();
     for (int i = 0; i < namesAndValues.length; i += 2) {

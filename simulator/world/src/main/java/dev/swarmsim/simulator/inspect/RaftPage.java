@@ -3,20 +3,20 @@ package dev.swarmsim.simulator.inspect;
 import java.util.List;
 
 /**
- * A Raft member at one moment. Members are called by their host names.
+ * Snapshot of a Raft member. Members are identified by host name.
  *
- * @param group names its group; a forced new cluster is a new one
- * @param role its part, in small letters, as in {@code pre-candidate}
- * @param term its term
- * @param vote whom it voted for in this term; empty for nobody
- * @param leader whom it takes for the leader; empty for nobody
- * @param office whether it leads the swarm: as leader it has applied all of its log
- * @param log its log
- * @param wakesNanos when it acts next by itself, in virtual nanoseconds by its own clock
- * @param voters the members that vote
- * @param learners the members that do not
- * @param followers for a leader: what it knows of the others
- * @param sessions for a leader in office: the nodes whose agents are in session with it
+ * @param group its Raft group; a forced new cluster is a new group
+ * @param role its role in lower case, such as {@code pre-candidate}
+ * @param term its current term
+ * @param vote the member that it voted for in this term; empty for none
+ * @param leader the leader known to it; empty for none
+ * @param office whether it leads the swarm: it is the Raft leader and has applied its whole log
+ * @param log its log indexes
+ * @param wakesNanos its next timer deadline, on its local clock
+ * @param voters the voting members
+ * @param learners the non-voting members
+ * @param followers on a leader, the replication progress of the other members
+ * @param sessions on the swarm's leader, the nodes with a dispatcher session
  */
 public record RaftPage(
     String group,
@@ -39,15 +39,15 @@ public record RaftPage(
   }
 
   /**
-   * A member's log.
+   * Indexes of a member's log.
    *
-   * @param first index of the first entry held
-   * @param last index of the last entry held
+   * @param first index of the first retained entry
+   * @param last index of the last entry
    * @param lastTerm term of the last entry
-   * @param durable up to where it is on disk
-   * @param commit up to where it is known to be committed
-   * @param applied up to where the store has it
-   * @param snapshot up to where the latest snapshot stands in for it; 0 without one
+   * @param durable last index synced to disk
+   * @param commit the commit index
+   * @param applied last index applied to the store
+   * @param snapshot last index covered by the latest snapshot; 0 without one
    */
   public record LogPage(
       long first,
@@ -59,14 +59,14 @@ public record RaftPage(
       long snapshot) {}
 
   /**
-   * What a leader knows of another member.
+   * A leader's replication progress for one member.
    *
    * @param member its host name
    * @param sending {@code probe}, {@code replicate} or {@code snapshot}
-   * @param match up to where its log is known to agree
-   * @param next the next entry to be sent
-   * @param unanswered how many appends are under way
-   * @param heardNanos when it last said anything, in virtual nanoseconds by the leader's clock
+   * @param match last index known to match the leader's log
+   * @param next next index to send
+   * @param unanswered number of appends in flight
+   * @param heardNanos time of its last message, on the leader's clock
    */
   public record FollowerPage(
       String member, String sending, long match, long next, int unanswered, long heardNanos) {}

@@ -5,10 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a manager's store holds.
+ * Object counts of a manager's store.
  *
- * @param objects how many objects of each kind, by the kind's name
- * @param tasks how many tasks in each state, by the state's name
+ * @param objects number of objects by kind
+ * @param tasks number of tasks by state
  */
 public record StorePage(SortedMap<String, Integer> objects, SortedMap<String, Integer> tasks) {
   public StorePage {

@@ -1,9 +1,9 @@
 /**
- * Any node's state at a moment of a run, laid open: what a debugger would show.
+ * Snapshots of a node's internal state, for debugging: Raft, store, agent, disk, links and
+ * containers.
  *
- * <p>{@link dev.swarmsim.simulator.inspect.NodePage} is data; {@link
- * dev.swarmsim.simulator.world.Inspector} fills it from a world, and {@link
- * dev.swarmsim.simulator.inspect.PageText} and {@link dev.swarmsim.simulator.inspect.PageTree} show
- * it to people and to programs.
+ * <p>Start at {@link NodePage}. {@link PageText} formats it for the terminal and {@link PageTree}
+ * for JSON. This package does not read a running world; {@link
+ * dev.swarmsim.simulator.world.Inspector} takes the snapshots.
  */
 package dev.swarmsim.simulator.inspect;
