@@ -13,27 +13,30 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Durability: what an Engine has told somebody is done stays done, across crashes and elections,
- * until somebody undoes it.
+ * Checks durability: an acknowledged write survives crashes and elections until a later write
+ * replaces it.
  *
- * <p>The rule, exactly. When a change is acknowledged, an entry of the committed history has made
- * it. From then on no member commits another entry in that place; whoever is elected in a later
- * term has that entry in its log; and the store of a manager that has taken office shows the
- * change, or a later one of the same object. Two losses are no breach: a new swarm that is forced
- * out of one manager begins anew with what that one knew, as a group of its own; and a group is
- * excused for an entry that so many disks have lost after it was safely written that two quorums
- * need not share a member that remembers (2 * Q - N of N members: one of three or five, two of
- * four).
+ * <p>An acknowledgement binds the whole Raft group, so every control response of any Engine is
+ * compared with the committed history. An acknowledged change must have a committed entry. After
+ * that, no member commits a different entry at that index, every leader of a later term has the
+ * entry in its log, and a new leader's store contains the change or a later one of the same object.
+ *
+ * <p>Two losses are allowed. A forced new cluster is a separate group that starts from one
+ * manager's state. And an entry may be lost if so many disks lost it after syncing that two quorums
+ * need not share a member that has it (2 * Q - N of N members: one of three or five, two of four).
+ *
+ * <p>Reads are not checked here: they are not linearizable, because SwarmKit serves them from the
+ * store of a possibly stale leader.
  */
 final class AcknowledgedWritesLast implements StepCheck {
   private record ObjectId(ObjectKind<?> kind, String id) {}
 
   /**
-   * An entry that somebody was told of.
+   * A log entry whose change was acknowledged to a client.
    *
-   * @param print the fingerprint of the committed history up to it
+   * @param print fingerprint of the committed history up to it
    * @param inTerm the term in which it was committed
-   * @param what the change
+   * @param what description of the change
    */
   record Kept(long print, long inTerm, String what) {}
 
@@ -41,11 +44,11 @@ final class AcknowledgedWritesLast implements StepCheck {
   private final Consumer<Violation> breaches;
   private final Promises promises;
   private final TreeMap<Long, Kept> kept = new TreeMap<>();
-  // Looked up by object, and gone through in the order of acknowledgement.
+  // The map is for lookup; the list is for iteration in order of acknowledgement.
   private final Map<ObjectId, ObjectHistory> objects = new HashMap<>();
   private final List<ObjectHistory> acknowledged = new ArrayList<>();
 
-  /** The commit index of each member, in an array of one. */
+  /** Commit index of each member, in a mutable one-element array. */
   private final Map<String, long[]> committed = new HashMap<>();
 
   private final TreeSet<String> newLeaders = new TreeSet<>();
@@ -85,7 +88,10 @@ final class AcknowledgedWritesLast implements StepCheck {
     }
   }
 
-  /** Fingerprints stand for all that is before them, so the newest entry decides for all. */
+  /**
+   * Checks a new leader's log. Fingerprints are chained, so the newest entry covers all earlier
+   * ones.
+   */
   private void elected(MemberStep step) {
     Map.Entry<Long, Kept> newest = kept.lastEntry();
     while (newest != null && newest.getValue().inTerm() >= step.raft().term()) {
@@ -150,7 +156,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     object.add(event, commit.index());
   }
 
-  /** The first transaction of a new leader shows what its store holds. */
+  /** Checks a new leader's store at its first transaction. */
   private void inOffice(StoreCommit commit) {
     for (ObjectHistory object : acknowledged) {
       if (object.isAcknowledged()) {
@@ -219,7 +225,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     };
   }
 
-  /** The entry of that index is missing, or what it did. */
+  /** Reports a lost entry or change, unless disk data loss explains it. */
   private void lost(long timeNanos, long index, String text) {
     if (promises.broken(index)) {
       kept.tailMap(index, true).clear();

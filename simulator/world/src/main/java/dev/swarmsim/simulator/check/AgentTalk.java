@@ -3,14 +3,14 @@ package dev.swarmsim.simulator.check;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 
 /**
- * A word between a leader's dispatcher and the agent of a node.
+ * A message between a leader's dispatcher and a node's agent.
  *
- * @param timeNanos when, in virtual nanoseconds
+ * @param timeNanos virtual time of the message
  * @param leader the leader's host name
- * @param group names its Raft group
- * @param term its term of office
+ * @param group the leader's Raft group
+ * @param term the leader's term
  * @param nodeId the agent's node
- * @param message what the dispatcher heard or said
+ * @param message the message that the dispatcher received or sent
  */
 public record AgentTalk(
     long timeNanos, String leader, String group, long term, String nodeId, SwarmMessage message) {}

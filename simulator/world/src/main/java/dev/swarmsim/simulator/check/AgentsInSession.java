@@ -14,19 +14,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A leader takes a node for dead only when it has heard nothing of it for three heartbeats, and it
- * takes heartbeats only in the session that it opened last for a node.
+ * Checks that a leader marks a node down only after three heartbeat periods of silence, and accepts
+ * heartbeats only in the node's latest dispatcher session.
  *
- * <p>The period is drawn anew for each heartbeat, half a second to each side, and only what is told
- * of it is known; so a silence of nine tenths of the shortest time passes. A leader whose clock was
- * set meanwhile is not asked: it goes by its own.
+ * <p>Each period has a random jitter of ±0.5 s, and the check only sees the periods sent in
+ * replies, so it accepts 90% of the shortest timeout. It skips a leader whose clock was stepped in
+ * the meantime, because the leader measures on that clock.
  */
 final class AgentsInSession extends StoreCheck {
   private static final int GRACE_FACTOR = 3;
   private static final double TOLERANCE = 0.9;
   private static final long SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** One term of office, and what its dispatcher knows of the agents. */
+  /** The leader and the dispatcher sessions of one term. */
   private static final class Office {
     private final String leader;
     private final TreeMap<String, Session> sessions = new TreeMap<>();
@@ -36,7 +36,7 @@ final class AgentsInSession extends StoreCheck {
     }
   }
 
-  /** What is known of one agent. */
+  /** Observed dispatcher session of one agent. */
   private static final class Session {
     private AgentTalk asked;
     private AgentTalk heard;
@@ -72,7 +72,10 @@ final class AgentsInSession extends StoreCheck {
     }
   }
 
-  /** An agent may have asked twice before it is answered; news in a session are answers too. */
+  /**
+   * Records a session reply. An agent may send two requests before a reply, and updates within a
+   * session are also replies.
+   */
   private static void answered(Session session, SessionReply reply) {
     if (!reply.hasError()) {
       session.id = reply.getSessionId();

@@ -12,12 +12,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Exactly once: what was asked for and acknowledged happened once, however often somebody asked.
+ * Checks that an acknowledged request is applied exactly once, however often it was retried.
  *
- * <p>Each change of an object makes a version that is newer than all before, so that a transaction
- * that is in the log twice, or is applied again after a restart, gives itself away. No id is used
- * again, no two objects have a name that must be unique, and of several requests to change the same
- * version of an object one at most is acknowledged.
+ * <p>Each change must increase the object's version, which exposes a transaction that is logged
+ * twice or reapplied after a restart. Ids are never reused, unique names are never shared, and at
+ * most one update of a given object version is acknowledged.
  */
 final class AppliedOnce extends StoreCheck {
   private static final List<ObjectKind<?>> NAMED =

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.check;
 
 /**
- * Whether a leader ever had nothing to write. It writes one transaction after the other, so where
- * each takes seconds, as on a lossy network, what it decided may wait for minutes.
+ * Tracks when a leader last had no pending writes. It commits one transaction at a time, so if each
+ * takes seconds, as on a lossy network, a decision may be queued for minutes.
  */
 final class Backlog {
   private static final long NEVER = -1;
@@ -10,7 +10,10 @@ final class Backlog {
   private long writtenNanos = NEVER;
   private long idleNanos = NEVER;
 
-  /** The leader took a step. What it wishes next, it wishes in the moment that frees it. */
+  /**
+   * Records a leader step. A queued write is proposed as soon as the previous one is applied, so
+   * any gap means that the queue was empty.
+   */
   void stepped(MemberStep step) {
     if (writtenNanos != NEVER && step.timeNanos() > writtenNanos) {
       idleNanos = step.timeNanos();
@@ -19,7 +22,7 @@ final class Backlog {
     writtenNanos = written ? step.timeNanos() : NEVER;
   }
 
-  /** Whether there was such a moment at that time or later. */
+  /** Returns whether the leader was idle at or after the given time. */
   boolean emptySince(long timeNanos) {
     return idleNanos >= timeNanos;
   }

@@ -3,35 +3,35 @@ package dev.swarmsim.simulator.check;
 import java.util.function.Consumer;
 
 /**
- * Something that must hold at every moment. A check is told what happened and reports each breach
- * to the consumer it was made with; it never changes what it looks at.
+ * An invariant that is checked throughout a run. A check receives events and reports each {@link
+ * Violation} to the consumer passed to its factory. It must not modify what it observes.
  */
 public interface Check {
-  /** Its name in scenarios and reports, e.g. {@code one-leader-per-term}. */
+  /** Returns the name used in scenarios and reports, such as {@code one-leader-per-term}. */
   String name();
 
-  /** A member started, for the first time or again. */
+  /** Called when a member starts or restarts. */
   default void started(MemberStart start) {}
 
-  /** A committed transaction reached a manager's store for the first time anywhere. */
+  /** Called once per committed transaction, when the first manager applies it. */
   default void committed(StoreCommit commit) {}
 
-  /** An Engine answered a control operation that somebody asked of it, or refused it. */
+  /** Called when an Engine completes or rejects a control operation. */
   default void controlled(ControlCall call) {}
 
-  /** A leader's dispatcher heard an agent, or said something to it. */
+  /** Called when a leader's dispatcher receives a message from an agent or sends one. */
   default void talked(AgentTalk talk) {}
 
-  /** The world changed: a node went or came, a link was cut or healed. Also called at the end. */
+  /** Called when a node goes down or up, a link is cut or healed, and at the end of the run. */
   default void worldChanged(Connectivity connectivity) {}
 
-  /** Makes a check. */
+  /** Creates a check. */
   interface Factory {
     /**
-     * Makes it for one Raft group.
+     * Creates the check for one Raft group.
      *
-     * @param shared what several checks know in common
-     * @param breaches where breaches go
+     * @param shared the group's logs and committed history
+     * @param breaches receives the violations
      */
     Check make(SharedHistory shared, Consumer<Violation> breaches);
   }

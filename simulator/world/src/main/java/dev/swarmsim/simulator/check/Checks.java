@@ -9,19 +9,21 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Runs the checks a scenario asks for, on every Raft group there is. A swarm has one group, until
- * {@code --force-new-cluster} makes another beside it.
+ * Registry of all checks, and dispatcher of events to those that a scenario enables.
+ *
+ * <p>Each Raft group has its own check instances. A swarm has one group until {@code
+ * --force-new-cluster} creates another.
  */
 public final class Checks {
   /**
-   * A check that can be asked for.
+   * A row of the registry.
    *
-   * @param name its name
-   * @param about what it demands, in one line
+   * @param name the name in scenarios and reports; must equal {@link Check#name}
+   * @param about one-line description for {@code swarmsim list checks}
    */
   public record Kind(String name, String about, Check.Factory factory) {}
 
-  /** All checks; the order is that of reports. */
+  /** All checks, in report order. Add a row here to register a new check. */
   public static final List<Kind> ALL =
       List.of(
           new Kind(
@@ -114,7 +116,7 @@ public final class Checks {
     private final List<StepCheck> ofSteps = new ArrayList<>();
   }
 
-  /** In the order in which they began. */
+  /** In order of creation. */
   private final Map<String, Group> groups = new LinkedHashMap<>();
 
   /** The group of the member that started last on each node. */
@@ -124,18 +126,18 @@ public final class Checks {
   private final Consumer<Violation> breaches;
 
   /**
-   * Makes the checks of a run.
+   * Creates the checks of a run.
    *
-   * @param names which checks to run; state-machine-safety runs in any case, because the others
-   *     build on what it learns, but is reported only if named
-   * @param breaches told of each breach of a check that was named
+   * @param names the checks to enable; state-machine-safety always runs, because it records the
+   *     committed history for the other checks, but it is reported only if named
+   * @param breaches receives each violation of an enabled check
    */
   public Checks(Collection<String> names, Consumer<Violation> breaches) {
     this.kinds =
         ALL.stream()
             .filter(
                 kind -> names.contains(kind.name()) || kind.name().equals("state-machine-safety"))
-            // It learns what is committed, so it goes first.
+            // It records the committed history, so it must run first.
             .sorted((a, b) -> Boolean.compare(first(b), first(a)))
             .toList();
     this.breaches =
@@ -150,12 +152,12 @@ public final class Checks {
     return kind.name().equals("state-machine-safety");
   }
 
-  /** The names of all checks. */
+  /** Returns the names of all checks. */
   public static List<String> names() {
     return ALL.stream().map(Kind::name).toList();
   }
 
-  /** A member starts. */
+  /** Dispatches the start of a member. */
   public void started(MemberStart start) {
     seats.put(start.node(), start.group());
     Group group = groups.computeIfAbsent(start.group(), unused -> newGroup());
@@ -163,7 +165,7 @@ public final class Checks {
     group.checks.forEach(check -> check.started(start));
   }
 
-  /** A member took a step. */
+  /** Dispatches a Raft step to each {@link StepCheck}. */
   public void stepped(MemberStep step) {
     Group group = groups.get(step.group());
     group.history.stepped(step);
@@ -173,20 +175,20 @@ public final class Checks {
   }
 
   /**
-   * A member's disk has done its writes up to that number, whether the member hears of it or not.
+   * Records that a member's writes up to {@code number} are durable, even if it is never notified.
    */
   public void synced(String group, String node, long number) {
     groups.get(group).history.synced(node, number);
   }
 
-  /** A transaction reached a store for the first time. */
+  /** Dispatches a transaction when the first manager applies it. */
   public void committed(String groupName, StoreCommit commit) {
     for (Check check : groups.get(groupName).checks) {
       check.committed(commit);
     }
   }
 
-  /** An Engine answered. */
+  /** Dispatches the result of a control operation. */
   public void controlled(ControlCall call) {
     Group group = groups.get(call.group());
     if (group != null) {
@@ -194,7 +196,7 @@ public final class Checks {
     }
   }
 
-  /** A dispatcher and an agent talked. */
+  /** Dispatches a message between a leader and an agent. */
   public void talked(AgentTalk talk) {
     Group group = groups.get(talk.group());
     if (group != null) {
@@ -202,7 +204,9 @@ public final class Checks {
     }
   }
 
-  /** The world changed, or a run ends. Each group is shown its own managers only. */
+  /**
+   * Dispatches a connectivity change or the end of the run. Each group sees only its own managers.
+   */
   public void worldChanged(Connectivity connectivity) {
     groups.forEach(
         (name, group) -> {
@@ -211,7 +215,7 @@ public final class Checks {
         });
   }
 
-  /** What a group sees of the world where there are several: a swarm beside it is not its own. */
+  /** Connectivity restricted to the managers of one Raft group. */
   private record Own(Connectivity world, Map<String, String> seats, String group)
       implements Connectivity {
     @Override

@@ -3,18 +3,21 @@ package dev.swarmsim.simulator.check;
 import java.util.Optional;
 
 /**
- * Knows of clocks that were set. One that drifts is no excuse: the times that checks allow are long
- * enough for the slowest and the quickest that a scenario may ask for, a tenth to each side.
+ * Tracks clock steps, which suspend the deadlines of checks. Drift does not: the deadlines allow
+ * for the ±10% that a scenario may set.
  */
 final class Clocks {
   private Optional<Connectivity> world = Optional.empty();
 
-  /** The world is other than it was; whoever sets a clock says so. */
+  /** Updates the view of the world. Every clock step causes a call. */
   void look(Connectivity now) {
     world = Optional.of(now);
   }
 
-  /** Whether a node's clock was neither set from then on, nor stood still because it had been. */
+  /**
+   * Returns whether a node's clock has been neither stepped nor frozen by a step since the given
+   * time.
+   */
   boolean steadySince(long timeNanos, String node) {
     return world.isEmpty() || world.get().clockSteadySinceNanos(node) < timeNanos;
   }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Quorum intersection: an entry is committed only when more than half of the voters hold it, so
- * that every later majority has somebody who knows it. Counted over what is on the members' disks,
- * by the membership that was committed before.
+ * Checks quorum intersection: an entry is committed only when more than half of the voters hold it,
+ * so every later majority includes one of them. Counts durable copies, using the previously
+ * committed membership.
  */
 final class CommittedOnMajority implements StepCheck {
   private final SharedHistory shared;
@@ -28,7 +28,7 @@ final class CommittedOnMajority implements StepCheck {
 
   @Override
   public void started(MemberStart start) {
-    // A founding state is committed from the start, and what a member remembers has been counted.
+    // The initial state is committed by definition, and recovered entries were already checked.
     checked = Math.max(checked, start.durable().hardState().commit());
   }
 
@@ -41,7 +41,7 @@ final class CommittedOnMajority implements StepCheck {
   }
 
   private boolean holds(Member voter, SharedHistory.Committed entry) {
-    // A promise that a crash can take back is none.
+    // An unsynced copy does not count: a crash could lose it.
     return shared.durableIndex(voter.id()) >= entry.index()
         && shared
             .logOf(voter.id())
@@ -62,7 +62,7 @@ final class CommittedOnMajority implements StepCheck {
         holders++;
       }
     }
-    // A change of one member is committed by the membership it makes or by the one before it.
+    // A single-member change may be committed by the old or the new membership.
     int needed = QuorumRule.MAJORITY.quorum(voters.size());
     boolean changing = step.raft().configuration().voters().size() != voters.size();
     if (holders < needed && !changing) {

@@ -2,26 +2,26 @@ package dev.swarmsim.simulator.check;
 
 import java.util.List;
 
-/** Who could speak with whom, if they wanted: the oracle's view of the world at one moment. */
+/** Actual state of the managers, links and clocks, independent of what any node has detected. */
 public interface Connectivity {
-  /** Virtual time now. */
+  /** Returns the current virtual time. */
   long nowNanos();
 
   /**
-   * Since when a node's own clock has run on by itself, in virtual nanoseconds. That lies ahead
-   * while a clock stands still because it was set back; -1 if nobody ever set it.
+   * Returns the virtual time since which a node's clock has run without a step; -1 if it was never
+   * stepped. The time is in the future while the clock is frozen after a backward step.
    */
   default long clockSteadySinceNanos(String node) {
     return -1;
   }
 
-  /** Managers whose daemon runs, by name, and is neither paused nor locked. */
+  /** Returns the names of the managers whose daemon is running and neither paused nor locked. */
   List<String> liveManagers();
 
-  /** Whether bytes get through from one to the other. */
+  /** Returns whether traffic passes from one node to another. */
   boolean reaches(String from, String to);
 
-  /** Whether bytes get through from one to the other and back. */
+  /** Returns whether traffic passes in both directions. */
   default boolean connected(String a, String b) {
     return reaches(a, b) && reaches(b, a);
   }

@@ -5,15 +5,14 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import java.util.Optional;
 
 /**
- * A control operation that an Engine was asked for, by a docker command or a client, and what it
- * answered.
+ * A control operation that a docker command or client sent to an Engine, with its result.
  *
- * @param calledNanos when it was asked, in virtual nanoseconds
- * @param answeredNanos when it answered, in virtual nanoseconds
+ * @param calledNanos virtual time of the request
+ * @param answeredNanos virtual time of the response
  * @param node the Engine's host name
- * @param group names the Raft group of its manager when it was asked
- * @param reply what it answered; empty if it refused, or ended before it could
- * @param failure the refusal, if it refused
+ * @param group its manager's Raft group at the time of the request
+ * @param reply the reply; empty if the request was rejected or the Engine stopped first
+ * @param failure the error, if the request was rejected
  */
 public record ControlCall(
     long calledNanos,

@@ -10,11 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One member's log as a chain of fingerprints: the fingerprint at an index stands for that entry
- * and all before it, so that two logs are compared by one number.
+ * One member's log as a hash chain. The fingerprint at an index covers that entry and all earlier
+ * ones, so two logs are compared by one number.
  */
 final class Fingerprints {
-  /** Of the place before a log's first entry. */
+  /** Fingerprint of the empty log. */
   static final long NOTHING = 0x5DEECE66DL;
 
   private long base;
@@ -30,7 +30,7 @@ final class Fingerprints {
     durable.entries().forEach(this::append);
   }
 
-  /** Takes over what a step writes. */
+  /** Applies the snapshot and entries that a step persists. */
   void write(Effect.Persist persist, SharedHistory history) {
     persist.snapshot().ifPresent(snapshot -> install(snapshot.last(), history));
     persist.entries().forEach(this::append);
@@ -72,7 +72,7 @@ final class Fingerprints {
     length++;
   }
 
-  /** The index before the first whose fingerprint is kept. */
+  /** Returns the index before the first retained fingerprint. */
   long baseIndex() {
     return base;
   }
@@ -81,7 +81,7 @@ final class Fingerprints {
     return base + length;
   }
 
-  /** Whether the chain up to that index is known. */
+  /** Returns whether the fingerprint at an index is known. */
   boolean covers(long index) {
     return baseKnown && index > base && index <= lastIndex();
   }
@@ -105,7 +105,9 @@ final class Fingerprints {
     return mixed ^ (mixed >>> 29);
   }
 
-  /** By hand: a record's own hash code is slow until the JVM has compiled it. */
+  /**
+   * Hashes a configuration explicitly: a record's hash code is slow until the JVM has compiled it.
+   */
   private static long print(Configuration configuration) {
     long print = print(3, configuration.voters());
     print = print(print, configuration.outgoing());

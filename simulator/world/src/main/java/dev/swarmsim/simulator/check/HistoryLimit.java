@@ -14,15 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A slot in which a task was created keeps no more tasks than the history limit, once the reaper
- * has had time: that is, when two seconds have passed without any commit, under the same leader,
- * which was free to write, and nothing has befallen machines, links or clocks meanwhile. What had
- * not ended by then may exceed the limit. Jobs keep everything.
+ * Checks that the task reaper trims a slot to the history limit after a task is created in it.
+ *
+ * <p>The check waits for two seconds without a commit, during which the same leader was able to
+ * write and no machine, link or clock changed. Tasks that had not ended by then may exceed the
+ * limit. Jobs keep all their tasks.
  */
 final class HistoryLimit extends StoreCheck implements StepCheck {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** A place of a service where the reaper owes a look. */
+  /** A slot of a service, or a node of a global service, that the reaper must visit. */
   private record Place(String serviceId, long slot, String nodeId) implements Comparable<Place> {
     static Place of(Task task) {
       return new Place(
@@ -38,23 +39,22 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   }
 
   /**
-   * A leader wrote an entry.
+   * A leader's write of a log entry.
    *
-   * @param leader its host
-   * @param freeNanos since when it could have: its disk had done all it was asked
+   * @param leader its host name
+   * @param freeNanos when its disk last completed a write, so that it could write again
    */
   private record Written(String leader, long timeNanos, long freeNanos) {}
 
-  // The limit that held when the place was last entered, which must still hold when it is looked
-  // at.
+  // Slots to check, with the limit at their last task creation. A changed limit skips the check.
   private final TreeMap<Place, Long> owed = new TreeMap<>();
   private long lastCommitNanos = Long.MAX_VALUE;
   private long disturbedNanos = -1;
   private final Clocks clocks = new Clocks();
-  // When tasks came and ended, as virtual time has it: the stamps on them are of leaders' clocks.
+  // Virtual times of task creation and end. The tasks' own timestamps come from leaders' clocks.
   private final TreeMap<String, Long> createdNanos = new TreeMap<>();
   private final TreeMap<String, Long> endedNanos = new TreeMap<>();
-  // What a leader wrote that is not committed yet, by index.
+  // Uncommitted entries of the leader, by index.
   private final TreeMap<Long, Written> written = new TreeMap<>();
   private long diskAnsweredNanos = -1;
 
@@ -65,13 +65,13 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   @Override
   public void stepped(MemberStep step) {
     if (step.electsLeader()) {
-      // A new leader looks only at places where it creates tasks itself.
+      // A new leader only reaps slots in which it creates tasks.
       owed.clear();
       written.clear();
       lastCommitNanos = Long.MAX_VALUE;
     }
     if (refusesToWrite(step)) {
-      // A leader that hands over its office may not write for up to E ticks: it waits, too.
+      // A leadership transfer blocks writes for up to an election timeout; that is not idle time.
       disturbedNanos = step.timeNanos();
     }
     if (step.raft().role() == Effect.Role.LEADER) {
@@ -90,18 +90,18 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
 
   @Override
   public void worldChanged(Connectivity world) {
-    // A leader that is paused, or whose clock is set back, has not been idle either.
+    // Neither a pause nor a backward clock step counts as idle time.
     disturbedNanos = world.nowNanos();
     clocks.look(world);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    // A leader that was cut off has been waiting, not idle: what it wants deleted waits, too.
+    // Measure up to the write, not the commit: a partitioned leader's deletions are blocked too.
     Written own = written.get(commit.index());
     boolean byThisLeader = own != null;
     written.headMap(commit.index(), true).clear();
-    // The others may commit what the leader's own disk has not done yet.
+    // Followers can commit an entry before the leader's disk has synced it.
     boolean quiet =
         byThisLeader
             && lastCommitNanos != Long.MAX_VALUE

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.check;
 import java.util.function.Consumer;
 
 /**
- * Leader completeness (figure 3): an entry committed in a term is in the log of every leader of a
- * later term.
+ * Checks leader completeness (Raft, figure 3): an entry committed in a term is in the log of every
+ * leader of a later term.
  */
 final class LeaderCompleteness implements StepCheck {
   private final SharedHistory shared;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Log matching (figure 3): two logs that hold an entry of the same index and term are the same up
- * to that entry.
+ * Checks log matching (Raft, figure 3): two logs that hold an entry with the same index and term
+ * are identical up to that entry.
  */
 final class LogMatching implements StepCheck {
   private record Seen(long print, String node) {}

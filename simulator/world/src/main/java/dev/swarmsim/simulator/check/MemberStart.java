@@ -4,13 +4,13 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 
 /**
- * A manager's Raft member starts.
+ * Start or restart of a manager's Raft member.
  *
- * @param timeNanos when, in virtual nanoseconds
+ * @param timeNanos virtual time of the start
  * @param node the manager's host name
- * @param member its Raft member; a manager that is demoted and promoted again has another
- * @param group names the Raft group; a forced new cluster is a new group
- * @param durable what it found on its disk
+ * @param member its member id; a manager that is demoted and promoted again gets a new one
+ * @param group its Raft group; a forced new cluster is a new group
+ * @param durable the state recovered from disk
  */
 public record MemberStart(
     long timeNanos, String node, MemberId member, String group, DurableState durable) {}

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One step of one manager's Raft member.
+ * One step of a manager's Raft state machine.
  *
- * @param timeNanos when, in virtual nanoseconds
+ * @param timeNanos virtual time of the step
  * @param node the manager's host name
- * @param group names its Raft group; a forced new cluster is a new group
- * @param raft the member after the step, to be looked at only
- * @param input what it was given
- * @param effects what it wants done
- * @param roleChange its change of role, term or leader, if that is among the effects
+ * @param group its Raft group; a forced new cluster is a new group
+ * @param raft the member after the step; must not be modified
+ * @param input the step's input
+ * @param effects the effects that the step returned
+ * @param roleChange the change of role, term or leader among the effects, if any
  */
 public record MemberStep(
     long timeNanos,
@@ -27,14 +27,14 @@ public record MemberStep(
     List<Effect> effects,
     Optional<Effect.RoleChanged> roleChange) {
 
-  /** A step whose effects are looked through once, for all who look at it. */
+  /** Creates a step and finds its role change once, for all observers. */
   public MemberStep(
       long timeNanos, String node, String group, RaftNode raft, Input input, List<Effect> effects) {
     this(timeNanos, node, group, raft, input, effects, roleChange(effects));
   }
 
   private static Optional<Effect.RoleChanged> roleChange(List<Effect> effects) {
-    // By number: this is done for every step, and an iterator would take longer than the look.
+    // Hot path: an iterator would cost more than the scan.
     for (int i = 0; i < effects.size(); i++) {
       if (effects.get(i) instanceof Effect.RoleChanged changed) {
         return Optional.of(changed);
@@ -43,21 +43,21 @@ public record MemberStep(
     return Optional.empty();
   }
 
-  /** What it wants written, if anything: one write at most, which is the first effect. */
+  /** Returns the step's write, if any. There is at most one, and it is the first effect. */
   Optional<Effect.Persist> write() {
     return !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist persist
         ? Optional.of(persist)
         : Optional.empty();
   }
 
-  /** The entries it wants written; none in most steps. */
+  /** Returns the entries to persist; empty in most steps. */
   List<Entry> entries() {
     return !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist persist
         ? persist.entries()
         : List.of();
   }
 
-  /** Whether it became its term's leader in this step. */
+  /** Returns whether the member became leader in this step. */
   boolean electsLeader() {
     return roleChange.isPresent() && roleChange.get().role() == Effect.Role.LEADER;
   }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * While a member runs, its term, commit index and applied index never go back, and it applies
- * nothing that is not committed. A member that starts again begins with what its disk holds.
+ * Checks that a running member's term, commit index and applied index never decrease, and that it
+ * applies only committed entries. A restarted member begins from its durable state.
  */
 final class MonotonicState implements StepCheck {
   private static final class Last {
@@ -32,7 +32,7 @@ final class MonotonicState implements StepCheck {
   @Override
   public void started(MemberStart start) {
     Last last = members.computeIfAbsent(start.node(), node -> new Last());
-    // What was not yet durable may be forgotten; what was promised is checked by the other rules.
+    // A restart may lose unsynced state; other checks cover what had to be durable.
     last.term = start.durable().hardState().term();
     last.commit = 0;
     last.applied = 0;

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * When a task is assigned, the reservations of all tasks on its node fit into the node, for every
- * resource that the task reserves. A node that shrinks later is the constraint enforcer's business.
+ * Checks that an assignment does not overcommit its node: for each resource that the task reserves,
+ * the total reservations fit. A node that shrinks later is left to the constraint enforcer.
  */
 final class NoOvercommit extends StoreCheck {
   NoOvercommit(SharedHistory shared, Consumer<Violation> breaches) {
@@ -21,7 +21,7 @@ final class NoOvercommit extends StoreCheck {
 
   @Override
   public void committed(StoreCommit commit) {
-    // Looked at once per node, with what the newcomers reserve taken together.
+    // Check each node once, for all resources that its new tasks reserve.
     var newcomers = new TreeMap<String, Resources.Builder>();
     eachTask(
         commit,
@@ -74,7 +74,7 @@ final class NoOvercommit extends StoreCheck {
     }
   }
 
-  /** How many of a kind: numbers count as they are, a named piece counts one. */
+  /** Sums a generic resource: a discrete resource adds its count, a named one adds 1. */
   private static long generic(Resources resources, String kind) {
     return resources.getGenericList().stream()
         .filter(piece -> piece.getKind().equals(kind))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What the committed history says of one object: its versions, and where it was removed. */
+/** Committed versions and removal of one store object, and its latest acknowledged change. */
 final class ObjectHistory {
   private record Written(long version, long index) {}
 
@@ -24,7 +24,7 @@ final class ObjectHistory {
     this.id = id;
   }
 
-  /** A committed change of it. */
+  /** Records a committed change. */
   <T> void add(StoreEvent<T> event, long index) {
     Optional<T> after = event.after();
     if (after.isPresent()) {
@@ -35,17 +35,17 @@ final class ObjectHistory {
     }
   }
 
-  /** Where it was last written; 0 if it never was. */
+  /** Returns the latest version; 0 if the object was never written. */
   long lastVersion() {
     return written.isEmpty() ? 0 : written.getLast().version();
   }
 
-  /** The newest entry that changed it; 0 if none did. */
+  /** Returns the index of the latest change; 0 if there is none. */
   long lastIndex() {
     return written.isEmpty() ? removedIndex : Math.max(removedIndex, written.getLast().index());
   }
 
-  /** The entry that wrote that version; empty if no committed entry did. */
+  /** Returns the index of the committed entry that wrote a version, if any. */
   OptionalLong indexOf(long version) {
     for (int i = written.size() - 1; i >= 0; i--) {
       if (written.get(i).version() == version) {
@@ -55,12 +55,12 @@ final class ObjectHistory {
     return OptionalLong.empty();
   }
 
-  /** The entry that removed it; 0 while it is there. */
+  /** Returns the index of the removal; 0 while the object exists. */
   long removedIndex() {
     return removedIndex;
   }
 
-  /** Somebody was told that the change of that entry is done. */
+  /** Records that the change at an index was acknowledged to a client. */
   void acknowledge(long index, String what) {
     if (index > acknowledgedIndex) {
       acknowledgedIndex = index;
@@ -72,19 +72,19 @@ final class ObjectHistory {
     return acknowledgedIndex > 0;
   }
 
-  /** The newest of its changes that somebody was told of. */
+  /** Describes the latest acknowledged change. */
   String acknowledged() {
     return acknowledged;
   }
 
-  /** What was acknowledged from that entry on may be lost. */
+  /** Allows acknowledged changes at or after an index to be lost. */
   void forgiveFrom(long index) {
     if (acknowledgedIndex >= index) {
       acknowledgedIndex = 0;
     }
   }
 
-  /** What a store lacks of what was acknowledged; empty if it lacks nothing. */
+  /** Describes the acknowledged change that is missing from a store, if any. */
   Optional<String> missingIn(StoreView store) {
     return missing(store, kind);
   }

@@ -6,26 +6,26 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.Optional;
 
 /**
- * What a control operation asks of one object, and what its answer says.
+ * A write to one store object, extracted from a control request and its reply.
  *
- * @param id the object's id; empty for one that was to be created, and nobody answered
- * @param name the object's name, where the request or the answer tells it
- * @param seenVersion the version that the object must have; 0 if it does not matter
- * @param newVersion the version that the answer tells; 0 if none does
+ * @param id the object's id; empty for a creation without a reply
+ * @param name the object's name, if the request or reply contains it
+ * @param seenVersion the version that the request expects; 0 for any
+ * @param newVersion the version in the reply; 0 if there is none
  */
 public record ObjectWrite(
     Verb verb, ObjectKind<?> kind, String id, String name, long seenVersion, long newVersion) {
-  /** What can be done to an object. */
+  /** Type of write. */
   public enum Verb {
-    /** It is made. */
+    /** Creates the object. */
     CREATE,
-    /** It is changed. */
+    /** Updates the object. */
     UPDATE,
-    /** It is removed. */
+    /** Removes the object. */
     REMOVE
   }
 
-  /** An object as an answer shows it. */
+  /** The object in a reply. */
   private record Shown<T>(ObjectKind<T> kind, T object) {
     String id() {
       return kind.id(object);
@@ -41,10 +41,10 @@ public record ObjectWrite(
   }
 
   /**
-   * The write that a request asks for.
+   * Extracts the write from a request.
    *
-   * @param reply the answer to it, if there was one
-   * @return empty if the request only reads, or is about something that clients do not name
+   * @param reply the reply, if there was one
+   * @return empty for reads and for task removal
    */
   public static Optional<ObjectWrite> of(ControlRequest request, Optional<ControlReply> reply) {
     Optional<Shown<?>> shown = reply.flatMap(ObjectWrite::shown);
@@ -158,7 +158,7 @@ public record ObjectWrite(
     return Optional.of(new ObjectWrite(Verb.REMOVE, kind, id, "", 0, 0));
   }
 
-  /** For people: {@code config key-1}. */
+  /** Returns the kind and name, such as {@code config key-1}. */
   @Override
   public String toString() {
     return kind.noun() + " " + (name.isEmpty() ? id : name);

@@ -4,12 +4,12 @@ import dev.swarmsim.raft.Effect;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Election safety (figure 3): at most one leader is elected in a term. */
+/** Checks election safety (Raft, figure 3): at most one leader is elected in a term. */
 final class OneLeaderPerTerm implements StepCheck {
   private final TreeMap<Long, String> leaders = new TreeMap<>();
   private final Consumer<Violation> breaches;
 
-  /** The leader that was looked at last, since most steps of leaders are its. */
+  /** Caches the last leader checked, which takes most leader steps. */
   private String lastNode = "";
 
   private long lastTerm;

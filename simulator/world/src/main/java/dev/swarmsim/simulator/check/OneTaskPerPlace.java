@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * At most one task is wanted in a slot or, for global services, on a node. Services that ever
- * updated start-first are excepted: two tasks of a slot are what that is about, and a failed update
+ * Checks that a slot, or a node of a global service, has at most one desired task. Services that
+ * ever used start-first updates are exempt: those overlap two tasks by design, and a failed update
  * may leave both.
  */
 final class OneTaskPerPlace extends StoreCheck {

@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which wanted tasks there are in each place of each service, kept commit by commit. A place is a
- * slot or, for global services and jobs, a node.
+ * Index of each service's desired tasks by place, updated on every commit. A place is a slot or,
+ * for global services and global jobs, a node.
  */
 final class Places {
   private final TreeMap<String, Book> books = new TreeMap<>();
   private boolean begun;
 
-  /** One service's wanted tasks. */
+  /** The desired tasks of one service. */
   private record Book(boolean perNode, SortedMap<String, SortedSet<String>> wanted) {
     String place(Task task) {
       return perNode ? "node " + task.getNodeId() : "slot " + task.getSlot();
@@ -31,7 +31,7 @@ final class Places {
   }
 
   /**
-   * Takes a commit in.
+   * Applies a commit to the index.
    *
    * @return the ids of the services whose tasks or specs changed
    */
@@ -56,7 +56,7 @@ final class Places {
     return changed;
   }
 
-  /** The ids of a service's wanted tasks by place, in order; a job's ended ones left out. */
+  /** Returns the sorted ids of a service's desired tasks by place, without finished job tasks. */
   SortedMap<String, SortedSet<String>> of(String serviceId) {
     Book book = books.get(serviceId);
     return book == null ? new TreeMap<>() : Collections.unmodifiableSortedMap(book.wanted);

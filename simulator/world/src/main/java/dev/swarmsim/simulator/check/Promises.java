@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the members of a group have promised to keep, and which of them broke their promise: one
- * that starts again without an entry that was safely written has forgotten it.
+ * Tracks synced log entries that members have lost: entries that were durable but are missing after
+ * a restart.
  *
- * <p>A manager that is demoted and promoted again breaks none: it sits as another member, which has
- * promised nothing, and the group has agreed to do without the old one.
+ * <p>Demoting and promoting a manager is not a loss: it joins as a new member, and the group has
+ * agreed to remove the old one.
  */
 final class Promises {
   private record Write(long number, long firstIndex, long lastIndex) {}
 
-  /** Entries that were lost together; both ends belong to them. */
+  /** An inclusive range of lost log indexes. */
   private record Lost(long first, long last) {}
 
   private static final class Disk {
@@ -30,7 +30,7 @@ final class Promises {
     private Fingerprints log;
     private long safeIndex;
 
-    /** Up to where it must hold the log; not what its member was writing over. */
+    /** Returns the last index that must survive a crash, excluding entries being overwritten. */
     long promisedIndex() {
       return underway.stream()
           .mapToLong(write -> write.firstIndex() - 1)
@@ -50,7 +50,7 @@ final class Promises {
     this.shared = shared;
   }
 
-  /** A member starts; its log has been read. */
+  /** Compares a starting member's recovered log with what it had synced. */
   void started(MemberStart start) {
     Disk disk = disks.computeIfAbsent(start.member(), member -> new Disk());
     Fingerprints found = shared.log(start.node());
@@ -65,7 +65,10 @@ final class Promises {
     disk.underway.clear();
   }
 
-  /** Up to where the log that was found is what was promised; what a snapshot covers is. */
+  /**
+   * Returns the last synced index that was recovered. Entries covered by a snapshot count as
+   * recovered.
+   */
   private static long remembered(Fingerprints before, Fingerprints found, long promised) {
     long index = Math.min(promised, found.lastIndex());
     long known = Math.max(before.baseIndex(), found.baseIndex());
@@ -96,8 +99,8 @@ final class Promises {
   }
 
   /**
-   * Whether a group may have lost that entry though a quorum held it: so many of its disks forgot
-   * it that two quorums need not have a member in common that remembers.
+   * Returns whether so many disks lost an entry that two quorums need not share a member that has
+   * it. The group may then lose the entry even though it was committed.
    */
   boolean broken(long index) {
     long forgetful = disks.values().stream().filter(disk -> disk.forgot(index)).count();

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Each step of a member is one that Raft allows. Catches the rule that is broken, also where
- * nothing comes of it this time.
+ * Checks every step of a member against Raft's rules. This finds a broken rule even in a run where
+ * it causes no damage.
  */
 final class RaftSteps implements StepCheck {
   /** Looked up only, never iterated. */

@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Remembers until when managers have been up, and have reached one another. Each way by itself:
- * where links clog at times, a question and its answer may both arrive and never both ways be free.
+ * Records when each manager was last up and each link last open. Directions are tracked separately:
+ * on flapping links, a request and its reply can both arrive although the two directions are never
+ * open together.
  */
 final class Reachability {
-  /** Stands for what lasts until now. */
+  /** Time value for a condition that still holds. */
   private static final long STILL = Long.MAX_VALUE;
 
-  /** Stands for what has never been. */
+  /** Time value for a condition that never held. */
   private static final long NEVER = -1;
 
   private record Way(String from, String to) implements Comparable<Way> {
@@ -30,12 +31,12 @@ final class Reachability {
   private Connectivity world;
   private long firstToldNanos = NEVER;
 
-  /** Whether anything has been told yet. */
+  /** Returns whether any connectivity change has been recorded. */
   boolean known() {
     return world != null;
   }
 
-  /** The world is other than it was until now. */
+  /** Records a connectivity change. */
   void changed(Connectivity now) {
     if (world == null) {
       firstToldNanos = now.nowNanos();
@@ -44,7 +45,7 @@ final class Reachability {
     List<String> live = now.liveManagers();
     live.stream().filter(name -> !managers.contains(name)).forEach(managers::add);
     for (String name : managers) {
-      // Nothing is told of a swarm as long as all is well: what is new here was well until now.
+      // Only changes are reported, so a manager seen for the first time was healthy until now.
       lastUp.put(name, last(lastUp.getOrDefault(name, STILL), last(live.contains(name))));
       for (String other : managers) {
         if (!name.equals(other)) {
@@ -60,7 +61,7 @@ final class Reachability {
     return holds ? STILL : NEVER;
   }
 
-  /** When something last was so: it is, or was until now, or ended before. */
+  /** Returns the last time a condition held, given its previous and current values. */
   private long last(long before, long now) {
     if (now == STILL) {
       return STILL;
@@ -69,8 +70,8 @@ final class Reachability {
   }
 
   /**
-   * Whether the other has been up at some time from then on, and has been reached, and has reached
-   * the node.
+   * Returns whether {@code other} was up, and each direction between it and {@code node} was open,
+   * at some point since the given time.
    */
   boolean since(long timeNanos, String node, String other) {
     Long up = lastUp.get(other);

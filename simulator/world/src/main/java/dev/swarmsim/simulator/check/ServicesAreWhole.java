@@ -20,29 +20,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Under one leader, a replicated service never for a minute wants more or fewer tasks than it has
- * replicas, or one on a node that is down or drained, and a global one has a task for every active
- * node that is up and meets its constraints, and none for a node that is down or drained. Whether
- * the tasks find room and run is not asked. Each of these has a minute of its own: while nodes come
- * and go, a service may well want something else for longer.
+ * Checks that the orchestrators reconcile every service within a minute under one leader.
  *
- * <p>Services whose restart policy lets tasks stay dead are excepted, and so are jobs.
+ * <p>A replicated service must have as many desired tasks as replicas. A global service must have
+ * one on every active node that is up and meets its constraints. Neither may have one on a node
+ * that is down or drained. The tasks need not be scheduled or running. Each discrepancy has its own
+ * deadline, because a service may stay unreconciled for longer while nodes keep failing and
+ * returning.
+ *
+ * <p>Jobs are exempt, as are services whose restart policy may leave a task unreplaced.
  */
 final class ServicesAreWhole extends StoreCheck implements StepCheck {
-  /** A minute by a clock that runs a tenth too slow. */
+  /** One minute on a clock that runs 10% slow. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(67);
 
   private final Places places = new Places();
   private final Clocks clocks = new Clocks();
 
-  /** By service, what is wrong with it, and since when. */
+  /** Current discrepancies and their start times, by service id. */
   private final TreeMap<String, SortedMap<String, Since>> shortages = new TreeMap<>();
 
   private String leader = "";
   private long leaderTerm;
   private Backlog backlog = new Backlog();
 
-  /** Which entry brought it about, and since when the leader could have known. */
+  /** The entry that caused a discrepancy, and the time from which the leader could see it. */
   private record Since(long index, long nanos) {}
 
   ServicesAreWhole(SharedHistory shared, Consumer<Violation> breaches) {
@@ -55,7 +57,8 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   /**
-   * A new leader begins anew with everything; none acts on what its slow disk does not hold yet.
+   * Restarts all deadlines for a new leader, and those of entries that a leader with a slow disk
+   * has not applied yet.
    */
   @Override
   public void stepped(MemberStep step) {
@@ -104,8 +107,8 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   /**
-   * A leader has a minute to act, and then as long as it takes to write what it decided. One whose
-   * clock stood still has not had its minute.
+   * Reports an overdue discrepancy. The leader has a minute, plus the time to drain its write
+   * queue. A clock step restarts the minute.
    */
   private Since judged(StoreCommit commit, String text, Since since) {
     if (commit.timeNanos() - since.nanos() <= PATIENCE_NANOS) {
@@ -155,7 +158,10 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
     return wrong.stream().map(text -> "service " + name + text).toList();
   }
 
-  /** Without numbers: a shortage goes on while the replicas or the slots change. */
+  /**
+   * Describes a replicated service's discrepancies. The texts are map keys and omit counts, so a
+   * deadline keeps running when the counts change.
+   */
   private static List<String> inWrongSlots(
       StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> wanted) {
     long replicas = service.getSpec().getReplicated().getReplicas();

@@ -17,11 +17,11 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * What the checks of one Raft group know in common: every member's log as fingerprints, and the one
- * history that has been committed. Fed before the checks at each step.
+ * State shared by the checks of one Raft group: each member's log fingerprints and the committed
+ * history. It receives each step before the checks do.
  *
- * <p>That history begins with the log of the group's first member: at entry 1, or behind the
- * snapshot from which a new cluster was forced.
+ * <p>The history starts with the log of the group's first member: at entry 1, or after the snapshot
+ * from which a new cluster was forced.
  */
 public final class SharedHistory {
   /** Looked up only, never iterated. */
@@ -33,7 +33,7 @@ public final class SharedHistory {
   private long beginsBehind;
   private boolean configurationIsNew;
 
-  /** What is known of the member on one host. */
+  /** Observed state of the member on one host. */
   private static final class Seen {
     private final Fingerprints log = new Fingerprints();
     private final Deque<Underway> underway = new ArrayDeque<>();
@@ -42,17 +42,17 @@ public final class SharedHistory {
     private Configuration configuration;
   }
 
-  /** A write that a disk has not done yet, and where the log ends with it. */
+  /** An unsynced write, and the last log index after it. */
   private record Underway(long number, long lastIndex) {}
 
   /**
-   * An entry that was committed first by some member.
+   * A committed entry, as first observed.
    *
-   * @param index its place
+   * @param index its log index
    * @param term its term
    * @param print its fingerprint
-   * @param by the host that was the first to know
-   * @param inTerm that host's term at that moment
+   * @param by the host that committed it first
+   * @param inTerm that host's term at the time
    */
   record Committed(long index, long term, long print, String by, long inTerm) {}
 
@@ -66,8 +66,7 @@ public final class SharedHistory {
     members.put(start.node(), seen);
   }
 
-  @SuppressWarnings(
-      "ReferenceEquality") // An equal one that is another object is looked at once more.
+  @SuppressWarnings("ReferenceEquality") // An equal copy only causes one redundant check.
   void stepped(MemberStep step) {
     Seen seen = members.get(step.node());
     if (step.input() instanceof Input.Persisted persisted) {
@@ -83,7 +82,7 @@ public final class SharedHistory {
     }
   }
 
-  /** A disk has done that write; its member may crash before it hears of it. */
+  /** Records a durable write. The member may crash before it is notified. */
   void synced(String node, long number) {
     done(members.get(node), number);
   }
@@ -101,35 +100,35 @@ public final class SharedHistory {
     }
   }
 
-  /** Up to where that member's log is safe on its disk; 0 if it has not been seen. */
+  /** Returns a member's last durable index; 0 for an unknown member. */
   long durableIndex(MemberId member) {
     String host = hosts.get(member);
     return host == null ? 0 : members.get(host).durableIndex;
   }
 
-  /** Whether the member that took the last step goes by another membership than before it. */
+  /** Returns whether the last step changed its member's configuration. */
   boolean configurationIsNew() {
     return configurationIsNew;
   }
 
-  /** The log of the member on that host. */
+  /** Returns the log of the member on a host. */
   Fingerprints log(String node) {
     return members.get(node).log;
   }
 
-  /** The log on the host where that member was seen last; empty if it has not been seen. */
+  /** Returns the log on the host where a member last ran; empty for an unknown member. */
   Optional<Fingerprints> logOf(MemberId member) {
     return Optional.ofNullable(hosts.get(member)).map(this::log);
   }
 
-  /** What is committed at that index, if anything is and the history reaches back to it. */
+  /** Returns the committed entry at an index; null if the index is outside the history. */
   Committed committedAt(long index) {
     return index > beginsBehind && index <= committedIndex()
         ? committed.get((int) (index - beginsBehind - 1))
         : null;
   }
 
-  /** The fingerprint committed at that index, if it is known. */
+  /** Returns the committed fingerprint at an index, if known. */
   OptionalLong committedPrint(long index) {
     if (index == beginsBehind) {
       return OptionalLong.of(Fingerprints.NOTHING);
@@ -138,7 +137,7 @@ public final class SharedHistory {
     return known == null ? OptionalLong.empty() : OptionalLong.of(known.print());
   }
 
-  /** The highest index that any member knew to be committed. */
+  /** Returns the highest commit index that any member has reached. */
   public long committedIndex() {
     return beginsBehind + committed.size();
   }
@@ -152,7 +151,7 @@ public final class SharedHistory {
     }
   }
 
-  /** The latest committed membership; empty before the first. */
+  /** Returns the latest committed membership; empty before the first. */
   public Configuration configuration() {
     return configurations.isEmpty() ? Configuration.EMPTY : configurations.lastEntry().getValue();
   }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * State machine safety (figure 3): what one member holds for committed at an index, no member ever
- * holds otherwise. There is one history.
+ * Checks state machine safety (Raft, figure 3): no two members commit different entries at the same
+ * index. Also records the committed entries in {@link SharedHistory}.
  */
 final class StateMachineSafety implements StepCheck {
   /** Looked up only, never iterated. */

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.check;
 
 /**
- * A check that looks at single steps of members. There are many of them, so that only those who
- * need to are told.
+ * A check that also receives every Raft step. Steps are frequent, so other checks do not receive
+ * them.
  */
 public interface StepCheck extends Check {
-  /** A member took a step; every effect of it is known, none is done yet. */
+  /** Called after a member's step, before its effects are executed. */
   void stepped(MemberStep step);
 }

@@ -7,7 +7,7 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A check of what is committed to the swarm's store, with what such checks have in common. */
+/** Base class for checks of committed store transactions, with reporting and task utilities. */
 abstract class StoreCheck implements Check {
   private final String name;
   private final Consumer<Violation> breaches;
@@ -22,48 +22,50 @@ abstract class StoreCheck implements Check {
     return name;
   }
 
-  /** Reports what a commit broke. */
+  /** Reports a violation caused by a commit. */
   final void breach(StoreCommit commit, String text) {
     breaches.accept(
         new Violation(name, commit.timeNanos(), "%s (entry %d)".formatted(text, commit.index())));
   }
 
-  /** Reports what was broken without a commit. */
+  /** Reports a violation that is not tied to a commit. */
   final void breach(long timeNanos, String text) {
     breaches.accept(new Violation(name, timeNanos, text));
   }
 
-  /** Hands on the changes of tasks in a commit, in their order. */
+  /** Visits the task events of a commit in order. */
   static void eachTask(StoreCommit commit, Consumer<StoreEvent<Task>> what) {
     for (StoreEvent<?> event : commit.events()) {
       event.about(ObjectKind.TASK).ifPresent(what);
     }
   }
 
-  /** How a task is named in reports. */
+  /** Describes a task for a violation message. */
   static String told(Task task) {
     return "task %s of %s, slot %d,"
         .formatted(task.getId(), task.getServiceAnnotations().getName(), task.getSlot());
   }
 
-  /** Whether a task takes resources and ports of its node: it was assigned and has not ended. */
+  /**
+   * Returns whether a task holds resources and ports on its node: it is assigned and has not ended.
+   */
   static boolean isCharged(Task task) {
     TaskState state = task.getStatus().getState();
     return state.compareTo(TaskState.ASSIGNED) >= 0 && state.compareTo(TaskState.RUNNING) <= 0;
   }
 
-  /** The tasks that a change put on their node; empty if it was there already. */
+  /** Returns the task if this event assigned it to its node. */
   static Optional<Task> assigned(StoreEvent<Task> event) {
     boolean before = event.before().filter(StoreCheck::isCharged).isPresent();
     return before ? Optional.empty() : event.after().filter(StoreCheck::isCharged);
   }
 
-  /** Whether somebody wants the task to run or, for jobs, to complete. */
+  /** Returns whether the desired state is to run or, for jobs, to complete. */
   static boolean isWanted(Task task) {
     return task.getDesiredState().compareTo(TaskState.COMPLETE) <= 0;
   }
 
-  /** Whether a task has ended, one way or another. */
+  /** Returns whether a task is in a terminal state. */
   static boolean hasEnded(Task task) {
     return task.getStatus().getState().compareTo(TaskState.RUNNING) > 0;
   }

@@ -5,14 +5,14 @@ import dev.swarmsim.scheduler.store.StoreView;
 import java.util.List;
 
 /**
- * A transaction became part of the swarm's history.
+ * A committed store transaction.
  *
  * @param timeNanos when the first manager applied it
- * @param node that manager's host name
- * @param index its place in the log
- * @param term its term, whose leader wished it; a follower may be the first to apply it
+ * @param node that manager's host name; it may be a follower
+ * @param index its log index
+ * @param term the term in which it was proposed
  * @param events its changes
- * @param store that manager's store after it
+ * @param store that manager's store after the transaction
  */
 public record StoreCommit(
     long timeNanos,

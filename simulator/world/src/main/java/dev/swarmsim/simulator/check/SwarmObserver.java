@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.check;
 
-/** Is told what the checks are told, as it happens. Looking changes nothing. */
+/** Receives the same events as the checks. An observer must not affect the run. */
 public interface SwarmObserver {
-  /** A member starts, for the first time or again. */
+  /** Called when a member starts or restarts. */
   default void started(MemberStart start) {}
 
-  /** A member took a step; every effect of it is known, none is done yet. */
+  /** Called after a member's step, before its effects are executed. */
   default void stepped(MemberStep step) {}
 
-  /** A transaction reached a manager's store for the first time anywhere. */
+  /** Called once per committed transaction, when the first manager applies it. */
   default void committed(StoreCommit commit) {}
 
-  /** An Engine answered a control operation, or refused it. */
+  /** Called when an Engine completes or rejects a control operation. */
   default void controlled(ControlCall call) {}
 }

@@ -7,8 +7,8 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.function.Consumer;
 
 /**
- * A task's life only goes forward: its observed and its desired state never decrease, its service,
- * slot and identity never change, and its node is given once (SwarmKit, design/task_model.md).
+ * Checks that a task's observed and desired states never decrease, that its service, slot and
+ * identity never change, and that its node is set only once (SwarmKit, design/task_model.md).
  */
 final class TaskLifecycle implements Check {
   private final Consumer<Violation> breaches;

@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A task's observed state changes only as SwarmKit's task model allows: the allocator makes a new
- * task pending, the scheduler assigns it (or ends an outdated one), its agent does the rest, some
- * of which may go unseen; the enforcer rejects, and who gives a task up leaves it orphaned. A task
- * that ended stays as it ended, and whatever was assigned has a node.
+ * Checks that a task's observed state follows SwarmKit's task model.
+ *
+ * <p>The allocator makes a new task pending, the scheduler assigns it (or shuts down an outdated
+ * one), and the agent reports the later states, possibly skipping some. The enforcer may reject a
+ * task, and an abandoned task becomes orphaned. Terminal states never change, and an assigned task
+ * has a node.
  */
 final class TaskTransitions extends StoreCheck {
   private static final Map<TaskState, Set<TaskState>> NEXT = new EnumMap<>(TaskState.class);

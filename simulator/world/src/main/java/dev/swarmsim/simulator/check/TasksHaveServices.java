@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.function.Consumer;
 
-/** A task is made for a service that exists, and is never handed to another. */
+/** Checks that tasks are only created for existing services. */
 final class TasksHaveServices extends StoreCheck {
   TasksHaveServices(SharedHistory shared, Consumer<Violation> breaches) {
     super("tasks-have-services", breaches);

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * An address of a network belongs to one task, service or node at a time. A task that ended no
- * longer counts: its address may be given away while its record stays.
+ * Checks that a network address belongs to one task, service or node at a time. Ended tasks do not
+ * count: their addresses may be reused while their records remain.
  */
 final class UniqueAddresses extends StoreCheck {
   private final TreeMap<String, TreeSet<String>> owners = new TreeMap<>();
@@ -40,7 +40,7 @@ final class UniqueAddresses extends StoreCheck {
           .forEach(service -> give(ofService(service), service.getId(), given));
       commit.store().all(ObjectKind.NODE).forEach(node -> give(ofNode(node), node.getId(), given));
     } else {
-      // All that is given up before all that is given: one commit may do both.
+      // Process releases before allocations: one commit may do both for the same address.
       for (StoreEvent<?> event : commit.events()) {
         held(event, StoreEvent::before).forEach((what, who) -> giveUp(what, who));
       }
@@ -73,7 +73,7 @@ final class UniqueAddresses extends StoreCheck {
         });
   }
 
-  /** The addresses an object holds before or after a change, with its id. */
+  /** Maps the addresses that an object holds before or after a change to its id. */
   private static SortedMap<String, String> held(
       StoreEvent<?> event, Function<StoreEvent<?>, Optional<?>> when) {
     var held = new TreeMap<String, String>();

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * A port published in host mode is taken once per node when a task is assigned there, and one
- * published through the ingress network once in the swarm; each protocol has its own ports.
+ * Checks that a host-mode port is unique on its node when a task is assigned, and that an ingress
+ * port is unique in the swarm. Each protocol has its own ports.
  */
 final class UniquePorts extends StoreCheck {
   UniquePorts(SharedHistory shared, Consumer<Violation> breaches) {

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.check;
 
 /**
- * A check was broken.
+ * A violation of a check.
  *
  * @param check the name of the check
- * @param timeNanos when, in virtual nanoseconds
- * @param text who did what, in words
+ * @param timeNanos virtual time of the violation
+ * @param text the message for users
  */
 public record Violation(String check, long timeNanos, String text) {}

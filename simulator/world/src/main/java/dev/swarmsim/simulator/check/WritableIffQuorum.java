@@ -15,27 +15,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The quorum formula as an oracle: the swarm can be written to if and only if ⌊N/2⌋+1 of its N
- * managers are up and connected to one another.
+ * Checks the swarm against the quorum formula: it is writable if and only if ⌊N/2⌋+1 of its N
+ * managers are up and connected.
  *
- * <p>If: with a connected majority, none of whose clocks stands still, there is a leader within
- * {@link #RECOVERY_NANOS}. Only if: an entry is committed only when, since it was first written, a
- * majority has been up and connected to the manager that commits it. Not necessarily at once: what
- * one manager acknowledged still counts after it has crashed, and an answer may lie for long in a
- * paused process or a cut link.
+ * <p>If: a connected majority without a frozen clock has a leader within {@link #RECOVERY_NANOS}.
+ * Only if: an entry is committed only when, since it was first written, a majority has been up and
+ * connected to the committing manager. They need not be connected simultaneously: an
+ * acknowledgement still counts after its sender crashes, and a reply may wait a long time in a
+ * paused process or on a blocked link.
  */
 final class WritableIffQuorum implements StepCheck {
   /**
-   * How long a connected majority may need for a leader: sixteen of Docker's longest election
-   * timeouts (20 s). Votes may split; without pre-vote, a returning manager with a higher term
-   * forces another election; and where one in five messages is lost, so are most elections, of
-   * which only some can be won: those of the manager that has the longest log.
+   * Time allowed for a connected majority to elect a leader: 16 times Docker's longest election
+   * timeout (20 s). Votes may split, and without pre-vote a returning manager with a higher term
+   * forces another election. At 20% message loss most elections fail, and only the manager with the
+   * longest log can win.
    */
   static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(320);
 
   private final SharedHistory shared;
   private final Consumer<Violation> breaches;
-  // Each knows by which membership it counts: that of its log's end, committed or not.
+  // Each member uses the latest membership in its log, committed or not.
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
   // Looked up only, never iterated.
@@ -76,11 +76,11 @@ final class WritableIffQuorum implements StepCheck {
     }
   }
 
-  /** The newest entry that is committed has had the shortest time to reach a majority. */
+  /** Checks the newest committed entry, which had the least time to reach a majority. */
   private void committed(MemberStep step) {
     SharedHistory.Committed entry = shared.committedAt(seenCommit);
     if (entry == null) {
-      // Of the snapshot that its group began with.
+      // The entry is part of the group's initial snapshot.
       return;
     }
     Long written = writtenNanos.get(new LogPosition(entry.index(), entry.term()));
@@ -140,8 +140,9 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   /**
-   * Since when all live managers could have counted time. One whose clock stands still neither
-   * stands for election nor, while it thinks to have heard a leader just now, gives its vote.
+   * Returns the time since which all live managers' clocks have run steadily. A manager with a
+   * frozen clock starts no election, and grants no vote while its last leader contact appears
+   * recent.
    */
   private long clocksSteadySinceNanos() {
     return world.stream()
@@ -150,8 +151,8 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   /**
-   * Whether some live manager and those it is connected to can agree. A change of the membership
-   * may be on its way, so that they have to be a majority for each of them.
+   * Returns whether some live manager and its connected peers form a quorum. A membership change
+   * may be in progress, so they must be a majority in each of their configurations.
    */
   private boolean connectedMajority(Connectivity world) {
     List<String> live = world.liveManagers().stream().filter(members::containsKey).toList();
