@@ -38,12 +38,12 @@ final class AcknowledgedWritesLast implements StepCheck {
    * @param inTerm the term in which it was committed
    * @param what description of the change
    */
-  record Kept(long print, long inTerm, String what) {}
+  record AcknowledgedEntry(long print, long inTerm, String what) {}
 
   private final SharedHistory shared;
-  private final Consumer<Violation> breaches;
-  private final Promises promises;
-  private final TreeMap<Long, Kept> kept = new TreeMap<>();
+  private final Consumer<Violation> violations;
+  private final DiskLosses diskLosses;
+  private final TreeMap<Long, AcknowledgedEntry> kept = new TreeMap<>();
   // The map is for lookup; the list is for iteration in order of acknowledgement.
   private final Map<ObjectId, ObjectHistory> objects = new HashMap<>();
   private final List<ObjectHistory> acknowledged = new ArrayList<>();
@@ -53,10 +53,10 @@ final class AcknowledgedWritesLast implements StepCheck {
 
   private final TreeSet<String> newLeaders = new TreeSet<>();
 
-  AcknowledgedWritesLast(SharedHistory shared, Consumer<Violation> breaches) {
+  AcknowledgedWritesLast(SharedHistory shared, Consumer<Violation> violations) {
     this.shared = shared;
-    this.breaches = breaches;
-    this.promises = new Promises(shared);
+    this.violations = violations;
+    this.diskLosses = new DiskLosses(shared);
   }
 
   @Override
@@ -68,12 +68,12 @@ final class AcknowledgedWritesLast implements StepCheck {
   public void started(MemberStart start) {
     committed.put(start.node(), new long[1]);
     newLeaders.remove(start.node());
-    promises.started(start);
+    diskLosses.started(start);
   }
 
   @Override
   public void stepped(MemberStep step) {
-    promises.stepped(step);
+    diskLosses.stepped(step);
     if (step.electsLeader()) {
       elected(step);
       newLeaders.add(step.node());
@@ -93,7 +93,7 @@ final class AcknowledgedWritesLast implements StepCheck {
    * ones.
    */
   private void elected(MemberStep step) {
-    Map.Entry<Long, Kept> newest = kept.lastEntry();
+    Map.Entry<Long, AcknowledgedEntry> newest = kept.lastEntry();
     while (newest != null && newest.getValue().inTerm() >= step.raft().term()) {
       newest = kept.lowerEntry(newest.getKey());
     }
@@ -111,7 +111,7 @@ final class AcknowledgedWritesLast implements StepCheck {
   }
 
   private void commits(MemberStep step, long before, long commit) {
-    Map.Entry<Long, Kept> newest = kept.floorEntry(commit);
+    Map.Entry<Long, AcknowledgedEntry> newest = kept.floorEntry(commit);
     Fingerprints log = shared.log(step.node());
     if (newest != null && newest.getKey() > before && log.covers(newest.getKey())) {
       long index = newest.getKey();
@@ -133,7 +133,7 @@ final class AcknowledgedWritesLast implements StepCheck {
       }
     }
     if (newLeaders.remove(commit.node())) {
-      inOffice(commit);
+      checkLeaderStore(commit);
     }
   }
 
@@ -157,7 +157,7 @@ final class AcknowledgedWritesLast implements StepCheck {
   }
 
   /** Checks a new leader's store at its first transaction. */
-  private void inOffice(StoreCommit commit) {
+  private void checkLeaderStore(StoreCommit commit) {
     for (ObjectHistory object : acknowledged) {
       if (object.isAcknowledged()) {
         object
@@ -185,11 +185,11 @@ final class AcknowledgedWritesLast implements StepCheck {
   }
 
   private void acknowledged(ControlCall call, ObjectWrite write) {
-    String what = told(write);
+    String what = describe(write);
     ObjectHistory object = objects.get(new ObjectId(write.kind(), write.id()));
     OptionalLong index = object == null ? OptionalLong.empty() : index(object, write);
     if (index.isEmpty()) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               call.answeredNanos(),
@@ -204,7 +204,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     object.acknowledge(index.getAsLong(), what);
     SharedHistory.Committed entry = shared.committedAt(index.getAsLong());
     if (entry != null) {
-      kept.putIfAbsent(entry.index(), new Kept(entry.print(), entry.inTerm(), what));
+      kept.putIfAbsent(entry.index(), new AcknowledgedEntry(entry.print(), entry.inTerm(), what));
     }
   }
 
@@ -217,7 +217,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     return object.indexOf(write.newVersion());
   }
 
-  private static String told(ObjectWrite write) {
+  private static String describe(ObjectWrite write) {
     return switch (write.verb()) {
       case CREATE -> "the creation of " + write;
       case UPDATE -> "version %d of %s".formatted(write.newVersion(), write);
@@ -227,11 +227,11 @@ final class AcknowledgedWritesLast implements StepCheck {
 
   /** Reports a lost entry or change, unless disk data loss explains it. */
   private void lost(long timeNanos, long index, String text) {
-    if (promises.broken(index)) {
+    if (diskLosses.explainsLossOf(index)) {
       kept.tailMap(index, true).clear();
-      acknowledged.forEach(object -> object.forgiveFrom(index));
+      acknowledged.forEach(object -> object.allowLossFrom(index));
     } else {
-      breaches.accept(new Violation(name(), timeNanos, text));
+      violations.accept(new Violation(name(), timeNanos, text));
     }
   }
 }

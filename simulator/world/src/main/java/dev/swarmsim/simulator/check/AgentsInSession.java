@@ -27,48 +27,50 @@ final class AgentsInSession extends StoreCheck {
   private static final long SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** The leader and the dispatcher sessions of one term. */
-  private static final class Office {
+  private static final class LeaderTerm {
     private final String leader;
-    private final TreeMap<String, Session> sessions = new TreeMap<>();
+    private final TreeMap<String, ObservedSession> sessions = new TreeMap<>();
 
-    Office(String leader) {
+    LeaderTerm(String leader) {
       this.leader = leader;
     }
   }
 
   /** Observed dispatcher session of one agent. */
-  private static final class Session {
-    private AgentTalk asked;
-    private AgentTalk heard;
+  private static final class ObservedSession {
+    private AgentTalk request;
+    private AgentTalk lastContact;
     private String id = "";
     private long periodNanos = Long.MAX_VALUE;
   }
 
   /** By term, which has one leader at most. Looked up only, never iterated. */
-  private final TreeMap<Long, Office> offices = new TreeMap<>();
+  private final TreeMap<Long, LeaderTerm> terms = new TreeMap<>();
 
-  private final Clocks clocks = new Clocks();
+  private final ClockSteps clocks = new ClockSteps();
 
-  AgentsInSession(SharedHistory shared, Consumer<Violation> breaches) {
-    super("agents-in-session", breaches);
+  AgentsInSession(SharedHistory shared, Consumer<Violation> violations) {
+    super("agents-in-session", violations);
   }
 
   @Override
   public void worldChanged(Connectivity world) {
-    clocks.look(world);
+    clocks.update(world);
   }
 
   @Override
   public void talked(AgentTalk talk) {
-    Office office = offices.computeIfAbsent(talk.term(), term -> new Office(talk.leader()));
-    Session session = office.sessions.computeIfAbsent(talk.nodeId(), node -> new Session());
+    LeaderTerm leaderTerm =
+        terms.computeIfAbsent(talk.term(), term -> new LeaderTerm(talk.leader()));
+    ObservedSession session =
+        leaderTerm.sessions.computeIfAbsent(talk.nodeId(), node -> new ObservedSession());
     SwarmMessage message = talk.message();
     if (message.hasSessionRequest()) {
-      session.asked = talk;
+      session.request = talk;
     } else if (message.hasSessionReply()) {
-      answered(session, message.getSessionReply());
+      onReply(session, message.getSessionReply());
     } else if (message.hasHeartbeatReply() && !message.getHeartbeatReply().hasError()) {
-      answered(talk, session, message.getHeartbeatReply());
+      onReply(talk, session, message.getHeartbeatReply());
     }
   }
 
@@ -76,17 +78,17 @@ final class AgentsInSession extends StoreCheck {
    * Records a session reply. An agent may send two requests before a reply, and updates within a
    * session are also replies.
    */
-  private static void answered(Session session, SessionReply reply) {
+  private static void onReply(ObservedSession session, SessionReply reply) {
     if (!reply.hasError()) {
       session.id = reply.getSessionId();
-      session.heard = session.asked == null ? session.heard : session.asked;
+      session.lastContact = session.request == null ? session.lastContact : session.request;
     }
-    session.asked = null;
+    session.request = null;
   }
 
-  private void answered(AgentTalk talk, Session session, HeartbeatReply reply) {
+  private void onReply(AgentTalk talk, ObservedSession session, HeartbeatReply reply) {
     if (!reply.getSessionId().equals(session.id)) {
-      breach(
+      report(
           talk.timeNanos(),
           "%s took a heartbeat of node %s in session %s; %s"
               .formatted(
@@ -97,7 +99,7 @@ final class AgentsInSession extends StoreCheck {
                       ? "it has opened none for it"
                       : "the one it opened last is " + session.id));
     }
-    session.heard = talk;
+    session.lastContact = talk;
     session.periodNanos = reply.getPeriod();
   }
 
@@ -108,7 +110,7 @@ final class AgentsInSession extends StoreCheck {
           .about(ObjectKind.NODE)
           .filter(change -> change.before().isPresent() && change.after().isPresent())
           .filter(change -> isDown(change.object()) && !isDown(change.before().get()))
-          .ifPresent(change -> takenForDead(commit, change.object()));
+          .ifPresent(change -> checkMarkedDown(commit, change.object()));
     }
   }
 
@@ -116,25 +118,25 @@ final class AgentsInSession extends StoreCheck {
     return node.getStatus().getState() == NodeStatus.State.DOWN;
   }
 
-  private void takenForDead(StoreCommit commit, Node node) {
-    Office office = offices.get(commit.term());
-    Session session = office == null ? null : office.sessions.get(node.getId());
+  private void checkMarkedDown(StoreCommit commit, Node node) {
+    LeaderTerm leaderTerm = terms.get(commit.term());
+    ObservedSession session = leaderTerm == null ? null : leaderTerm.sessions.get(node.getId());
     if (session == null
-        || session.heard == null
-        || !clocks.steadySince(session.heard.timeNanos(), office.leader)) {
+        || session.lastContact == null
+        || !clocks.steadySince(session.lastContact.timeNanos(), leaderTerm.leader)) {
       return;
     }
     long period =
         Defaults.heartbeatPeriodNanos(commit.store().cluster().orElse(Cluster.getDefaultInstance()))
             - SPREAD_NANOS;
     long needed = (long) (TOLERANCE * GRACE_FACTOR * Math.min(period, session.periodNanos));
-    long silence = commit.timeNanos() - session.heard.timeNanos();
+    long silence = commit.timeNanos() - session.lastContact.timeNanos();
     if (silence < needed) {
-      breach(
+      report(
           commit,
           "%s takes node %s for dead, of which it heard %d ms ago; it has to wait for %d ms at least"
               .formatted(
-                  office.leader,
+                  leaderTerm.leader,
                   node.getId(),
                   TimeUnit.NANOSECONDS.toMillis(silence),
                   TimeUnit.NANOSECONDS.toMillis(needed)));

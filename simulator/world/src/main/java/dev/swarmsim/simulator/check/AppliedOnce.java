@@ -28,26 +28,26 @@ final class AppliedOnce extends StoreCheck {
 
   private record Seen(ObjectKind<?> kind, String id, long version) {}
 
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
   // All are looked up only, never iterated.
   private final Set<ObjectId> removed = new HashSet<>();
   private final Map<Name, String> names = new HashMap<>();
   private final Map<Seen, String> changed = new HashMap<>();
   private final Map<ObjectId, String> created = new HashMap<>();
 
-  AppliedOnce(SharedHistory shared, Consumer<Violation> breaches) {
-    super("applied-once", breaches);
-    this.breaches = breaches;
+  AppliedOnce(SharedHistory shared, Consumer<Violation> violations) {
+    super("applied-once", violations);
+    this.violations = violations;
   }
 
   @Override
   public void committed(StoreCommit commit) {
     for (StoreEvent<?> event : commit.events()) {
-      look(commit, event);
+      check(commit, event);
     }
   }
 
-  private <T> void look(StoreCommit commit, StoreEvent<T> event) {
+  private <T> void check(StoreCommit commit, StoreEvent<T> event) {
     ObjectKind<T> kind = event.kind();
     String id = kind.id(event.object());
     Optional<T> before = event.before();
@@ -58,13 +58,13 @@ final class AppliedOnce extends StoreCheck {
       long was = kind.meta(before.get()).getVersion();
       long is = kind.meta(after.get()).getVersion();
       if (is <= was) {
-        breach(
+        report(
             commit,
             "version %d of %s %s is written over version %d: a transaction is applied again"
                 .formatted(is, kind, id, was));
       }
     } else if (removed.contains(new ObjectId(kind, id))) {
-      breach(
+      report(
           commit,
           "%s %s is created, though it was there before and was removed".formatted(kind, id));
     }
@@ -81,7 +81,7 @@ final class AppliedOnce extends StoreCheck {
   private void named(StoreCommit commit, Name name, String id) {
     String other = names.putIfAbsent(name, id);
     if (other != null && !other.equals(id)) {
-      breach(
+      report(
           commit, "%s and %s %s are both called %s".formatted(other, name.kind(), id, name.name()));
     }
   }
@@ -104,7 +104,7 @@ final class AppliedOnce extends StoreCheck {
           case REMOVE -> null;
         };
     if (other != null) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               call.answeredNanos(),

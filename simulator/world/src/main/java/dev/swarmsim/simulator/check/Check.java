@@ -31,8 +31,8 @@ public interface Check {
      * Creates the check for one Raft group.
      *
      * @param shared the group's logs and committed history
-     * @param breaches receives the violations
+     * @param violations receives the violations
      */
-    Check make(SharedHistory shared, Consumer<Violation> breaches);
+    Check make(SharedHistory shared, Consumer<Violation> violations);
   }
 }

@@ -84,7 +84,7 @@ public final class Checks {
           new Kind(
               "one-task-per-slot",
               "no slot, and no node of a global service, is wanted to have two tasks",
-              OneTaskPerPlace::new),
+              OneTaskPerSlot::new),
           new Kind(
               "services-are-whole",
               "no service is without one of its tasks, or has one too many, for a minute",
@@ -120,19 +120,19 @@ public final class Checks {
   private final Map<String, Group> groups = new LinkedHashMap<>();
 
   /** The group of the member that started last on each node. */
-  private final Map<String, String> seats = new HashMap<>();
+  private final Map<String, String> groupByNode = new HashMap<>();
 
   private final List<Kind> kinds;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
   /**
    * Creates the checks of a run.
    *
    * @param names the checks to enable; state-machine-safety always runs, because it records the
    *     committed history for the other checks, but it is reported only if named
-   * @param breaches receives each violation of an enabled check
+   * @param violations receives each violation of an enabled check
    */
-  public Checks(Collection<String> names, Consumer<Violation> breaches) {
+  public Checks(Collection<String> names, Consumer<Violation> violations) {
     this.kinds =
         ALL.stream()
             .filter(
@@ -140,10 +140,10 @@ public final class Checks {
             // It records the committed history, so it must run first.
             .sorted((a, b) -> Boolean.compare(first(b), first(a)))
             .toList();
-    this.breaches =
+    this.violations =
         violation -> {
           if (names.contains(violation.check())) {
-            breaches.accept(violation);
+            violations.accept(violation);
           }
         };
   }
@@ -159,7 +159,7 @@ public final class Checks {
 
   /** Dispatches the start of a member. */
   public void started(MemberStart start) {
-    seats.put(start.node(), start.group());
+    groupByNode.put(start.node(), start.group());
     Group group = groups.computeIfAbsent(start.group(), unused -> newGroup());
     group.history.started(start);
     group.checks.forEach(check -> check.started(start));
@@ -210,14 +210,17 @@ public final class Checks {
   public void worldChanged(Connectivity connectivity) {
     groups.forEach(
         (name, group) -> {
-          Connectivity own = groups.size() == 1 ? connectivity : new Own(connectivity, seats, name);
+          Connectivity own =
+              groups.size() == 1
+                  ? connectivity
+                  : new GroupConnectivity(connectivity, groupByNode, name);
           group.checks.forEach(check -> check.worldChanged(own));
         });
   }
 
   /** Connectivity restricted to the managers of one Raft group. */
-  private record Own(Connectivity world, Map<String, String> seats, String group)
-      implements Connectivity {
+  private record GroupConnectivity(
+      Connectivity world, Map<String, String> groupByNode, String group) implements Connectivity {
     @Override
     public long nowNanos() {
       return world.nowNanos();
@@ -230,7 +233,9 @@ public final class Checks {
 
     @Override
     public List<String> liveManagers() {
-      return world.liveManagers().stream().filter(name -> group.equals(seats.get(name))).toList();
+      return world.liveManagers().stream()
+          .filter(name -> group.equals(groupByNode.get(name)))
+          .toList();
     }
 
     @Override
@@ -242,7 +247,7 @@ public final class Checks {
   private Group newGroup() {
     var group = new Group();
     for (Kind kind : kinds) {
-      Check check = kind.factory().make(group.history, breaches);
+      Check check = kind.factory().make(group.history, violations);
       group.checks.add(check);
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);

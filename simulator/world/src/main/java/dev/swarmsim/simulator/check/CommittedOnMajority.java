@@ -13,12 +13,12 @@ import java.util.function.Consumer;
  */
 final class CommittedOnMajority implements StepCheck {
   private final SharedHistory shared;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
   private long checked;
 
-  CommittedOnMajority(SharedHistory shared, Consumer<Violation> breaches) {
+  CommittedOnMajority(SharedHistory shared, Consumer<Violation> violations) {
     this.shared = shared;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   @Override
@@ -66,7 +66,7 @@ final class CommittedOnMajority implements StepCheck {
     int needed = QuorumRule.MAJORITY.quorum(voters.size());
     boolean changing = step.raft().configuration().voters().size() != voters.size();
     if (holders < needed && !changing) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),

@@ -47,43 +47,43 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   private record Written(String leader, long timeNanos, long freeNanos) {}
 
   // Slots to check, with the limit at their last task creation. A changed limit skips the check.
-  private final TreeMap<Place, Long> owed = new TreeMap<>();
+  private final TreeMap<Place, Long> pending = new TreeMap<>();
   private long lastCommitNanos = Long.MAX_VALUE;
   private long disturbedNanos = -1;
-  private final Clocks clocks = new Clocks();
+  private final ClockSteps clocks = new ClockSteps();
   // Virtual times of task creation and end. The tasks' own timestamps come from leaders' clocks.
   private final TreeMap<String, Long> createdNanos = new TreeMap<>();
   private final TreeMap<String, Long> endedNanos = new TreeMap<>();
   // Uncommitted entries of the leader, by index.
   private final TreeMap<Long, Written> written = new TreeMap<>();
-  private long diskAnsweredNanos = -1;
+  private long diskSyncedNanos = -1;
 
-  HistoryLimit(SharedHistory shared, Consumer<Violation> breaches) {
-    super("history-limit", breaches);
+  HistoryLimit(SharedHistory shared, Consumer<Violation> violations) {
+    super("history-limit", violations);
   }
 
   @Override
   public void stepped(MemberStep step) {
     if (step.electsLeader()) {
       // A new leader only reaps slots in which it creates tasks.
-      owed.clear();
+      pending.clear();
       written.clear();
       lastCommitNanos = Long.MAX_VALUE;
     }
-    if (refusesToWrite(step)) {
+    if (rejectsProposal(step)) {
       // A leadership transfer blocks writes for up to an election timeout; that is not idle time.
       disturbedNanos = step.timeNanos();
     }
     if (step.raft().role() == Effect.Role.LEADER) {
       if (step.input() instanceof Input.Persisted) {
-        diskAnsweredNanos = step.timeNanos();
+        diskSyncedNanos = step.timeNanos();
       }
-      var now = new Written(step.node(), step.timeNanos(), diskAnsweredNanos);
+      var now = new Written(step.node(), step.timeNanos(), diskSyncedNanos);
       step.entries().forEach(entry -> written.put(entry.index(), now));
     }
   }
 
-  private static boolean refusesToWrite(MemberStep step) {
+  private static boolean rejectsProposal(MemberStep step) {
     return step.input() instanceof Input.Propose
         && step.effects().stream().anyMatch(effect -> effect instanceof Effect.Refused);
   }
@@ -92,7 +92,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   public void worldChanged(Connectivity world) {
     // Neither a pause nor a backward clock step counts as idle time.
     disturbedNanos = world.nowNanos();
-    clocks.look(world);
+    clocks.update(world);
   }
 
   @Override
@@ -109,11 +109,11 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
             && disturbedNanos < lastCommitNanos
             && clocks.steadySince(lastCommitNanos, own.leader());
     if (quiet) {
-      owed.forEach((place, limit) -> look(commit, place, limit));
-      owed.clear();
+      pending.forEach((place, limit) -> check(commit, place, limit));
+      pending.clear();
     }
     for (StoreEvent<?> event : commit.events()) {
-      event.about(ObjectKind.CLUSTER).ifPresent(change -> owed.clear());
+      event.about(ObjectKind.CLUSTER).ifPresent(change -> pending.clear());
     }
     eachTask(
         commit,
@@ -124,7 +124,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
             commit
                 .store()
                 .get(ObjectKind.SERVICE, task.getServiceId())
-                .ifPresent(service -> owed.put(Place.of(task), limit(commit, service)));
+                .ifPresent(service -> pending.put(Place.of(task), limit(commit, service)));
           }
         });
     lastCommitNanos = commit.timeNanos();
@@ -143,7 +143,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
     }
   }
 
-  private void look(StoreCommit commit, Place place, long limit) {
+  private void check(StoreCommit commit, Place place, long limit) {
     Service service = commit.store().get(ObjectKind.SERVICE, place.serviceId()).orElse(null);
     if (service == null || limit < 0 || limit(commit, service) != limit) {
       return;
@@ -156,7 +156,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
             .toList();
     long ended = before.stream().filter(this::hadEnded).count();
     if (ended > 0 && before.size() > limit) {
-      breach(
+      report(
           commit,
           "slot %d%s of service %s keeps %d tasks, of which %d have ended; the limit is %d"
               .formatted(

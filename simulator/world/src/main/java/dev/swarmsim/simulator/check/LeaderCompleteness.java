@@ -8,11 +8,11 @@ import java.util.function.Consumer;
  */
 final class LeaderCompleteness implements StepCheck {
   private final SharedHistory shared;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
-  LeaderCompleteness(SharedHistory shared, Consumer<Violation> breaches) {
+  LeaderCompleteness(SharedHistory shared, Consumer<Violation> violations) {
     this.shared = shared;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   @Override
@@ -41,7 +41,7 @@ final class LeaderCompleteness implements StepCheck {
             || index < step.raft().log().firstIndex()
             || (log.covers(index) && log.print(index) == newest.print());
     if (!complete) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),

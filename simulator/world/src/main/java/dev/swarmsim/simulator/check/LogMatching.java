@@ -16,11 +16,11 @@ final class LogMatching implements StepCheck {
   // Looked up only, never iterated.
   private final Map<LogPosition, Seen> seen = new HashMap<>();
   private final SharedHistory shared;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
-  LogMatching(SharedHistory shared, Consumer<Violation> breaches) {
+  LogMatching(SharedHistory shared, Consumer<Violation> violations) {
     this.shared = shared;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   @Override
@@ -46,7 +46,7 @@ final class LogMatching implements StepCheck {
     if (first == null) {
       seen.put(position, new Seen(print, step.node()));
     } else if (first.print() != print) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),

@@ -18,10 +18,10 @@ final class MonotonicState implements StepCheck {
   /** Looked up only, never iterated. */
   private final Map<String, Last> members = new HashMap<>();
 
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
-  MonotonicState(SharedHistory shared, Consumer<Violation> breaches) {
-    this.breaches = breaches;
+  MonotonicState(SharedHistory shared, Consumer<Violation> violations) {
+    this.violations = violations;
   }
 
   @Override
@@ -45,7 +45,7 @@ final class MonotonicState implements StepCheck {
     last.commit = grown(step, "commit index", last.commit, step.raft().commitIndex());
     last.applied = grown(step, "applied index", last.applied, step.raft().appliedIndex());
     if (last.applied > last.commit) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),
@@ -56,7 +56,7 @@ final class MonotonicState implements StepCheck {
 
   private long grown(MemberStep step, String what, long before, long now) {
     if (now < before) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),

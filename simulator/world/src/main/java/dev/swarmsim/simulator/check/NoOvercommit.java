@@ -15,8 +15,8 @@ import java.util.function.ToLongFunction;
  * the total reservations fit. A node that shrinks later is left to the constraint enforcer.
  */
 final class NoOvercommit extends StoreCheck {
-  NoOvercommit(SharedHistory shared, Consumer<Violation> breaches) {
-    super("no-overcommit", breaches);
+  NoOvercommit(SharedHistory shared, Consumer<Violation> violations) {
+    super("no-overcommit", violations);
   }
 
   @Override
@@ -37,25 +37,27 @@ final class NoOvercommit extends StoreCheck {
             commit
                 .store()
                 .get(ObjectKind.NODE, nodeId)
-                .ifPresent(node -> look(commit, node, reserved.build())));
+                .ifPresent(node -> check(commit, node, reserved.build())));
   }
 
-  private void look(StoreCommit commit, Node node, Resources newcomers) {
+  private void check(StoreCommit commit, Node node, Resources newcomers) {
     List<Task> charged =
-        commit.store().tasksOfNode(node.getId()).stream().filter(StoreCheck::isCharged).toList();
+        commit.store().tasksOfNode(node.getId()).stream()
+            .filter(StoreCheck::holdsResources)
+            .toList();
     if (newcomers.getNanoCpus() > 0) {
-      look(commit, node, charged, "nano CPUs", Resources::getNanoCpus);
+      check(commit, node, charged, "nano CPUs", Resources::getNanoCpus);
     }
     if (newcomers.getMemoryBytes() > 0) {
-      look(commit, node, charged, "bytes of memory", Resources::getMemoryBytes);
+      check(commit, node, charged, "bytes of memory", Resources::getMemoryBytes);
     }
     newcomers.getGenericList().stream()
         .map(GenericResource::getKind)
         .distinct()
-        .forEach(kind -> look(commit, node, charged, kind, resources -> generic(resources, kind)));
+        .forEach(kind -> check(commit, node, charged, kind, resources -> generic(resources, kind)));
   }
 
-  private void look(
+  private void check(
       StoreCommit commit,
       Node node,
       List<Task> charged,
@@ -67,7 +69,7 @@ final class NoOvercommit extends StoreCheck {
             .sum();
     long offered = amount.applyAsLong(node.getDescription().getResources());
     if (reserved > offered) {
-      breach(
+      report(
           commit,
           "node %s was given tasks that reserve %d %s, and has %d"
               .formatted(node.getDescription().getHostname(), reserved, what, offered));

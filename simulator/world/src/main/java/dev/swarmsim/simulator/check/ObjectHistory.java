@@ -78,7 +78,7 @@ final class ObjectHistory {
   }
 
   /** Allows acknowledged changes at or after an index to be lost. */
-  void forgiveFrom(long index) {
+  void allowLossFrom(long index) {
     if (acknowledgedIndex >= index) {
       acknowledgedIndex = 0;
     }

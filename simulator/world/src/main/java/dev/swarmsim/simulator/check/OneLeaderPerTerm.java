@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 /** Checks election safety (Raft, figure 3): at most one leader is elected in a term. */
 final class OneLeaderPerTerm implements StepCheck {
   private final TreeMap<Long, String> leaders = new TreeMap<>();
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
   /** Caches the last leader checked, which takes most leader steps. */
   private String lastNode = "";
 
   private long lastTerm;
 
-  OneLeaderPerTerm(SharedHistory shared, Consumer<Violation> breaches) {
-    this.breaches = breaches;
+  OneLeaderPerTerm(SharedHistory shared, Consumer<Violation> violations) {
+    this.violations = violations;
   }
 
   @Override
@@ -35,7 +35,7 @@ final class OneLeaderPerTerm implements StepCheck {
     lastTerm = step.raft().term();
     String first = leaders.putIfAbsent(lastTerm, lastNode);
     if (first != null && !first.equals(step.node())) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),

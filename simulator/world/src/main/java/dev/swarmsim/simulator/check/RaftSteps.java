@@ -13,11 +13,11 @@ final class RaftSteps implements StepCheck {
   /** Looked up only, never iterated. */
   private final Map<String, StepWatch> members = new HashMap<>();
 
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
   private MemberStep present;
 
-  RaftSteps(SharedHistory shared, Consumer<Violation> breaches) {
-    this.breaches = breaches;
+  RaftSteps(SharedHistory shared, Consumer<Violation> violations) {
+    this.violations = violations;
   }
 
   @Override
@@ -37,6 +37,6 @@ final class RaftSteps implements StepCheck {
   }
 
   private void report(String what) {
-    breaches.accept(new Violation(name(), present.timeNanos(), present.node() + " " + what));
+    violations.accept(new Violation(name(), present.timeNanos(), present.node() + " " + what));
   }
 }

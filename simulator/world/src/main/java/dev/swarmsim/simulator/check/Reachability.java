@@ -17,9 +17,9 @@ final class Reachability {
   /** Time value for a condition that never held. */
   private static final long NEVER = -1;
 
-  private record Way(String from, String to) implements Comparable<Way> {
+  private record Direction(String from, String to) implements Comparable<Direction> {
     @Override
-    public int compareTo(Way other) {
+    public int compareTo(Direction other) {
       int byFrom = from.compareTo(other.from);
       return byFrom != 0 ? byFrom : to.compareTo(other.to);
     }
@@ -27,9 +27,9 @@ final class Reachability {
 
   private final List<String> managers = new ArrayList<>();
   private final Map<String, Long> lastUp = new TreeMap<>();
-  private final Map<Way, Long> lastOpen = new TreeMap<>();
+  private final Map<Direction, Long> lastOpen = new TreeMap<>();
   private Connectivity world;
-  private long firstToldNanos = NEVER;
+  private long firstChangeNanos = NEVER;
 
   /** Returns whether any connectivity change has been recorded. */
   boolean known() {
@@ -39,7 +39,7 @@ final class Reachability {
   /** Records a connectivity change. */
   void changed(Connectivity now) {
     if (world == null) {
-      firstToldNanos = now.nowNanos();
+      firstChangeNanos = now.nowNanos();
     }
     world = now;
     List<String> live = now.liveManagers();
@@ -49,7 +49,7 @@ final class Reachability {
       lastUp.put(name, last(lastUp.getOrDefault(name, STILL), last(live.contains(name))));
       for (String other : managers) {
         if (!name.equals(other)) {
-          var way = new Way(name, other);
+          var way = new Direction(name, other);
           long before = lastOpen.getOrDefault(way, STILL);
           lastOpen.put(way, last(before, last(now.reaches(name, other))));
         }
@@ -75,12 +75,12 @@ final class Reachability {
    */
   boolean since(long timeNanos, String node, String other) {
     Long up = lastUp.get(other);
-    Long there = lastOpen.get(new Way(node, other));
-    Long back = lastOpen.get(new Way(other, node));
+    Long there = lastOpen.get(new Direction(node, other));
+    Long back = lastOpen.get(new Direction(other, node));
     if (up == null || there == null || back == null) {
       // Not seen at any change: it joined after the last one, or the first one took it down.
       boolean now = world.liveManagers().contains(other) && world.connected(node, other);
-      return now || firstToldNanos >= timeNanos;
+      return now || firstChangeNanos >= timeNanos;
     }
     return up >= timeNanos && there >= timeNanos && back >= timeNanos;
   }

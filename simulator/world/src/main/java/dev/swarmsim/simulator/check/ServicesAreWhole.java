@@ -32,28 +32,28 @@ import java.util.function.Consumer;
  */
 final class ServicesAreWhole extends StoreCheck implements StepCheck {
   /** One minute on a clock that runs 10% slow. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(67);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(67);
 
-  private final Places places = new Places();
-  private final Clocks clocks = new Clocks();
+  private final DesiredTasks places = new DesiredTasks();
+  private final ClockSteps clocks = new ClockSteps();
 
   /** Current discrepancies and their start times, by service id. */
-  private final TreeMap<String, SortedMap<String, Since>> shortages = new TreeMap<>();
+  private final TreeMap<String, SortedMap<String, Since>> discrepancies = new TreeMap<>();
 
   private String leader = "";
   private long leaderTerm;
-  private Backlog backlog = new Backlog();
+  private LeaderBacklog backlog = new LeaderBacklog();
 
   /** The entry that caused a discrepancy, and the time from which the leader could see it. */
   private record Since(long index, long nanos) {}
 
-  ServicesAreWhole(SharedHistory shared, Consumer<Violation> breaches) {
-    super("services-are-whole", breaches);
+  ServicesAreWhole(SharedHistory shared, Consumer<Violation> violations) {
+    super("services-are-whole", violations);
   }
 
   @Override
   public void worldChanged(Connectivity world) {
-    clocks.look(world);
+    clocks.update(world);
   }
 
   /**
@@ -65,7 +65,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
     if (step.electsLeader()) {
       leader = step.node();
       leaderTerm = step.raft().term();
-      backlog = new Backlog();
+      backlog = new LeaderBacklog();
       restart(0, step.timeNanos());
     } else if (step.raft().role() == Effect.Role.LEADER && step.raft().term() == leaderTerm) {
       backlog.stepped(step);
@@ -74,7 +74,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   private void restart(long fromIndex, long nowNanos) {
-    for (SortedMap<String, Since> ofService : shortages.values()) {
+    for (SortedMap<String, Since> ofService : discrepancies.values()) {
       ofService.replaceAll(
           (text, since) -> since.index() >= fromIndex ? new Since(since.index(), nowNanos) : since);
     }
@@ -82,7 +82,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
 
   @Override
   public void committed(StoreCommit commit) {
-    SortedSet<String> changed = places.take(commit);
+    SortedSet<String> changed = places.apply(commit);
     if (commit.events().stream().anyMatch(event -> event.about(ObjectKind.NODE).isPresent())) {
       boolean lostOrFound =
           commit.events().stream()
@@ -94,15 +94,15 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
         }
       }
     }
-    changed.forEach(serviceId -> look(commit, serviceId));
-    for (SortedMap<String, Since> ofService : shortages.values()) {
-      ofService.replaceAll((text, since) -> judged(commit, text, since));
+    changed.forEach(serviceId -> check(commit, serviceId));
+    for (SortedMap<String, Since> ofService : discrepancies.values()) {
+      ofService.replaceAll((text, since) -> checkDeadline(commit, text, since));
     }
     for (StoreEvent<?> event : commit.events()) {
       event
           .about(ObjectKind.SERVICE)
           .filter(change -> change.after().isEmpty())
-          .ifPresent(change -> shortages.remove(change.object().getId()));
+          .ifPresent(change -> discrepancies.remove(change.object().getId()));
     }
   }
 
@@ -110,21 +110,21 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
    * Reports an overdue discrepancy. The leader has a minute, plus the time to drain its write
    * queue. A clock step restarts the minute.
    */
-  private Since judged(StoreCommit commit, String text, Since since) {
-    if (commit.timeNanos() - since.nanos() <= PATIENCE_NANOS) {
+  private Since checkDeadline(StoreCommit commit, String text, Since since) {
+    if (commit.timeNanos() - since.nanos() <= TIMEOUT_NANOS) {
       return since;
     }
     if (!clocks.steadySince(since.nanos(), leader)) {
       return new Since(since.index(), commit.timeNanos());
     }
-    if (!backlog.emptySince(since.nanos() + PATIENCE_NANOS)) {
+    if (!backlog.emptySince(since.nanos() + TIMEOUT_NANOS)) {
       return since;
     }
-    breach(commit, text + " for a minute");
+    report(commit, text + " for a minute");
     return since;
   }
 
-  private void look(StoreCommit commit, String serviceId) {
+  private void check(StoreCommit commit, String serviceId) {
     List<String> wrong =
         commit
             .store()
@@ -133,10 +133,11 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
             .map(service -> wrong(commit, service))
             .orElse(List.of());
     if (wrong.isEmpty()) {
-      shortages.remove(serviceId);
+      discrepancies.remove(serviceId);
       return;
     }
-    SortedMap<String, Since> known = shortages.computeIfAbsent(serviceId, id -> new TreeMap<>());
+    SortedMap<String, Since> known =
+        discrepancies.computeIfAbsent(serviceId, id -> new TreeMap<>());
     known.keySet().retainAll(wrong);
     wrong.forEach(text -> known.putIfAbsent(text, new Since(commit.index(), commit.timeNanos())));
   }
@@ -147,11 +148,11 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   private List<String> wrong(StoreCommit commit, Service service) {
-    SortedMap<String, SortedSet<String>> wanted = places.of(service.getId());
+    SortedMap<String, SortedSet<String>> desired = places.of(service.getId());
     List<String> wrong =
         switch (service.getSpec().getModeCase()) {
-          case REPLICATED -> inWrongSlots(commit, service, wanted);
-          case GLOBAL -> onWrongNodes(commit, service, wanted);
+          case REPLICATED -> inWrongSlots(commit, service, desired);
+          case GLOBAL -> onWrongNodes(commit, service, desired);
           case REPLICATED_JOB, GLOBAL_JOB, MODE_NOT_SET -> List.of();
         };
     String name = service.getSpec().getAnnotations().getName();
@@ -163,15 +164,15 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
    * deadline keeps running when the counts change.
    */
   private static List<String> inWrongSlots(
-      StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> wanted) {
+      StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> desired) {
     long replicas = service.getSpec().getReplicated().getReplicas();
-    if (wanted.size() < replicas) {
+    if (desired.size() < replicas) {
       return List.of(" wants tasks in fewer slots than it has replicas");
     }
-    if (wanted.size() > replicas) {
+    if (desired.size() > replicas) {
       return List.of(" wants tasks in more slots than it has replicas");
     }
-    return onLostNodes(commit, wanted);
+    return onLostNodes(commit, desired);
   }
 
   private static boolean isLostOrFound(StoreEvent<Node> change) {
@@ -186,8 +187,8 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   private static List<String> onLostNodes(
-      StoreCommit commit, SortedMap<String, SortedSet<String>> wanted) {
-    return wanted.values().stream()
+      StoreCommit commit, SortedMap<String, SortedSet<String>> desired) {
+    return desired.values().stream()
         .flatMap(ids -> ids.stream())
         .flatMap(id -> commit.store().get(ObjectKind.TASK, id).stream())
         .flatMap(task -> commit.store().get(ObjectKind.NODE, task.getNodeId()).stream())
@@ -201,7 +202,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   private static List<String> onWrongNodes(
-      StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> wanted) {
+      StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> desired) {
     List<Constraint> constraints =
         Constraint.parseOrNone(service.getSpec().getTask().getPlacement());
     List<String> wrong = new ArrayList<>();
@@ -211,7 +212,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
           !lost
               && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
               && Constraint.allMatch(constraints, node);
-      boolean has = wanted.containsKey("node " + node.getId());
+      boolean has = desired.containsKey("node " + node.getId());
       if (suits && !has) {
         wrong.add(" wants no task on node " + node.getId() + ", which suits it");
       }

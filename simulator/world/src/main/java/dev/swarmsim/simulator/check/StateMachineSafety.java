@@ -14,11 +14,11 @@ final class StateMachineSafety implements StepCheck {
   private final Map<String, Long> checked = new HashMap<>();
 
   private final SharedHistory shared;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
-  StateMachineSafety(SharedHistory shared, Consumer<Violation> breaches) {
+  StateMachineSafety(SharedHistory shared, Consumer<Violation> violations) {
     this.shared = shared;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   @Override
@@ -51,7 +51,7 @@ final class StateMachineSafety implements StepCheck {
     }
     SharedHistory.Committed known = shared.committedAt(index);
     if (known != null && known.print() != log.print(index)) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),

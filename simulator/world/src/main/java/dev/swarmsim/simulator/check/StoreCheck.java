@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 /** Base class for checks of committed store transactions, with reporting and task utilities. */
 abstract class StoreCheck implements Check {
   private final String name;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
-  StoreCheck(String name, Consumer<Violation> breaches) {
+  StoreCheck(String name, Consumer<Violation> violations) {
     this.name = name;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   @Override
@@ -23,14 +23,14 @@ abstract class StoreCheck implements Check {
   }
 
   /** Reports a violation caused by a commit. */
-  final void breach(StoreCommit commit, String text) {
-    breaches.accept(
+  final void report(StoreCommit commit, String text) {
+    violations.accept(
         new Violation(name, commit.timeNanos(), "%s (entry %d)".formatted(text, commit.index())));
   }
 
   /** Reports a violation that is not tied to a commit. */
-  final void breach(long timeNanos, String text) {
-    breaches.accept(new Violation(name, timeNanos, text));
+  final void report(long timeNanos, String text) {
+    violations.accept(new Violation(name, timeNanos, text));
   }
 
   /** Visits the task events of a commit in order. */
@@ -41,7 +41,7 @@ abstract class StoreCheck implements Check {
   }
 
   /** Describes a task for a violation message. */
-  static String told(Task task) {
+  static String describe(Task task) {
     return "task %s of %s, slot %d,"
         .formatted(task.getId(), task.getServiceAnnotations().getName(), task.getSlot());
   }
@@ -49,19 +49,19 @@ abstract class StoreCheck implements Check {
   /**
    * Returns whether a task holds resources and ports on its node: it is assigned and has not ended.
    */
-  static boolean isCharged(Task task) {
+  static boolean holdsResources(Task task) {
     TaskState state = task.getStatus().getState();
     return state.compareTo(TaskState.ASSIGNED) >= 0 && state.compareTo(TaskState.RUNNING) <= 0;
   }
 
   /** Returns the task if this event assigned it to its node. */
   static Optional<Task> assigned(StoreEvent<Task> event) {
-    boolean before = event.before().filter(StoreCheck::isCharged).isPresent();
-    return before ? Optional.empty() : event.after().filter(StoreCheck::isCharged);
+    boolean before = event.before().filter(StoreCheck::holdsResources).isPresent();
+    return before ? Optional.empty() : event.after().filter(StoreCheck::holdsResources);
   }
 
   /** Returns whether the desired state is to run or, for jobs, to complete. */
-  static boolean isWanted(Task task) {
+  static boolean isDesired(Task task) {
     return task.getDesiredState().compareTo(TaskState.COMPLETE) <= 0;
   }
 

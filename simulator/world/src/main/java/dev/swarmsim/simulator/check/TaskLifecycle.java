@@ -11,10 +11,10 @@ import java.util.function.Consumer;
  * identity never change, and that its node is set only once (SwarmKit, design/task_model.md).
  */
 final class TaskLifecycle implements Check {
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
 
-  TaskLifecycle(SharedHistory shared, Consumer<Violation> breaches) {
-    this.breaches = breaches;
+  TaskLifecycle(SharedHistory shared, Consumer<Violation> violations) {
+    this.violations = violations;
   }
 
   @Override
@@ -66,7 +66,7 @@ final class TaskLifecycle implements Check {
 
   private void require(boolean holds, StoreCommit commit, Task task, String otherwise) {
     if (!holds) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               commit.timeNanos(),

@@ -48,25 +48,25 @@ final class TaskTransitions extends StoreCheck {
     ends.forEach(state -> NEXT.put(state, EnumSet.noneOf(TaskState.class)));
   }
 
-  TaskTransitions(SharedHistory shared, Consumer<Violation> breaches) {
-    super("task-transitions", breaches);
+  TaskTransitions(SharedHistory shared, Consumer<Violation> violations) {
+    super("task-transitions", violations);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    eachTask(commit, event -> event.after().ifPresent(after -> look(commit, event, after)));
+    eachTask(commit, event -> event.after().ifPresent(after -> check(commit, event, after)));
   }
 
-  private void look(StoreCommit commit, StoreEvent<Task> event, Task after) {
+  private void check(StoreCommit commit, StoreEvent<Task> event, Task after) {
     TaskState now = after.getStatus().getState();
     if (event.before().isEmpty()) {
       if (now != TaskState.NEW) {
-        breach(commit, "%s begins as %s".formatted(told(after), now));
+        report(commit, "%s begins as %s".formatted(describe(after), now));
       }
     } else {
       TaskState was = event.before().get().getStatus().getState();
       if (was != now && !NEXT.getOrDefault(was, Set.of()).contains(now)) {
-        breach(commit, "%s went from %s to %s".formatted(told(after), was, now));
+        report(commit, "%s went from %s to %s".formatted(describe(after), was, now));
       }
     }
     boolean mayLackNode =
@@ -74,7 +74,7 @@ final class TaskTransitions extends StoreCheck {
             || now == TaskState.REJECTED
             || now == TaskState.SHUTDOWN;
     if (after.getNodeId().isEmpty() && !mayLackNode) {
-      breach(commit, "%s is %s on no node".formatted(told(after), now));
+      report(commit, "%s is %s on no node".formatted(describe(after), now));
     }
   }
 }

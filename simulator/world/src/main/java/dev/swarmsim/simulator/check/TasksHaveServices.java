@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 /** Checks that tasks are only created for existing services. */
 final class TasksHaveServices extends StoreCheck {
-  TasksHaveServices(SharedHistory shared, Consumer<Violation> breaches) {
-    super("tasks-have-services", breaches);
+  TasksHaveServices(SharedHistory shared, Consumer<Violation> violations) {
+    super("tasks-have-services", violations);
   }
 
   @Override
@@ -16,17 +16,17 @@ final class TasksHaveServices extends StoreCheck {
         commit,
         event -> {
           if (event.before().isEmpty()) {
-            look(commit, event.object());
+            check(commit, event.object());
           }
         });
   }
 
-  private void look(StoreCommit commit, Task task) {
+  private void check(StoreCommit commit, Task task) {
     boolean orphan =
         !task.getServiceId().isEmpty()
             && commit.store().get(ObjectKind.SERVICE, task.getServiceId()).isEmpty();
     if (orphan) {
-      breach(commit, told(task) + " was made for a service that is gone");
+      report(commit, describe(task) + " was made for a service that is gone");
     }
   }
 }

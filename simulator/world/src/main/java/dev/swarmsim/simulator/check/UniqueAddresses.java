@@ -24,47 +24,54 @@ final class UniqueAddresses extends StoreCheck {
   private final TreeMap<String, TreeSet<String>> owners = new TreeMap<>();
   private boolean begun;
 
-  UniqueAddresses(SharedHistory shared, Consumer<Violation> breaches) {
-    super("unique-addresses", breaches);
+  UniqueAddresses(SharedHistory shared, Consumer<Violation> violations) {
+    super("unique-addresses", violations);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    var given = new TreeSet<String>();
+    var allocated = new TreeSet<String>();
     if (!begun) {
       begun = true;
-      commit.store().all(ObjectKind.TASK).forEach(task -> give(ofTask(task), task.getId(), given));
+      commit
+          .store()
+          .all(ObjectKind.TASK)
+          .forEach(task -> allocate(ofTask(task), task.getId(), allocated));
       commit
           .store()
           .all(ObjectKind.SERVICE)
-          .forEach(service -> give(ofService(service), service.getId(), given));
-      commit.store().all(ObjectKind.NODE).forEach(node -> give(ofNode(node), node.getId(), given));
+          .forEach(service -> allocate(ofService(service), service.getId(), allocated));
+      commit
+          .store()
+          .all(ObjectKind.NODE)
+          .forEach(node -> allocate(ofNode(node), node.getId(), allocated));
     } else {
       // Process releases before allocations: one commit may do both for the same address.
       for (StoreEvent<?> event : commit.events()) {
-        held(event, StoreEvent::before).forEach((what, who) -> giveUp(what, who));
+        held(event, StoreEvent::before).forEach((what, who) -> release(what, who));
       }
       for (StoreEvent<?> event : commit.events()) {
-        held(event, StoreEvent::after).forEach((what, who) -> give(List.of(what), who, given));
+        held(event, StoreEvent::after)
+            .forEach((what, who) -> allocate(List.of(what), who, allocated));
       }
     }
-    for (String address : given) {
+    for (String address : allocated) {
       TreeSet<String> holders = owners.getOrDefault(address, new TreeSet<>());
       if (holders.size() > 1) {
-        breach(
+        report(
             commit, "address %s belongs to %s".formatted(address, String.join(" and ", holders)));
       }
     }
   }
 
-  private void give(List<String> addresses, String owner, SortedSet<String> given) {
+  private void allocate(List<String> addresses, String owner, SortedSet<String> allocated) {
     for (String address : addresses) {
       owners.computeIfAbsent(address, key -> new TreeSet<>()).add(owner);
-      given.add(address);
+      allocated.add(address);
     }
   }
 
-  private void giveUp(String address, String owner) {
+  private void release(String address, String owner) {
     owners.computeIfPresent(
         address,
         (key, holders) -> {

@@ -14,19 +14,19 @@ import java.util.function.Consumer;
  * port is unique in the swarm. Each protocol has its own ports.
  */
 final class UniquePorts extends StoreCheck {
-  UniquePorts(SharedHistory shared, Consumer<Violation> breaches) {
-    super("unique-ports", breaches);
+  UniquePorts(SharedHistory shared, Consumer<Violation> violations) {
+    super("unique-ports", violations);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    eachTask(commit, event -> assigned(event).ifPresent(task -> lookAtHost(commit, task)));
+    eachTask(commit, event -> assigned(event).ifPresent(task -> checkHostPorts(commit, task)));
     boolean served =
         commit.events().stream()
             .flatMap(event -> event.about(ObjectKind.SERVICE).stream())
             .anyMatch(UniquePorts::changesIngress);
     if (served) {
-      lookAtIngress(commit);
+      checkIngressPorts(commit);
     }
   }
 
@@ -42,27 +42,27 @@ final class UniquePorts extends StoreCheck {
         .isPresent();
   }
 
-  private void lookAtHost(StoreCommit commit, Task task) {
+  private void checkHostPorts(StoreCommit commit, Task task) {
     List<String> own = published(task.getEndpoint().getPortsList(), PortConfig.PublishMode.HOST);
     if (own.isEmpty()) {
       return;
     }
     for (Task other : commit.store().tasksOfNode(task.getNodeId())) {
-      if (isCharged(other) && !other.getId().equals(task.getId())) {
+      if (holdsResources(other) && !other.getId().equals(task.getId())) {
         for (String port :
             published(other.getEndpoint().getPortsList(), PortConfig.PublishMode.HOST)) {
           if (own.contains(port)) {
-            breach(
+            report(
                 commit,
                 "%s was given a node where task %s has host port %s"
-                    .formatted(told(task), other.getId(), port));
+                    .formatted(describe(task), other.getId(), port));
           }
         }
       }
     }
   }
 
-  private void lookAtIngress(StoreCommit commit) {
+  private void checkIngressPorts(StoreCommit commit) {
     var owners = new TreeMap<String, String>();
     for (Service service : commit.store().all(ObjectKind.SERVICE)) {
       String name = service.getSpec().getAnnotations().getName();
@@ -70,7 +70,7 @@ final class UniquePorts extends StoreCheck {
           published(service.getEndpoint().getPortsList(), PortConfig.PublishMode.INGRESS)) {
         String owner = owners.putIfAbsent(port, name);
         if (owner != null && !owner.equals(name)) {
-          breach(
+          report(
               commit, "services %s and %s both have ingress port %s".formatted(owner, name, port));
         }
       }

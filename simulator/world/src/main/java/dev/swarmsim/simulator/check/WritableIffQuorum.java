@@ -34,7 +34,7 @@ final class WritableIffQuorum implements StepCheck {
   static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(320);
 
   private final SharedHistory shared;
-  private final Consumer<Violation> breaches;
+  private final Consumer<Violation> violations;
   // Each member uses the latest membership in its log, committed or not.
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
@@ -45,9 +45,9 @@ final class WritableIffQuorum implements StepCheck {
   private long leaderSeenNanos;
   private long seenCommit;
 
-  WritableIffQuorum(SharedHistory shared, Consumer<Violation> breaches) {
+  WritableIffQuorum(SharedHistory shared, Consumer<Violation> violations) {
     this.shared = shared;
-    this.breaches = breaches;
+    this.violations = violations;
   }
 
   @Override
@@ -99,7 +99,7 @@ final class WritableIffQuorum implements StepCheck {
     int voters = configuration.voters().size();
     int needed = QuorumRule.MAJORITY.quorum(voters);
     if (reached < needed) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               step.timeNanos(),
@@ -130,7 +130,7 @@ final class WritableIffQuorum implements StepCheck {
     }
     long waiting = now - Math.max(majoritySinceNanos, leaderSeenNanos);
     if (waiting > RECOVERY_NANOS && now - clocksSteadySinceNanos() > RECOVERY_NANOS) {
-      breaches.accept(
+      violations.accept(
           new Violation(
               name(),
               now,

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.simulator.container.shell.Input;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.List;
 import java.util.Optional;
@@ -13,18 +13,18 @@ import java.util.Optional;
  */
 final class Attachment implements LineTaker {
   private final Processes processes;
-  private final Ground ground;
+  private final Ground host;
   private final ExecReader reader;
-  private final Alarm alarm;
+  private final OneShotTimer timer;
   private long printed;
   private boolean over;
 
-  Attachment(Processes processes, Ground ground, ExecReader reader) {
+  Attachment(Processes processes, Ground host, ExecReader reader) {
     this.processes = processes;
-    this.ground = ground;
+    this.host = host;
     this.reader = reader;
-    this.alarm = new Alarm(ground);
-    this.printed = processes.walk().map(Shell::printedCount).orElse(0L);
+    this.timer = new OneShotTimer(host);
+    this.printed = processes.evaluate().map(Shell::printedCount).orElse(0L);
   }
 
   /** Resets the output position when the process starts or restarts. */
@@ -35,7 +35,7 @@ final class Attachment implements LineTaker {
 
   /** Forwards new output to the client and schedules the next read. */
   void step() {
-    Optional<Shell> shell = over ? Optional.empty() : processes.walk();
+    Optional<Shell> shell = over ? Optional.empty() : processes.evaluate();
     if (shell.isEmpty()) {
       return;
     }
@@ -45,15 +45,15 @@ final class Attachment implements LineTaker {
     printed = shell.get().printedCount();
     long next = shell.get().ended() ? Long.MAX_VALUE : shell.get().wakesNanos();
     if (next == Long.MAX_VALUE) {
-      alarm.cancel();
+      timer.cancel();
     } else {
-      alarm.after(next - processes.ageNanos(), this::step);
+      timer.after(next - processes.ageNanos(), this::step);
     }
   }
 
   @Override
   public void lines(List<String> texts) {
-    processes.send(Input.lines(ground.nowNanos(), texts));
+    processes.send(StandardInput.lines(host.nowNanos(), texts));
   }
 
   @Override
@@ -63,7 +63,7 @@ final class Attachment implements LineTaker {
 
   @Override
   public void endInput() {
-    processes.send(List.of(new Input.End(ground.nowNanos())));
+    processes.send(List.of(new StandardInput.End(host.nowNanos())));
   }
 
   @Override
@@ -74,7 +74,7 @@ final class Attachment implements LineTaker {
   /** Forwards the remaining output and the exit code. */
   void end(int code) {
     step();
-    alarm.cancel();
+    timer.cancel();
     over = true;
     reader.ended(code);
   }

@@ -18,8 +18,8 @@ import java.util.Set;
  */
 final class CreateChecks {
   private static final long NANOS_PER_CPU = 1_000_000_000L;
-  private static final int LAST_PORT = 65_535;
-  private static final long LEAST_MEMORY_BYTES = 6L << 20;
+  private static final int MAX_PORT = 65_535;
+  private static final long MIN_MEMORY_BYTES = 6L << 20;
   private static final Set<String> DIRECTORIES =
       Set.of(
           "bin", "boot", "data", "dev", "etc", "home", "lib", "lib64", "media", "mnt", "opt",
@@ -82,7 +82,7 @@ final class CreateChecks {
    *
    * @param nanoCpus CPU capacity of the machine
    */
-  static Optional<String> refusal(Task task, long nanoCpus) {
+  static Optional<String> validate(Task task, long nanoCpus) {
     ContainerSpec spec = task.getSpec().getContainer();
     return mounts(spec)
         .or(() -> capability("CapAdd", spec.getCapabilityAddList()))
@@ -137,16 +137,16 @@ final class CreateChecks {
     return ports.stream()
         .filter(port -> port.getPublishMode() == PortConfig.PublishMode.HOST)
         .map(PortConfig::getPublishedPort)
-        .filter(port -> Integer.compareUnsigned(port, LAST_PORT) > 0)
+        .filter(port -> Integer.compareUnsigned(port, MAX_PORT) > 0)
         .map(port -> "invalid port specification: \"" + Integer.toUnsignedString(port) + "\"")
         .findFirst();
   }
 
-  private static Optional<String> cpus(long limit, long has) {
-    if (limit <= has) {
+  private static Optional<String> cpus(long limit, long available) {
+    if (limit <= available) {
       return Optional.empty();
     }
-    long whole = Math.max(1, has / NANOS_PER_CPU);
+    long whole = Math.max(1, available / NANOS_PER_CPU);
     return Optional.of(
         String.format(
             Locale.ROOT,
@@ -156,7 +156,7 @@ final class CreateChecks {
   }
 
   private static Optional<String> memory(long limit) {
-    return limit > 0 && limit < LEAST_MEMORY_BYTES
+    return limit > 0 && limit < MIN_MEMORY_BYTES
         ? Optional.of("Minimum memory limit allowed is 6MB")
         : Optional.empty();
   }

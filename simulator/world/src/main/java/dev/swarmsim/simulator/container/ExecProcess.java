@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.container.shell.FileChange;
-import dev.swarmsim.simulator.container.shell.Input;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.ArrayList;
@@ -17,31 +17,31 @@ import java.util.OptionalInt;
  * it can progress: when a sleep ends or input arrives.
  */
 public final class ExecProcess implements LineTaker {
-  private final Processes others;
-  private final Ground ground;
+  private final Processes processes;
+  private final Ground host;
   private final ExecPlan plan;
   private final ExecReader reader;
-  private final Alarm alarm;
+  private final OneShotTimer timer;
   private final Script script;
   private final long startedAtNanos;
-  private final Map<String, String> found;
-  private final List<Input.Piece> typed = new ArrayList<>();
+  private final Map<String, String> initialFiles;
+  private final List<StandardInput.Piece> input = new ArrayList<>();
   private List<FileChange> changes = List.of();
   private long printed;
   private OptionalInt exitCode = OptionalInt.empty();
 
   /** Creates a process whose start time is now. The first {@link #step} runs it. */
-  ExecProcess(Processes others, Ground ground, ExecPlan plan, ExecReader reader) {
-    this.others = others;
-    this.ground = ground;
+  ExecProcess(Processes processes, Ground host, ExecPlan plan, ExecReader reader) {
+    this.processes = processes;
+    this.host = host;
     this.plan = plan;
     this.reader = reader;
-    this.alarm = new Alarm(ground);
+    this.timer = new OneShotTimer(host);
     this.script = Script.ofWords(plan.command());
-    this.startedAtNanos = ground.nowNanos();
-    this.found = others.files();
+    this.startedAtNanos = host.nowNanos();
+    this.initialFiles = processes.files();
     if (!plan.input()) {
-      typed.add(new Input.End(0));
+      input.add(new StandardInput.End(0));
     }
   }
 
@@ -57,12 +57,12 @@ public final class ExecProcess implements LineTaker {
 
   @Override
   public void lines(List<String> texts) {
-    take(Input.lines(ageNanos(), texts));
+    receive(StandardInput.lines(ageNanos(), texts));
   }
 
   @Override
   public void interrupt() {
-    take(List.of(new Input.Interrupt(ageNanos())));
+    receive(List.of(new StandardInput.Interrupt(ageNanos())));
   }
 
   @Override
@@ -72,35 +72,35 @@ public final class ExecProcess implements LineTaker {
 
   @Override
   public void endInput() {
-    take(List.of(new Input.End(ageNanos())));
+    receive(List.of(new StandardInput.End(ageNanos())));
   }
 
-  private void take(List<Input.Piece> pieces) {
-    boolean over = !typed.isEmpty() && typed.getLast() instanceof Input.End;
+  private void receive(List<StandardInput.Piece> pieces) {
+    boolean over = !input.isEmpty() && input.getLast() instanceof StandardInput.End;
     if (!over) {
-      typed.addAll(pieces);
+      input.addAll(pieces);
       step();
     }
   }
 
   private long ageNanos() {
-    return ground.nowNanos() - startedAtNanos;
+    return host.nowNanos() - startedAtNanos;
   }
 
   /** Evaluates the script up to the current time and forwards new output. */
   void step() {
-    if (exitCode.isPresent() || !others.goOn()) {
+    if (exitCode.isPresent() || !processes.running()) {
       return;
     }
-    var around =
-        Interior.entered(
-            others.container(),
+    var context =
+        ProcessContexts.ofExec(
+            processes.container(),
             plan.environment(),
-            found,
+            initialFiles,
             startedAtNanos,
-            others.changesBesides(this, startedAtNanos),
-            new Input(plan.terminal(), typed));
-    var shell = Shell.walk(script, around, ageNanos(), Long.MAX_VALUE);
+            processes.changesBesides(this, startedAtNanos),
+            new StandardInput(plan.terminal(), input));
+    var shell = Shell.evaluate(script, context, ageNanos(), Long.MAX_VALUE);
     for (Printed piece : shell.printedAfter(printed)) {
       reader.printed(piece.text(), piece.error());
     }
@@ -113,15 +113,15 @@ public final class ExecProcess implements LineTaker {
       wakeAt(shell.wakesNanos());
     }
     if (changed) {
-      others.filesChanged();
+      processes.filesChanged();
     }
   }
 
   private void wakeAt(long afterNanos) {
     if (afterNanos == Long.MAX_VALUE) {
-      alarm.cancel();
+      timer.cancel();
     } else {
-      alarm.after(afterNanos - ageNanos(), this::step);
+      timer.after(afterNanos - ageNanos(), this::step);
     }
   }
 
@@ -129,7 +129,7 @@ public final class ExecProcess implements LineTaker {
   void end(int code) {
     if (exitCode.isEmpty()) {
       exitCode = OptionalInt.of(code);
-      alarm.cancel();
+      timer.cancel();
       reader.ended(code);
     }
   }

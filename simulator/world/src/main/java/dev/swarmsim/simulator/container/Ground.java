@@ -36,9 +36,9 @@ public interface Ground {
   }
 
   /** Starts an image pull and draws its duration and outcome. */
-  default ImageStore.Pull pull(Behaviour.Image image, RandomGenerator dice) {
-    long takes = slowed(image.pull().draw(dice));
-    boolean fails = pullRefused() || image.missing() || image.pulling().happens(nowNanos(), dice);
+  default ImageStore.Pull pull(Behaviour.Image image, RandomGenerator random) {
+    long takes = slowed(image.pull().draw(random));
+    boolean fails = pullRefused() || image.missing() || image.pulling().happens(nowNanos(), random);
     return new ImageStore.Pull(nowNanos() + takes, !fails);
   }
 

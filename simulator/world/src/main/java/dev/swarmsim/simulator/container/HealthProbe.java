@@ -19,18 +19,18 @@ final class HealthProbe {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long RETRIES = 3;
-  private static final int GIVEN_UP = -1;
+  private static final int TIMED_OUT = -1;
 
   private final HealthCheck check;
-  private final Ground ground;
+  private final Ground host;
   private final Behaviour.Health model;
-  private final RandomGenerator dice;
+  private final RandomGenerator random;
   private final Listener listener;
-  private final Alarm next;
+  private final OneShotTimer next;
   private final long startedAtNanos;
   private final long healthyAtNanos;
   private final long unhealthyAtNanos;
-  private boolean sick;
+  private boolean failing;
   private boolean everHealthy;
   private boolean healthy;
   private long failures;
@@ -38,10 +38,10 @@ final class HealthProbe {
   /** Callbacks into the probed container. */
   interface Listener {
     /** Runs the check's command and returns its result. */
-    HealthLog.Result finds(HealthCheck check);
+    HealthLog.Result runCheck(HealthCheck check);
 
     /** Called after each probe with the number of consecutive failures that count. */
-    void looked(HealthLog.Entry entry, long failures);
+    void probed(HealthLog.Entry entry, long failures);
 
     void healthy();
 
@@ -52,21 +52,21 @@ final class HealthProbe {
   HealthProbe(
       HealthCheck check,
       Behaviour.Health model,
-      Ground ground,
-      RandomGenerator dice,
+      Ground host,
+      RandomGenerator random,
       Listener listener) {
     this.check = check;
-    this.ground = ground;
+    this.host = host;
     this.model = model;
-    this.dice = dice;
+    this.random = random;
     this.listener = listener;
-    this.next = new Alarm(ground);
-    this.startedAtNanos = ground.nowNanos();
-    this.healthyAtNanos = startedAtNanos + model.healthyAfter().draw(dice);
+    this.next = new OneShotTimer(host);
+    this.startedAtNanos = host.nowNanos();
+    this.healthyAtNanos = startedAtNanos + model.healthyAfter().draw(random);
     this.unhealthyAtNanos =
         model
             .unhealthyAfter()
-            .map(after -> startedAtNanos + after.draw(dice))
+            .map(after -> startedAtNanos + after.draw(random))
             .orElse(Long.MAX_VALUE);
   }
 
@@ -79,32 +79,32 @@ final class HealthProbe {
   }
 
   /** Sets whether every probe fails, for fault injection. */
-  void sick(boolean now) {
-    sick = now;
+  void failing(boolean now) {
+    failing = now;
   }
 
   private void probe() {
-    long now = ground.nowNanos();
-    long takes = model.takes().draw(dice);
+    long now = host.nowNanos();
+    long takes = model.takes().draw(random);
     long timeout = orElse(check.getTimeout(), TIMEOUT_NANOS);
-    boolean flaps = model.fails() > 0 && dice.nextDouble() < model.fails();
-    boolean mayBeWell = !sick && !flaps && now >= healthyAtNanos && now < unhealthyAtNanos;
+    boolean flaps = model.fails() > 0 && random.nextDouble() < model.fails();
+    boolean mayPass = !failing && !flaps && now >= healthyAtNanos && now < unhealthyAtNanos;
     HealthLog.Result found =
         takes > timeout
             ? new HealthLog.Result(
-                GIVEN_UP, "Health check exceeded timeout (" + Durations.format(timeout) + ")")
-            : mayBeWell ? listener.finds(check) : new HealthLog.Result(1, "");
+                TIMED_OUT, "Health check exceeded timeout (" + Durations.format(timeout) + ")")
+            : mayPass ? listener.runCheck(check) : new HealthLog.Result(1, "");
     next.after(Math.min(takes, timeout), () -> probed(now, found));
   }
 
   private void probed(long probedAtNanos, HealthLog.Result found) {
     next.after(intervalNanos(), this::probe);
-    judge(probedAtNanos, found.isWell());
-    listener.looked(new HealthLog.Entry(probedAtNanos, ground.nowNanos(), found), failures);
+    updateHealth(probedAtNanos, found.isWell());
+    listener.probed(new HealthLog.Entry(probedAtNanos, host.nowNanos(), found), failures);
   }
 
-  private void judge(long probedAtNanos, boolean well) {
-    if (well) {
+  private void updateHealth(long probedAtNanos, boolean passed) {
+    if (passed) {
       failures = 0;
       everHealthy = true;
       if (!healthy) {
@@ -113,8 +113,8 @@ final class HealthProbe {
       }
       return;
     }
-    boolean forgiven = !everHealthy && probedAtNanos - startedAtNanos < check.getStartPeriod();
-    if (!forgiven) {
+    boolean inStartPeriod = !everHealthy && probedAtNanos - startedAtNanos < check.getStartPeriod();
+    if (!inStartPeriod) {
       failures++;
     }
     if (failures >= orElse(check.getRetries(), RETRIES)) {
@@ -124,11 +124,11 @@ final class HealthProbe {
   }
 
   private long intervalNanos() {
-    boolean young =
+    boolean starting =
         !everHealthy
             && check.getStartInterval() > 0
-            && ground.nowNanos() - startedAtNanos < check.getStartPeriod();
-    return young ? check.getStartInterval() : orElse(check.getInterval(), INTERVAL_NANOS);
+            && host.nowNanos() - startedAtNanos < check.getStartPeriod();
+    return starting ? check.getStartInterval() : orElse(check.getInterval(), INTERVAL_NANOS);
   }
 
   private static long orElse(long value, long fallback) {

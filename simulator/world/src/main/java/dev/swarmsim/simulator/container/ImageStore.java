@@ -17,9 +17,9 @@ public final class ImageStore {
   private final TreeMap<String, Pull> pulls = new TreeMap<>();
 
   /** Names added by {@code docker tag}, and the images that they refer to. */
-  private final TreeMap<String, Kept> tags = new TreeMap<>();
+  private final TreeMap<String, Tag> tags = new TreeMap<>();
 
-  private record Kept(ImageName content, long sinceNanos) {}
+  private record Tag(ImageName content, long sinceNanos) {}
 
   /**
    * An image pull, running or finished.
@@ -100,8 +100,8 @@ public final class ImageStore {
     if (named.isPresent() || reference.isEmpty()) {
       return named;
     }
-    String wanted = reference.startsWith("sha256:") ? reference : "sha256:" + reference;
-    return all.stream().filter(image -> image.id().startsWith(wanted)).findFirst();
+    String idPrefix = reference.startsWith("sha256:") ? reference : "sha256:" + reference;
+    return all.stream().filter(image -> image.id().startsWith(idPrefix)).findFirst();
   }
 
   /** Tags an image, removing the tag from any other image. */
@@ -109,7 +109,7 @@ public final class ImageStore {
     String tagged = ImageName.of(name).tagged();
     if (!image.tags().contains(tagged)) {
       pulls.remove(tagged);
-      tags.put(tagged, new Kept(image.content(), nowNanos));
+      tags.put(tagged, new Tag(image.content(), nowNanos));
     }
   }
 

@@ -24,9 +24,9 @@ import java.util.random.RandomGenerator;
 /**
  * Lifecycle of one container, from create to remove.
  *
- * <p>{@link Startup} pulls the image, then creates and starts the container. {@link Ending} decides
- * when it exits or runs out of memory, {@link Leaving} how it reacts to a stop, and {@link
- * HealthProbe} whether it is healthy.
+ * <p>{@link ContainerStartup} pulls the image, then creates and starts the container. {@link
+ * PlannedExit} decides when it exits or runs out of memory, {@link StopReaction} how it reacts to a
+ * stop, and {@link HealthProbe} whether it is healthy.
  */
 public final class Life {
   /** Exit code after SIGKILL (128 + 9): out of memory, stop grace period expired, or killed. */
@@ -34,58 +34,59 @@ public final class Life {
 
   private static final String UNHEALTHY = "dockerexec: unhealthy container";
 
-  private final Ground ground;
+  private final Ground host;
   private final Task task;
   private final Behaviour behaviour;
-  private final Function<String, RandomGenerator> dice;
+  private final Function<String, RandomGenerator> random;
 
   /** The pending transition: create, start or exit. */
-  private final Alarm alarm;
+  private final OneShotTimer timer;
 
-  private final Startup startup;
-  private final Countdown countdown;
+  private final ContainerStartup startup;
+  private final ExitTimer exitTimer;
   private final Processes processes;
   private final List<CompletableFuture<Integer>> awaitEnd = new ArrayList<>();
   private Optional<Container> container = Optional.empty();
   private Optional<HealthProbe> probe = Optional.empty();
 
   /** Numbers of active faults that fail the health check and that hang the process. */
-  private int illnesses;
+  private int healthFaults;
 
   private int hangs;
 
   /** Whether a stop or kill is in progress, which overrides the command's planned exit. */
-  private boolean leaving;
+  private boolean stopping;
 
   /**
    * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
    *
-   * @param diceNames names that distinguish its random streams from those of other containers
+   * @param streamNames names that distinguish its random streams from those of other containers
    */
-  public Life(Ground ground, Task task, Behaviour behaviour, String... diceNames) {
-    this(ground, task, Optional.empty(), behaviour, diceNames);
+  public Life(Ground host, Task task, Behaviour behaviour, String... streamNames) {
+    this(host, task, Optional.empty(), behaviour, streamNames);
   }
 
   /** Creates the lifecycle of a standalone container ({@code docker run}). */
-  public Life(Ground ground, ContainerPlan own, Behaviour behaviour, String... diceNames) {
-    this(ground, own.task(), Optional.of(own), behaviour, diceNames);
+  public Life(Ground host, ContainerPlan standalone, Behaviour behaviour, String... streamNames) {
+    this(host, standalone.task(), Optional.of(standalone), behaviour, streamNames);
   }
 
   private Life(
-      Ground ground,
+      Ground host,
       Task task,
-      Optional<ContainerPlan> own,
+      Optional<ContainerPlan> standalone,
       Behaviour behaviour,
-      String... diceNames) {
-    this.ground = ground;
-    this.task = own.isPresent() ? task : Templates.filled(task, ground.plan().name());
+      String... streamNames) {
+    this.host = host;
+    this.task = standalone.isPresent() ? task : Templates.filled(task, host.plan().name());
     this.behaviour = behaviour;
-    this.dice = purpose -> ground.dice(purpose, diceNames);
-    this.alarm = new Alarm(ground);
-    this.startup = new Startup(ground, alarm, this.task, own, behaviour, dice);
-    this.countdown = new Countdown(ground, alarm, end -> exited(end.code(), "", end.outOfMemory()));
+    this.random = purpose -> host.dice(purpose, streamNames);
+    this.timer = new OneShotTimer(host);
+    this.startup = new ContainerStartup(host, timer, this.task, standalone, behaviour, random);
+    this.exitTimer = new ExitTimer(host, timer, end -> exited(end.code(), "", end.outOfMemory()));
     this.processes =
-        new Processes(ground, this::container, this::disturbed, () -> stopByHand(Long.MAX_VALUE));
+        new Processes(
+            host, this::container, this::rescheduleExit, () -> stopByHand(Long.MAX_VALUE));
   }
 
   /** Returns the container; empty until it is created. */
@@ -112,16 +113,16 @@ public final class Life {
   public void prepare(String command) {
     if (container.isPresent()) {
       // The agent repeats the request after a daemon restart.
-      alarm.after(0, () -> ground.tell(new ContainerEvent.Prepared(task.getId())));
+      timer.after(0, () -> host.tell(new ContainerEvent.Prepared(task.getId())));
       return;
     }
-    startup.create(command, this::made);
+    startup.create(command, this::created);
   }
 
-  private void made(Container now) {
+  private void created(Container now) {
     container = Optional.of(now);
-    processes.put(ground.payloads(task));
-    ground.tell(new ContainerEvent.Prepared(task.getId()));
+    processes.put(host.payloads(task));
+    host.tell(new ContainerEvent.Prepared(task.getId()));
   }
 
   /** Starts the prepared container. */
@@ -129,8 +130,8 @@ public final class Life {
     if (runs()) {
       // A restarted agent repeats the request. If the container is stopping, the exit event
       // follows.
-      if (!leaving) {
-        alarm.after(0, this::tellStarted);
+      if (!stopping) {
+        timer.after(0, this::reportStarted);
       }
       return;
     }
@@ -138,40 +139,49 @@ public final class Life {
   }
 
   private void started() {
-    Optional<HealthCheck> check = Healths.checkOf(task.getSpec().getContainer(), behaviour);
+    Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
     var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
-    container = container.map(known -> known.running(ground.nowNanos(), health));
-    leaving = false;
+    container = container.map(known -> known.running(host.nowNanos(), health));
+    stopping = false;
     processes.begin();
-    countdown.begin(ending());
+    exitTimer.begin(planExit());
     probe =
         check.map(
             known ->
                 new HealthProbe(
-                    known, Healths.modelOf(behaviour), ground, dice.apply("health"), new Watch()));
+                    known,
+                    HealthChecks.modelOf(behaviour),
+                    host,
+                    random.apply("health"),
+                    new HealthListener()));
     probe.ifPresent(HealthProbe::begin);
-    ground.running(task);
-    tellStarted();
+    host.running(task);
+    reportStarted();
   }
 
-  private Optional<Ending> ending() {
+  private Optional<PlannedExit> planExit() {
     long start = container.orElseThrow().startedAtNanos();
-    return Ending.of(
-        behaviour, task.getSpec(), processes.meaning(), start, ground.plan(), dice.apply("exit"));
+    return PlannedExit.of(
+        behaviour,
+        task.getSpec(),
+        processes.commandModel(),
+        start,
+        host.plan(),
+        random.apply("exit"));
   }
 
   /**
    * Recomputes the exit time, because the command may have been waiting for a file or for input.
    */
-  private void disturbed() {
-    if (!leaving && processes.goOn()) {
-      countdown.correct(ending(), processes.ageNanos());
+  private void rescheduleExit() {
+    if (!stopping && processes.running()) {
+      exitTimer.reschedule(planExit(), processes.ageNanos());
     }
   }
 
   /** Runs a command in the container ({@code docker exec}), which must be running. */
   public ExecProcess enter(ExecPlan plan, ExecReader reader) {
-    return processes.enter(plan, reader);
+    return processes.exec(plan, reader);
   }
 
   /** Attaches a client to the main process's future output and returns its standard input. */
@@ -180,28 +190,30 @@ public final class Life {
   }
 
   /** Reports the start to the agent, unless the health check has yet to pass. */
-  private void tellStarted() {
+  private void reportStarted() {
     if (container.map(Container::health).orElseThrow() != Container.Health.STARTING) {
       Container now = container.orElseThrow();
-      ground.tell(new ContainerEvent.Started(task.getId(), now.id(), now.hostPorts()));
+      host.tell(new ContainerEvent.Started(task.getId(), now.id(), now.hostPorts()));
     }
   }
 
-  private final class Watch implements HealthProbe.Listener {
+  private final class HealthListener implements HealthProbe.Listener {
     @Override
-    public HealthLog.Result finds(HealthCheck check) {
-      return behaviour.health().isPresent() ? Healths.WELL : Healths.run(check, processes.files());
+    public HealthLog.Result runCheck(HealthCheck check) {
+      return behaviour.health().isPresent()
+          ? HealthChecks.PASSED
+          : HealthChecks.run(check, processes.files());
     }
 
     @Override
-    public void looked(HealthLog.Entry entry, long failures) {
+    public void probed(HealthLog.Entry entry, long failures) {
       container = container.map(known -> known.with(known.healthLog().with(entry, failures)));
     }
 
     @Override
     public void healthy() {
       container = container.map(known -> known.with(Container.Health.HEALTHY));
-      tellStarted();
+      reportStarted();
     }
 
     /** Stops a task's container. An unhealthy process ignores SIGTERM, so it is killed. */
@@ -213,9 +225,9 @@ public final class Life {
         return;
       }
       probe.ifPresent(HealthProbe::end);
-      leaving = true;
+      stopping = true;
       long grace = Defaults.stopGracePeriodNanos(task.getSpec().getContainer());
-      alarm.after(grace, () -> exited(KILLED, UNHEALTHY, false));
+      timer.after(grace, () -> exited(KILLED, UNHEALTHY, false));
     }
   }
 
@@ -226,18 +238,19 @@ public final class Life {
   /** Records the exit and notifies the agent before any client that waits for it. */
   private void ended(ContainerEvent event, int code, boolean outOfMemory) {
     close(code, outOfMemory);
-    ground.tell(event);
-    wake(code);
+    host.tell(event);
+    notifyWaiters(code);
   }
 
   /** Stops the container for the agent: SIGTERM, then SIGKILL after the grace period. */
   public void stop(long graceNanos) {
     if (!runs()) {
       int code = container.map(Container::exitCode).orElse(0);
-      alarm.after(0, () -> ground.tell(new ContainerEvent.Stopped(task.getId(), code)));
+      timer.after(0, () -> host.tell(new ContainerEvent.Stopped(task.getId(), code)));
       return;
     }
-    leave(graceNanos, code -> ended(new ContainerEvent.Stopped(task.getId(), code), code, false));
+    terminate(
+        graceNanos, code -> ended(new ContainerEvent.Stopped(task.getId(), code), code, false));
   }
 
   /**
@@ -248,43 +261,43 @@ public final class Life {
    */
   public void stopByHand(long graceNanos) {
     if (runs()) {
-      leave(graceNanos, code -> exited(code, "", false));
+      terminate(graceNanos, code -> exited(code, "", false));
     }
   }
 
-  private void leave(long graceNanos, IntConsumer ended) {
+  private void terminate(long graceNanos, IntConsumer ended) {
     Container now = container.orElseThrow();
-    var manner =
-        Leaving.of(
+    var reaction =
+        StopReaction.of(
             now,
             hangs > 0,
             behaviour.stop(),
             processes.ageNanos(),
-            processes.meaning(),
-            () -> ground.slowed(behaviour.stop().takes().draw(dice.apply("stop"))));
-    if (manner.needsNanos() == Leaving.NEVER && graceNanos == Long.MAX_VALUE) {
+            processes.commandModel(),
+            () -> host.slowed(behaviour.stop().takes().draw(random.apply("stop"))));
+    if (reaction.needsNanos() == StopReaction.NEVER && graceNanos == Long.MAX_VALUE) {
       return;
     }
-    processes.askToStop();
-    boolean killed = manner.needsNanos() > graceNanos;
+    processes.sendSigterm();
+    boolean killed = reaction.needsNanos() > graceNanos;
     probe.ifPresent(HealthProbe::end);
-    leaving = true;
-    alarm.after(
+    stopping = true;
+    timer.after(
         killed
-            ? graceNanos + ground.slowed(behaviour.stop().killing().draw(dice.apply("kill")))
-            : manner.needsNanos(),
-        () -> ended.accept(killed ? KILLED : manner.code()));
+            ? graceNanos + host.slowed(behaviour.stop().killing().draw(random.apply("kill")))
+            : reaction.needsNanos(),
+        () -> ended.accept(killed ? KILLED : reaction.code()));
   }
 
   /** Pauses or unpauses the container. Its planned exit is postponed by the length of the pause. */
-  public void pause(boolean still) {
-    hang(still);
-    if (still) {
-      countdown.standStill();
+  public void pause(boolean paused) {
+    hang(paused);
+    if (paused) {
+      exitTimer.pause();
       container = container.map(known -> known.with(Container.State.PAUSED));
     } else {
       container = container.map(known -> known.with(Container.State.RUNNING));
-      countdown.goOn();
+      exitTimer.resume();
       processes.resume();
     }
   }
@@ -313,7 +326,7 @@ public final class Life {
     boolean ran = runs();
     close(code, outOfMemory);
     if (ran) {
-      wake(code);
+      notifyWaiters(code);
     }
   }
 
@@ -321,11 +334,11 @@ public final class Life {
     cancel();
     if (runs()) {
       processes.end(code);
-      container = container.map(known -> known.ended(ground.nowNanos(), code, outOfMemory));
+      container = container.map(known -> known.ended(host.nowNanos(), code, outOfMemory));
     }
   }
 
-  private void wake(int code) {
+  private void notifyWaiters(int code) {
     List<CompletableFuture<Integer>> waiting = List.copyOf(awaitEnd);
     awaitEnd.clear();
     waiting.forEach(waits -> waits.complete(code));
@@ -333,8 +346,8 @@ public final class Life {
 
   /** Adds ({@code true}) or removes one fault that makes every health probe fail. */
   public void sick(boolean now) {
-    illnesses += now ? 1 : -1;
-    probe.ifPresent(known -> known.sick(illnesses > 0));
+    healthFaults += now ? 1 : -1;
+    probe.ifPresent(known -> known.failing(healthFaults > 0));
   }
 
   /**
@@ -363,16 +376,16 @@ public final class Life {
             known ->
                 Logs.of(
                     known,
-                    processes.meaning(),
+                    processes.commandModel(),
                     behaviour,
-                    ground.nowNanos(),
-                    kind -> dice.apply("logs " + kind)))
+                    host.nowNanos(),
+                    kind -> random.apply("logs " + kind)))
         .orElse(List.of());
   }
 
   /** Cancels the pending transition and health probes. */
   public void cancel() {
-    alarm.cancel();
+    timer.cancel();
     probe.ifPresent(HealthProbe::end);
   }
 }

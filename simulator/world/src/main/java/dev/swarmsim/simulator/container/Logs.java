@@ -15,50 +15,50 @@ import java.util.random.RandomGenerator;
  * lines from the same random streams. Only the last 10,000 lines are returned.
  */
 final class Logs {
-  private static final int MOST = 10_000;
+  private static final int MAX_LINES = 10_000;
 
   private Logs() {}
 
   /**
    * Returns the lines logged from the container's start until its exit, or until now.
    *
-   * @param meaning the model of its command
+   * @param commandModel the model of its command
    * @param nowNanos time of the request
-   * @param dice creates a fresh random stream for each log pattern, by index
+   * @param random creates a fresh random stream for each log pattern, by index
    */
   static List<LogLine> of(
       Container container,
-      ShellMeaning meaning,
+      ShellMeaning commandModel,
       Behaviour behaviour,
       long nowNanos,
-      IntFunction<RandomGenerator> dice) {
+      IntFunction<RandomGenerator> random) {
     if (container.state() == Container.State.CREATED) {
       return List.of();
     }
     long start = container.startedAtNanos();
     long end = container.state() == Container.State.RUNNING ? nowNanos : container.endedAtNanos();
     var lines = new ArrayList<LogLine>();
-    for (Printed line : meaning.prints(end - start)) {
+    for (Printed line : commandModel.prints(end - start)) {
       lines.add(new LogLine(start + line.afterNanos(), line.text(), line.error()));
     }
     for (int i = 0; i < behaviour.logs().size(); i++) {
-      print(behaviour.logs().get(i), start, end, dice.apply(i), lines);
+      print(behaviour.logs().get(i), start, end, random.apply(i), lines);
     }
     lines.sort(Comparator.comparingLong(LogLine::timeNanos));
-    return List.copyOf(lines.subList(Math.max(0, lines.size() - MOST), lines.size()));
+    return List.copyOf(lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
   }
 
   private static void print(
-      Behaviour.Log log, long start, long end, RandomGenerator dice, List<LogLine> lines) {
+      Behaviour.Log log, long start, long end, RandomGenerator random, List<LogLine> lines) {
     long number = 1;
     if (log.every().isEmpty()) {
       lines.add(new LogLine(start, text(log, number), false));
       return;
     }
-    long at = start + log.every().get().draw(dice);
+    long at = start + log.every().get().draw(random);
     while (at <= end) {
       lines.add(new LogLine(at, text(log, number++), false));
-      at += log.every().get().draw(dice);
+      at += log.every().get().draw(random);
     }
   }
 

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.shell.FileChange;
-import dev.swarmsim.simulator.container.shell.Input;
 import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
@@ -21,46 +21,47 @@ import java.util.function.Supplier;
  * persist after they exit.
  */
 final class Processes {
-  private final Ground ground;
+  private final Ground host;
   private final Supplier<Optional<Container>> container;
-  private final Runnable disturbed;
+  private final Runnable onInputChanged;
   private final Runnable interrupted;
-  private final List<ExecProcess> entered = new ArrayList<>();
+  private final List<ExecProcess> execs = new ArrayList<>();
   private final List<Attachment> attached = new ArrayList<>();
-  private final List<Input.Piece> sent = new ArrayList<>();
+  private final List<StandardInput.Piece> sent = new ArrayList<>();
   private final TreeMap<String, String> files = new TreeMap<>();
 
   /** Files added when the container was created. */
-  private final TreeMap<String, String> given = new TreeMap<>();
+  private final TreeMap<String, String> initialFiles = new TreeMap<>();
 
   /** Time of SIGTERM, relative to the start of the main process. */
   private long sigtermNanos = Long.MAX_VALUE;
 
-  private Optional<Map<String, String>> left = Optional.empty();
+  private Optional<Map<String, String>> filesAtExit = Optional.empty();
 
   /**
    * Creates the process table of a container.
    *
    * @param container supplies the container's current state
-   * @param disturbed called when input or another process's file change may affect the main process
+   * @param onInputChanged called when input or another process's file change may affect the main
+   *     process
    * @param interrupted called on Ctrl-C if the main process is not an interactive shell or {@code
    *     cat}
    */
   Processes(
-      Ground ground,
+      Ground host,
       Supplier<Optional<Container>> container,
-      Runnable disturbed,
+      Runnable onInputChanged,
       Runnable interrupted) {
-    this.ground = ground;
+    this.host = host;
     this.container = container;
-    this.disturbed = disturbed;
+    this.onInputChanged = onInputChanged;
     this.interrupted = interrupted;
   }
 
   /** Puts files into the container before it starts. */
   void put(Map<String, String> more) {
     files.putAll(more);
-    given.putAll(more);
+    initialFiles.putAll(more);
   }
 
   /** Returns the files changed since the container was created. */
@@ -68,25 +69,26 @@ final class Processes {
     Container now = container();
     return now.startedAtNanos() == 0
         ? List.of()
-        : FileDiff.between(Interior.files(now, given), files());
+        : FileDiff.between(ProcessContexts.files(now, initialFiles), files());
   }
 
   /** Returns the model of the main process, given the input and file changes so far. */
-  ShellMeaning meaning() {
+  ShellMeaning commandModel() {
     Container now = container();
     ContainerSpec spec = now.task().getSpec().getContainer();
     // With a terminal, reads block even if standard input is not open.
-    Input input =
+    StandardInput input =
         spec.getOpenStdin() || spec.getTty()
-            ? new Input(spec.getTty(), sent).since(now.startedAtNanos())
-            : Input.NONE;
-    boolean whole = ShellMeaning.isTypedAt(spec);
-    return ShellMeaning.of(spec, Interior.of(now, files, changesOfEntered(null), input, whole))
-        .askedToStop(sigtermNanos);
+            ? new StandardInput(spec.getTty(), sent).since(now.startedAtNanos())
+            : StandardInput.NONE;
+    boolean fullySimulated = ShellMeaning.isInteractive(spec);
+    return ShellMeaning.of(
+            spec, ProcessContexts.of(now, files, changesOfExecs(null), input, fullySimulated))
+        .withSigterm(sigtermNanos);
   }
 
   /** Sends SIGTERM to the main process. */
-  void askToStop() {
+  void sendSigterm() {
     sigtermNanos = ageNanos();
   }
 
@@ -97,8 +99,8 @@ final class Processes {
   /**
    * Evaluates the main process up to now; empty if it is not running or its command is unsupported.
    */
-  Optional<Shell> walk() {
-    return goOn() ? meaning().walk(ageNanos()) : Optional.empty();
+  Optional<Shell> evaluate() {
+    return running() ? commandModel().evaluate(ageNanos()) : Optional.empty();
   }
 
   /** Returns the command lines of the main process and of the child that it waits for. */
@@ -106,24 +108,24 @@ final class Processes {
     List<String> words = ShellMeaning.words(container().task().getSpec().getContainer());
     String own = words.isEmpty() ? container().command() : String.join(" ", words);
     var commands = new ArrayList<String>(List.of(own));
-    walk().flatMap(Shell::child).filter(child -> !child.equals(own)).ifPresent(commands::add);
+    evaluate().flatMap(Shell::child).filter(child -> !child.equals(own)).ifPresent(commands::add);
     return commands;
   }
 
   /** Returns how long the main process has been running, or ran until it exited. */
   long ageNanos() {
     Container now = container();
-    long until = now.endedAtNanos() == 0 ? ground.nowNanos() : now.endedAtNanos();
+    long until = now.endedAtNanos() == 0 ? host.nowNanos() : now.endedAtNanos();
     return until - now.startedAtNanos();
   }
 
   /** Returns the current file contents by path. */
   Map<String, String> files() {
-    return meaning().files(ageNanos());
+    return commandModel().files(ageNanos());
   }
 
-  private List<FileChange> changesOfEntered(ExecProcess besides) {
-    return entered.stream()
+  private List<FileChange> changesOfExecs(ExecProcess besides) {
+    return execs.stream()
         .filter(process -> process != besides)
         .flatMap(process -> process.changes().stream())
         .sorted(Comparator.comparingLong(FileChange::atNanos))
@@ -132,74 +134,74 @@ final class Processes {
 
   /** Returns the file changes of all other processes since the given time. */
   List<FileChange> changesBesides(ExecProcess process, long sinceNanos) {
-    var changes = new ArrayList<>(meaning().changes(ageNanos()));
-    changes.addAll(changesOfEntered(process));
+    var changes = new ArrayList<>(commandModel().changes(ageNanos()));
+    changes.addAll(changesOfExecs(process));
     changes.removeIf(change -> change.atNanos() < sinceNanos);
     changes.sort(Comparator.comparingLong(FileChange::atNanos));
     return changes;
   }
 
   /** Returns whether the container is running and not paused. */
-  boolean goOn() {
+  boolean running() {
     return container.get().filter(now -> now.state() == Container.State.RUNNING).isPresent();
   }
 
   /** Starts an exec process. */
-  ExecProcess enter(ExecPlan plan, ExecReader reader) {
-    entered.removeIf(process -> process.exitCode().isPresent() && process.changes().isEmpty());
-    var process = new ExecProcess(this, ground, plan, reader);
-    entered.add(process);
+  ExecProcess exec(ExecPlan plan, ExecReader reader) {
+    execs.removeIf(process -> process.exitCode().isPresent() && process.changes().isEmpty());
+    var process = new ExecProcess(this, host, plan, reader);
+    execs.add(process);
     process.step();
     return process;
   }
 
   void filesChanged() {
-    disturbed.run();
+    onInputChanged.run();
   }
 
   /** Attaches a client to the main process. */
   LineTaker attach(ExecReader reader) {
-    var attachment = new Attachment(this, ground, reader);
+    var attachment = new Attachment(this, host, reader);
     attached.add(attachment);
     return attachment;
   }
 
   /** Sends Ctrl-C to the main process. */
   void interrupt() {
-    if (ShellMeaning.isTypedAt(container().task().getSpec().getContainer())) {
-      send(List.of(new Input.Interrupt(ground.nowNanos())));
+    if (ShellMeaning.isInteractive(container().task().getSpec().getContainer())) {
+      send(List.of(new StandardInput.Interrupt(host.nowNanos())));
     } else {
       interrupted.run();
     }
   }
 
   /** Sends input to the main process. The timestamps are absolute virtual times. */
-  void send(List<Input.Piece> pieces) {
-    boolean over = !sent.isEmpty() && sent.getLast() instanceof Input.End;
+  void send(List<StandardInput.Piece> pieces) {
+    boolean over = !sent.isEmpty() && sent.getLast() instanceof StandardInput.End;
     if (!over) {
       sent.addAll(pieces);
       List.copyOf(attached).forEach(Attachment::step);
-      disturbed.run();
+      onInputChanged.run();
     }
   }
 
   /** Resumes all processes after a pause. */
   void resume() {
     List.copyOf(attached).forEach(Attachment::step);
-    List.copyOf(entered).forEach(ExecProcess::step);
+    List.copyOf(execs).forEach(ExecProcess::step);
   }
 
   /** Starts the main process, with the files of its previous run if this is a restart. */
   void begin() {
-    entered.clear();
+    execs.clear();
     sigtermNanos = Long.MAX_VALUE;
-    left.ifPresent(
+    filesAtExit.ifPresent(
         last -> {
           sent.clear();
           files.clear();
           files.putAll(last);
         });
-    left = Optional.empty();
+    filesAtExit = Optional.empty();
     List.copyOf(attached).forEach(Attachment::begin);
   }
 
@@ -211,9 +213,9 @@ final class Processes {
   void end(int code) {
     if (container().isOwn()) {
       // Only standalone containers can restart.
-      left = Optional.of(files());
+      filesAtExit = Optional.of(files());
     }
-    List.copyOf(entered).forEach(process -> process.end(Life.KILLED));
+    List.copyOf(execs).forEach(process -> process.end(Life.KILLED));
     List.copyOf(attached).forEach(attachment -> attachment.end(code));
     attached.clear();
   }

@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.shell.FileChange;
 import dev.swarmsim.simulator.container.shell.Printed;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.ShellReader;
-import dev.swarmsim.simulator.container.shell.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,20 +22,20 @@ import java.util.regex.Pattern;
  */
 public final class ShellMeaning {
   private static final Pattern SHELL = Pattern.compile("(/bin/|/usr/bin/)?(sh|bash|ash)");
-  private static final long FOR_EVER = Long.MAX_VALUE;
+  private static final long FOREVER = Long.MAX_VALUE;
   private static final Script NOTHING = new Script(List.of());
 
   /** Empty if there is no command or it cannot be parsed. */
   private final Optional<Script> script;
 
-  private final Surroundings around;
+  private final ProcessContext context;
   private final boolean init;
   private final long sigtermNanos;
 
   private ShellMeaning(
-      Optional<Script> script, Surroundings around, boolean init, long sigtermNanos) {
+      Optional<Script> script, ProcessContext context, boolean init, long sigtermNanos) {
     this.script = script;
-    this.around = around;
+    this.context = context;
     this.init = init;
     this.sigtermNanos = sigtermNanos;
   }
@@ -49,9 +49,9 @@ public final class ShellMeaning {
   public record End(long afterNanos, int code) {}
 
   /** Models a container's command in the given context. */
-  static ShellMeaning of(ContainerSpec spec, Surroundings around) {
+  static ShellMeaning of(ContainerSpec spec, ProcessContext context) {
     return new ShellMeaning(
-        script(isShell(spec) ? List.of("sh") : words(spec)), around, spec.getInit(), FOR_EVER);
+        script(isShell(spec) ? List.of("sh") : words(spec)), context, spec.getInit(), FOREVER);
   }
 
   /** Models an argument list in an empty context. */
@@ -62,7 +62,7 @@ public final class ShellMeaning {
   /** Models an argument list that can read the given files. */
   static ShellMeaning of(List<String> words, Map<String, String> files) {
     return new ShellMeaning(
-        script(words), new Surroundings("", Map.of(), files, 0), false, FOR_EVER);
+        script(words), new ProcessContext("", Map.of(), files, 0), false, FOREVER);
   }
 
   /** Returns a container's command and arguments; empty if it uses the image's default. */
@@ -73,7 +73,7 @@ public final class ShellMeaning {
   }
 
   /** Returns whether a container runs a shell or {@code cat} with standard input open. */
-  static boolean isTypedAt(ContainerSpec spec) {
+  static boolean isInteractive(ContainerSpec spec) {
     return spec.getOpenStdin() && (isShell(spec) || words(spec).equals(List.of("cat")));
   }
 
@@ -117,7 +117,7 @@ public final class ShellMeaning {
 
   /** Returns the shell's final state; empty if the command runs forever. */
   Optional<Shell> ended() {
-    return walk(FOR_EVER).filter(Shell::ended);
+    return evaluate(FOREVER).filter(Shell::ended);
   }
 
   /**
@@ -125,13 +125,13 @@ public final class ShellMeaning {
    *
    * @param afterNanos time of the signal since the start
    */
-  ShellMeaning askedToStop(long afterNanos) {
-    return new ShellMeaning(script, around, init, afterNanos);
+  ShellMeaning withSigterm(long afterNanos) {
+    return new ShellMeaning(script, context, init, afterNanos);
   }
 
   /** Returns the exit that follows a SIGTERM {@code trap}; empty if there is none. */
-  Optional<End> caughtEnd() {
-    return walk(FOR_EVER)
+  Optional<End> exitAfterTrap() {
+    return evaluate(FOREVER)
         .filter(shell -> shell.caught() && shell.ended())
         .map(shell -> new End(shell.nanos(), shell.status()));
   }
@@ -141,33 +141,33 @@ public final class ShellMeaning {
    * PID 1 unless that has a handler.
    */
   public boolean ignoresSigterm() {
-    return !init && walk(FOR_EVER).filter(shell -> !shell.unknown()).isPresent();
+    return !init && evaluate(FOREVER).filter(shell -> !shell.unknown()).isPresent();
   }
 
   /** Returns a copy that runs without an init process. */
   ShellMeaning withoutInit() {
-    return new ShellMeaning(script, around, false, sigtermNanos);
+    return new ShellMeaning(script, context, false, sigtermNanos);
   }
 
   /** Returns the lines printed up to a time since the start. */
   public List<Printed> prints(long untilNanos) {
-    return walk(untilNanos).map(Shell::lines).orElse(List.of());
+    return evaluate(untilNanos).map(Shell::lines).orElse(List.of());
   }
 
   /** Returns the file contents by path at a time since the start. */
   public Map<String, String> files(long untilNanos) {
-    return walk(untilNanos)
-        .orElseGet(() -> Shell.walk(NOTHING, around, untilNanos, FOR_EVER))
+    return evaluate(untilNanos)
+        .orElseGet(() -> Shell.evaluate(NOTHING, context, untilNanos, FOREVER))
         .files();
   }
 
   /** Returns the file changes up to a time since the start, oldest first. */
   List<FileChange> changes(long untilNanos) {
-    return walk(untilNanos).map(Shell::changes).orElse(List.of());
+    return evaluate(untilNanos).map(Shell::changes).orElse(List.of());
   }
 
   /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */
-  Optional<Shell> walk(long untilNanos) {
-    return script.map(read -> Shell.walk(read, around, untilNanos, sigtermNanos));
+  Optional<Shell> evaluate(long untilNanos) {
+    return script.map(read -> Shell.evaluate(read, context, untilNanos, sigtermNanos));
   }
 }

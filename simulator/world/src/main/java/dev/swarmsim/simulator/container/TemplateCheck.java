@@ -34,16 +34,16 @@ public final class TemplateCheck {
   private Optional<String> complaint(ContainerSpec container) {
     for (String entry : container.getEnvList()) {
       String value = entry.substring(entry.indexOf('=') + 1);
-      Optional<String> wrong = complaint("env failed: expanding env \"" + entry + "\"", value);
-      if (wrong.isPresent()) {
-        return wrong;
+      Optional<String> error = complaint("env failed: expanding env \"" + entry + "\"", value);
+      if (error.isPresent()) {
+        return error;
       }
     }
     for (Mount mount : container.getMountsList()) {
-      Optional<String> wrong =
+      Optional<String> error =
           ofMount("source", mount.getSource()).or(() -> ofMount("target", mount.getTarget()));
-      if (wrong.isPresent()) {
-        return wrong;
+      if (error.isPresent()) {
+        return error;
       }
     }
     return complaint("hostname failed", container.getHostname());

@@ -5,10 +5,11 @@
  * dev.swarmsim.simulator.scenario.Behaviour}.
  *
  * <ul>
- *   <li>{@link Startup}, {@link CreateChecks}, {@link ImageStore}: pull, create and start, and how
- *       they fail.
- *   <li>{@link Ending}: when a container exits, and why running out of memory gives exit code 137.
- *   <li>{@link Leaving}: the reaction to SIGTERM.
+ *   <li>{@link ContainerStartup}, {@link CreateChecks}, {@link ImageStore}: pull, create and start,
+ *       and how they fail.
+ *   <li>{@link PlannedExit}: when a container exits, and why running out of memory gives exit code
+ *       137.
+ *   <li>{@link StopReaction}: the reaction to SIGTERM.
  *   <li>{@link HealthProbe}: health checks.
  *   <li>{@link ShellMeaning}, {@link Logs}: what the command does and prints.
  *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes

@@ -32,13 +32,13 @@ public final class DiskIlls {
       throw new IllegalArgumentException("a disk is slowed by 0 or more, not by " + factor);
     }
     machineSlowness = factor;
-    hurry();
+    notifyIfRecovered();
   }
 
   /** Sets the slowdown factor of the disk alone; 1 is normal. */
   public void slowness(double factor) {
     ownSlowness = factor;
-    hurry();
+    notifyIfRecovered();
   }
 
   /**
@@ -55,7 +55,7 @@ public final class DiskIlls {
     return machineSlowness * ownSlowness > 1;
   }
 
-  private void hurry() {
+  private void notifyIfRecovered() {
     if (!isSlow()) {
       List<Runnable> ended = List.copyOf(lagging);
       lagging.clear();
@@ -96,8 +96,8 @@ public final class DiskIlls {
   }
 
   /** Misdirects the next write to a random offset in its file. */
-  public void misdirect(RandomGenerator dice) {
-    misdirection = Optional.of(dice);
+  public void misdirect(RandomGenerator random) {
+    misdirection = Optional.of(random);
   }
 
   /** Stalls the disk: no sync completes until {@link #release}. */
@@ -108,9 +108,9 @@ public final class DiskIlls {
   /** Ends a stall and runs the waiting callbacks. */
   public void release() {
     stalled = false;
-    List<Runnable> answered = List.copyOf(waiting);
+    List<Runnable> resumed = List.copyOf(waiting);
     waiting.clear();
-    answered.forEach(Runnable::run);
+    resumed.forEach(Runnable::run);
   }
 
   /** Returns whether the disk is stalled. */
@@ -119,9 +119,9 @@ public final class DiskIlls {
   }
 
   /** Registers a callback for the end of the stall. */
-  public void await(Runnable answered) {
+  public void await(Runnable resumed) {
     waited++;
-    waiting.add(answered);
+    waiting.add(resumed);
   }
 
   /** Returns the number of slowed syncs. */
@@ -195,7 +195,7 @@ public final class DiskIlls {
   }
 
   /** Returns the offset to which a write is misdirected; empty for a normal write. */
-  Optional<Integer> detour(String path, long offset, int bytes, int fileBytes) {
+  Optional<Integer> misdirectedOffset(String path, long offset, int bytes, int fileBytes) {
     if (misdirection.isEmpty() || fileBytes < bytes) {
       return Optional.empty();
     }

@@ -11,7 +11,7 @@ final class DiskPower {
 
   private long operationsLeft = UNLIMITED;
   private long operations;
-  private int life;
+  private int bootCount;
 
   /** Returns the number of mutating operations attempted. */
   long operations() {
@@ -19,8 +19,8 @@ final class DiskPower {
   }
 
   /** Returns the boot counter, which increases with each crash. */
-  int life() {
-    return life;
+  int bootCount() {
+    return bootCount;
   }
 
   /** Allows this many more mutating operations. Later ones fail until the next boot. */
@@ -29,8 +29,8 @@ final class DiskPower {
   }
 
   /** Restores power and invalidates open files. */
-  void nextLife() {
-    life++;
+  void reboot() {
+    bootCount++;
     operationsLeft = UNLIMITED;
   }
 
@@ -39,7 +39,7 @@ final class DiskPower {
    *
    * @throws DiskException if the power is off
    */
-  void spend(String operation, String path) {
+  void beginOperation(String operation, String path) {
     operations++;
     if (operationsLeft == 0) {
       throw new DiskException(operation, path, "the power is off");

@@ -20,8 +20,8 @@ public record Latency(long minNanos, long meanNanos) {
   }
 
   /** Draws a latency in nanoseconds. */
-  public long draw(RandomGenerator dice) {
+  public long draw(RandomGenerator random) {
     // StrictMath, because Math.log may differ in its last bit between machines.
-    return minNanos + (long) (-meanNanos * StrictMath.log(1 - dice.nextDouble()));
+    return minNanos + (long) (-meanNanos * StrictMath.log(1 - random.nextDouble()));
   }
 }

@@ -16,7 +16,7 @@ final class OpenFile implements DiskFile {
     this.disk = disk;
     this.path = path;
     this.file = file;
-    this.opened = disk.power().life();
+    this.opened = disk.power().bootCount();
   }
 
   @Override
@@ -46,7 +46,7 @@ final class OpenFile implements DiskFile {
   }
 
   private void place(int offset, byte[] bytes, int length) {
-    Optional<Integer> detour = disk.ills().detour(path, offset, length, file.length());
+    Optional<Integer> detour = disk.ills().misdirectedOffset(path, offset, length, file.length());
     if (detour.isPresent()) {
       disk.damage();
       // The file still grows to the expected length, filled with zeros.
@@ -83,10 +83,10 @@ final class OpenFile implements DiskFile {
   }
 
   private void begin(String operation) {
-    if (closed || opened != disk.power().life()) {
+    if (closed || opened != disk.power().bootCount()) {
       throw new DiskException(
           operation, path, closed ? "it was closed" : "the machine crashed since it was opened");
     }
-    disk.power().spend(operation, path);
+    disk.power().beginOperation(operation, path);
   }
 }

@@ -25,10 +25,10 @@ import java.util.random.RandomGenerator;
  * does nothing, because the disk outlives its process.
  */
 public final class SimDisk implements Disk {
-  private final SimNames names = new SimNames();
+  private final DirectoryEntries names = new DirectoryEntries();
   private final SortedSet<String> directories = new TreeSet<>();
   private final ToLongFunction<RandomGenerator> latency;
-  private final RandomGenerator latencyDice;
+  private final RandomGenerator latencyRandom;
   private final DiskIlls ills = new DiskIlls();
   private final DiskPower power = new DiskPower();
   private long syncs;
@@ -38,26 +38,26 @@ public final class SimDisk implements Disk {
    * Creates an empty disk.
    *
    * @param latency distribution of the sync latency
-   * @param latencyDice random stream used only for latencies
+   * @param latencyRandom random stream used only for latencies
    */
-  public SimDisk(Latency latency, RandomGenerator latencyDice) {
-    this(latency::draw, latencyDice);
+  public SimDisk(Latency latency, RandomGenerator latencyRandom) {
+    this(latency::draw, latencyRandom);
   }
 
   /**
    * Creates an empty disk with a custom latency distribution.
    *
    * @param latency draws a sync latency in virtual nanoseconds
-   * @param latencyDice random stream used only for latencies
+   * @param latencyRandom random stream used only for latencies
    */
-  public SimDisk(ToLongFunction<RandomGenerator> latency, RandomGenerator latencyDice) {
+  public SimDisk(ToLongFunction<RandomGenerator> latency, RandomGenerator latencyRandom) {
     this.latency = latency;
-    this.latencyDice = latencyDice;
+    this.latencyRandom = latencyRandom;
   }
 
   /** Draws the latency of the next sync, in virtual nanoseconds. */
   public long syncNanos() {
-    return (long) (latency.applyAsLong(latencyDice) * ills.factor());
+    return (long) (latency.applyAsLong(latencyRandom) * ills.factor());
   }
 
   /** Multiplies the latency from now on; 1 is normal. */
@@ -84,13 +84,13 @@ public final class SimDisk implements Disk {
   }
 
   /** Loses everything that was not synced. */
-  public CrashReport crash(RandomGenerator dice) {
-    return crash(CrashMode.LOSE_UNSYNCED, dice);
+  public CrashReport crash(RandomGenerator random) {
+    return crash(CrashMode.LOSE_UNSYNCED, random);
   }
 
   /** Simulates a power loss and reboot. The mode decides which unsynced changes are lost. */
-  public CrashReport crash(CrashMode mode, RandomGenerator dice) {
-    power.nextLife();
+  public CrashReport crash(CrashMode mode, RandomGenerator random) {
+    power.reboot();
     ills.crashed();
     // Files that lose their directory entry count too, so list them before the entries roll back.
     var before = List.copyOf(names.files());
@@ -100,14 +100,14 @@ public final class SimDisk implements Disk {
           loss.plus(
               switch (mode) {
                 case LOSE_UNSYNCED -> file.loseUnsynced();
-                case TEAR -> file.tear(dice);
+                case TEAR -> file.tear(random);
                 case KEEP -> file.keepUnsynced();
               });
     }
     long lostNames =
         switch (mode) {
           case LOSE_UNSYNCED -> names.loseUnsynced();
-          case TEAR -> names.tear(dice);
+          case TEAR -> names.tear(random);
           case KEEP -> names.keepUnsynced();
         };
     // A file whose deletion was rolled back is not in that list.
@@ -117,7 +117,7 @@ public final class SimDisk implements Disk {
 
   /** Removes all files and faults, as when the machine is replaced. */
   public void wipe() {
-    power.nextLife();
+    power.reboot();
     damaged = false;
     names.clear();
     directories.clear();
@@ -203,7 +203,7 @@ public final class SimDisk implements Disk {
   @Override
   public void createDirectory(String directory) {
     if (!directories.contains(directory)) {
-      power.spend("create directory", directory);
+      power.beginOperation("create directory", directory);
       directories.add(directory);
     }
   }
@@ -225,13 +225,13 @@ public final class SimDisk implements Disk {
 
   @Override
   public DiskFile open(String path) {
-    String directory = SimNames.directoryOf(path);
+    String directory = DirectoryEntries.directoryOf(path);
     if (!directory.isEmpty() && !directories.contains(directory)) {
       throw new DiskException("open", path, "there is no directory " + directory);
     }
     SimFile file = names.get(path);
     if (file == null) {
-      power.spend("create", path);
+      power.beginOperation("create", path);
       file = names.create(path);
     }
     return new OpenFile(this, path, file);
@@ -240,20 +240,20 @@ public final class SimDisk implements Disk {
   @Override
   public void rename(String from, String to) {
     file("rename", from);
-    power.spend("rename", from);
+    power.beginOperation("rename", from);
     names.rename(from, to);
   }
 
   @Override
   public void delete(String path) {
     file("delete", path);
-    power.spend("delete", path);
+    power.beginOperation("delete", path);
     names.delete(path);
   }
 
   @Override
   public void syncDirectory(String directory) {
-    power.spend("sync directory", directory);
+    power.beginOperation("sync directory", directory);
     names.sync(directory);
   }
 

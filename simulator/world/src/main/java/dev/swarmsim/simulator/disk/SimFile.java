@@ -121,15 +121,15 @@ final class SimFile {
   }
 
   /** Keeps a random prefix of the unsynced changes, the last write in it up to a random byte. */
-  Loss tear(RandomGenerator dice) {
+  Loss tear(RandomGenerator random) {
     if (unsynced.isEmpty()) {
       return keepUnsynced();
     }
-    int kept = dice.nextInt(unsynced.size() + 1);
+    int kept = random.nextInt(unsynced.size() + 1);
     Loss loss = forgotten.plus(lossFrom(kept));
     if (kept < unsynced.size() && unsynced.get(kept).write()) {
       Change torn = unsynced.get(kept);
-      int survived = dice.nextInt(torn.bytes() + 1);
+      int survived = random.nextInt(torn.bytes() + 1);
       undoFrom(kept + 1);
       byte[] survivors = Arrays.copyOfRange(content, torn.offset(), torn.offset() + survived);
       undoFrom(kept);

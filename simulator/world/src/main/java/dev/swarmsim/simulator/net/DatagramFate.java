@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  */
 public final class DatagramFate {
   /** Maximum extra delay of a reordered datagram, as a multiple of its normal delay. */
-  private static final double LATEST = 20;
+  private static final double MAX_REORDER_FACTOR = 20;
 
   private final RandomGenerator losses;
   private final RandomGenerator duplicates;
@@ -29,18 +29,18 @@ public final class DatagramFate {
   }
 
   /** Sets the additional probability of loss; 0 for none. */
-  public void loss(double chance) {
-    loss = chance;
+  public void loss(double probability) {
+    loss = probability;
   }
 
   /** Sets the additional probability of duplication; 0 for none. */
-  public void duplication(double chance) {
-    duplication = chance;
+  public void duplication(double probability) {
+    duplication = probability;
   }
 
   /** Sets the probability that a datagram is held back; 0 for none. */
-  public void reordering(double chance) {
-    reordering = chance;
+  public void reordering(double probability) {
+    reordering = probability;
   }
 
   /** Returns the number of datagrams dropped at random. */
@@ -75,7 +75,7 @@ public final class DatagramFate {
     boolean held = orders.nextDouble() < reordering;
     if (held) {
       reordered++;
-      return usualNanos + (long) (usualNanos * LATEST * orders.nextDouble());
+      return usualNanos + (long) (usualNanos * MAX_REORDER_FACTOR * orders.nextDouble());
     }
     if (model.reorder()) {
       return usualNanos;

@@ -103,7 +103,7 @@ public final class DatagramWires implements Wires {
       }
       ByteBuf bytes = Unpooled.buffer();
       codec.encode(message, bytes);
-      if (bytes.readableBytes() > Datagrams.LARGEST_BYTES) {
+      if (bytes.readableBytes() > Datagrams.MAX_BYTES) {
         stream.send(to, message);
       } else {
         datagrams.send(

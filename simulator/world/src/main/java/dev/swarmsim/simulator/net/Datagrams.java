@@ -6,7 +6,7 @@ package dev.swarmsim.simulator.net;
  */
 final class Datagrams {
   /** Maximum payload of UDP over IPv4. */
-  static final int LARGEST_BYTES = 65_507;
+  static final int MAX_BYTES = 65_507;
 
   private final SimNetwork network;
 
@@ -21,13 +21,13 @@ final class Datagrams {
    */
   void send(String from, String to, DatagramModel model, Runnable arrival) {
     Link link = network.link(from, to);
-    DatagramFate fate = link.datagrams();
-    if (fate.loses(model)) {
+    DatagramFate faults = link.datagrams();
+    if (faults.loses(model)) {
       return;
     }
-    travel(link, fate.delayNanos(model, network.queue().nowNanos(), link.drawDelay()), arrival);
-    if (fate.duplicates(model)) {
-      travel(link, fate.delayNanos(model, network.queue().nowNanos(), link.drawDelay()), arrival);
+    travel(link, faults.delayNanos(model, network.queue().nowNanos(), link.drawDelay()), arrival);
+    if (faults.duplicates(model)) {
+      travel(link, faults.delayNanos(model, network.queue().nowNanos(), link.drawDelay()), arrival);
     }
   }
 
@@ -41,7 +41,7 @@ final class Datagrams {
                 link.lost++;
               } else {
                 link.delivered++;
-                network.tellDelivered(link, arrival);
+                network.notifyDelivered(link, arrival);
                 arrival.run();
               }
             });

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class DirectWires implements Wires {
   private final SimNetwork network;
   private final LinkConfig links;
-  private final Gates gates;
+  private final NodeGates gates;
 
   /** Looked up only, never iterated. */
   private final Map<String, DirectTimers> timers = new HashMap<>();
@@ -23,7 +23,7 @@ public final class DirectWires implements Wires {
   public DirectWires(SimNetwork network, LinkConfig links) {
     this.network = network;
     this.links = links;
-    this.gates = new Gates(network);
+    this.gates = new NodeGates(network);
   }
 
   @Override
@@ -58,12 +58,12 @@ public final class DirectWires implements Wires {
 
   @Override
   public void crash(String host) {
-    network.die(host, true);
+    network.terminate(host, true);
   }
 
   @Override
   public void kill(String host) {
-    network.die(host, false);
+    network.terminate(host, false);
   }
 
   @Override

@@ -15,12 +15,12 @@ final class Link {
   private final RandomGenerator cuts;
   private final RandomGenerator extraDelays;
   private LinkDelay delay;
-  private LinkDelay extraDelay = dice -> 0;
+  private LinkDelay extraDelay = random -> 0;
   private double slowness = 1.0;
   boolean blocked;
 
   /** Whether connection attempts are rejected. */
-  boolean refusing;
+  boolean rejecting;
 
   private final RandomStreams streams;
 
@@ -34,7 +34,7 @@ final class Link {
   long stalled;
   long lost;
   long silent;
-  long refused;
+  long rejected;
   long resets;
   long delayed;
 
@@ -87,6 +87,6 @@ final class Link {
   }
 
   NetCounters counters() {
-    return new NetCounters(delivered, stalled, lost, silent, refused, resets, delayed);
+    return new NetCounters(delivered, stalled, lost, silent, rejected, resets, delayed);
   }
 }

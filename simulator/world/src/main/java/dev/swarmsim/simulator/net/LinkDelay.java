@@ -6,5 +6,5 @@ import java.util.random.RandomGenerator;
 @FunctionalInterface
 public interface LinkDelay {
   /** Draws a delay in virtual nanoseconds, 0 or more. */
-  long draw(RandomGenerator dice);
+  long draw(RandomGenerator random);
 }

@@ -16,7 +16,7 @@ public final class NettyWires implements Wires {
 
   private final SimNetwork network;
   private final LinkConfig links;
-  private final Gates gates;
+  private final NodeGates gates;
 
   /** Looked up only, never iterated. */
   private final Map<String, SimEventLoop> loops = new HashMap<>();
@@ -25,7 +25,7 @@ public final class NettyWires implements Wires {
   public NettyWires(SimNetwork network, LinkConfig links) {
     this.network = network;
     this.links = links;
-    this.gates = new Gates(network);
+    this.gates = new NodeGates(network);
   }
 
   @Override
@@ -82,12 +82,12 @@ public final class NettyWires implements Wires {
 
   @Override
   public void crash(String host) {
-    network.die(host, true);
+    network.terminate(host, true);
   }
 
   @Override
   public void kill(String host) {
-    network.die(host, false);
+    network.terminate(host, false);
   }
 
   @Override

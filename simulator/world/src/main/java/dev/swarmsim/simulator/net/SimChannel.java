@@ -141,13 +141,13 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
   protected void doWrite(ChannelOutboundBuffer out) {
     switch (state) {
       case OPEN -> throw new NotYetConnectedException();
-      case CONNECTED -> connection.send(dialler, everything(out));
+      case CONNECTED -> connection.send(dialler, mergeWrites(out));
       case CLOSED -> throw new IllegalStateException("a closed channel has nothing to write");
     }
   }
 
   /** Merges the writes of one flush into one buffer, which is delayed or lost as a unit. */
-  private ByteBuf everything(ChannelOutboundBuffer out) {
+  private ByteBuf mergeWrites(ChannelOutboundBuffer out) {
     if (out.size() == 1) {
       ByteBuf only = ((ByteBuf) out.current()).retain();
       out.remove();
@@ -181,9 +181,9 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
     }
     ChannelPromise made = connecting;
     connecting = null;
-    boolean told = made.trySuccess();
+    boolean notified = made.trySuccess();
     pipeline().fireChannelActive();
-    if (!told) {
+    if (!notified) {
       unsafe().close(voidPromise());
     }
   }
@@ -251,10 +251,10 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
       connecting = promise;
       String host = ((SimEventLoop) eventLoop()).host();
       connection = network.dial(host, (SimAddress) remote, SimChannel.this);
-      int patienceMillis = config().getConnectTimeoutMillis();
-      if (patienceMillis > 0) {
+      int timeoutMillis = config().getConnectTimeoutMillis();
+      if (timeoutMillis > 0) {
         connectTimeout =
-            eventLoop().schedule(() -> giveUp(remote), patienceMillis, TimeUnit.MILLISECONDS);
+            eventLoop().schedule(() -> giveUp(remote), timeoutMillis, TimeUnit.MILLISECONDS);
       }
     }
 

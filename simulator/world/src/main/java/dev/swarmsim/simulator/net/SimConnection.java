@@ -10,8 +10,8 @@ final class SimConnection {
   private final SimAddress acceptorAddress;
   private final Host diallerHost;
   private final Host acceptorHost;
-  private final Flow towardsAcceptor;
-  private final Flow towardsDialler;
+  private final TcpFlow towardsAcceptor;
+  private final TcpFlow towardsDialler;
 
   /** The client end; null after it closes or its node crashes. */
   private End dialler;
@@ -40,8 +40,8 @@ final class SimConnection {
     this.acceptorHost = to;
     this.diallerAddress = new SimAddress(from.name, ephemeralPort(id));
     this.acceptorAddress = acceptorAddress;
-    this.towardsAcceptor = new Flow(network, this, network.link(from.name, to.name), to, true);
-    this.towardsDialler = new Flow(network, this, network.link(to.name, from.name), from, false);
+    this.towardsAcceptor = new TcpFlow(network, this, network.link(from.name, to.name), to, true);
+    this.towardsDialler = new TcpFlow(network, this, network.link(to.name, from.name), from, false);
     this.dialler = new End(from.gate, dialler);
   }
 
@@ -86,7 +86,7 @@ final class SimConnection {
   }
 
   /** Handles the SYN-ACK, which establishes the connection for the dialler. */
-  void answered() {
+  void onSynAck() {
     established = true;
     opening = true;
     towardsAcceptor.sendOpening();
@@ -99,7 +99,7 @@ final class SimConnection {
     opening = false;
     SimServer server = acceptorHost.server(acceptorAddress.port());
     if (server == null) {
-      answerWithReset(true);
+      replyWithReset(true);
       return;
     }
     // The kernel accepts now; the node sees the connection when it next runs.
@@ -150,7 +150,7 @@ final class SimConnection {
   }
 
   /** Sends a reset in response to data for a closed end. */
-  void answerWithReset(boolean atAcceptor) {
+  void replyWithReset(boolean atAcceptor) {
     (atAcceptor ? towardsDialler : towardsAcceptor).sendReset();
   }
 
@@ -165,7 +165,7 @@ final class SimConnection {
   }
 
   /** Drops the ends on a host: silently for a machine crash, with a reset for a killed process. */
-  void hostDied(Host host, boolean silently) {
+  void hostTerminated(Host host, boolean silently) {
     if (diallerHost == host && dialler != null) {
       forget(false);
       if (!silently) {

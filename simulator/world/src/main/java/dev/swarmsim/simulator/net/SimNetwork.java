@@ -52,7 +52,7 @@ public final class SimNetwork {
     deliveries = listener;
   }
 
-  void tellDelivered(Link link, Object payload) {
+  void notifyDelivered(Link link, Object payload) {
     int bytes = payload instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
     deliveries.delivered(queue.nowNanos(), link.from, link.to, bytes);
   }
@@ -154,8 +154,8 @@ public final class SimNetwork {
   }
 
   /** Sets whether connection attempts from one host to another are rejected. */
-  public void refuse(String from, String to, boolean refuses) {
-    link(from, to).refusing = refuses;
+  public void refuse(String from, String to, boolean rejects) {
+    link(from, to).rejecting = rejects;
   }
 
   /** Returns a machine's local clock. */
@@ -200,7 +200,7 @@ public final class SimNetwork {
    * @param machine true for a machine crash, after which its connections are silent; false for a
    *     killed process, whose kernel resets them and rejects new ones
    */
-  void die(String name, boolean machine) {
+  void terminate(String name, boolean machine) {
     Host host = host(name);
     if (host.gate == null) {
       return;
@@ -209,7 +209,7 @@ public final class SimNetwork {
     host.up = !machine;
     host.unlistenAll();
     for (SimConnection connection : List.copyOf(connections.values())) {
-      connection.hostDied(host, machine);
+      connection.hostTerminated(host, machine);
     }
   }
 
@@ -240,17 +240,17 @@ public final class SimNetwork {
     Link back = link(to.host(), there.from);
     if (!target.up) {
       there.silent++;
-    } else if (there.refusing || target.server(to.port()) == null) {
-      there.refused++;
+    } else if (there.rejecting || target.server(to.port()) == null) {
+      there.rejected++;
       travel(back, () -> connection.end(false, "connection refused: " + to));
     } else {
-      travel(back, () -> onDialAnswered(connection));
+      travel(back, () -> onSynAck(connection));
     }
   }
 
-  private static void onDialAnswered(SimConnection connection) {
+  private static void onSynAck(SimConnection connection) {
     if (connection.receives(false)) {
-      connection.answered();
+      connection.onSynAck();
     }
   }
 

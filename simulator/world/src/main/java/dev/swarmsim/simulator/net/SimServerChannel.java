@@ -71,15 +71,15 @@ public final class SimServerChannel extends AbstractServerChannel {
 
   @Override
   protected void doBind(SocketAddress local) throws BindException {
-    var wanted = (SimAddress) local;
+    var requested = (SimAddress) local;
     String host = ((SimEventLoop) eventLoop()).host();
-    if (!wanted.host().equals(host)) {
-      throw new BindException("cannot listen on " + wanted + ": this is host " + host);
+    if (!requested.host().equals(host)) {
+      throw new BindException("cannot listen on " + requested + ": this is host " + host);
     }
-    if (!network.listen(wanted, server)) {
-      throw new BindException("cannot listen on " + wanted + ": the port is taken");
+    if (!network.listen(requested, server)) {
+      throw new BindException("cannot listen on " + requested + ": the port is taken");
     }
-    address = wanted;
+    address = requested;
     state = State.LISTENING;
   }
 

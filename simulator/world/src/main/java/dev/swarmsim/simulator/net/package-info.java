@@ -2,8 +2,8 @@
  * Simulated TCP network with partitions, delays and resets, on virtual time.
  *
  * <p>Start at {@link SimNetwork}. A partition is applied by {@link SimNetwork#block}, which marks a
- * {@link Link} as blocked. {@link Flow} then stalls the data of each {@link SimConnection} on that
- * link until it heals.
+ * {@link Link} as blocked. {@link TcpFlow} then stalls the data of each {@link SimConnection} on
+ * that link until it heals.
  *
  * <p>Nodes open transports through {@link Wires} and run on a {@link NodeGate}:
  *

@@ -48,7 +48,7 @@ final class Builtins {
           "true",
           "[");
 
-  private static final Set<String> OF_THE_SHELL =
+  private static final Set<String> SHELL_BUILTINS =
       Set.of(":", "break", "continue", "exec", "exit", "export", "read", "set");
 
   private final Shell shell;
@@ -66,7 +66,7 @@ final class Builtins {
 
   /** Returns whether a name is a supported executable or shell builtin. */
   static boolean known(String word) {
-    return isProgram(word) || OF_THE_SHELL.contains(word);
+    return isProgram(word) || SHELL_BUILTINS.contains(word);
   }
 
   /**
@@ -74,21 +74,21 @@ final class Builtins {
    *
    * @throws IllegalArgumentException if its arguments cannot be parsed
    */
-  Flow run(List<String> words, Output output) {
+  ControlFlow run(List<String> words, OutputTarget output) {
     List<String> rest = words.subList(1, words.size());
     return switch (DIRECTORY.matcher(words.getFirst()).replaceFirst("")) {
       case "true", ":" -> shell.ended(0);
       case "false" -> shell.ended(1);
-      case "break" -> Flow.BREAK;
-      case "continue" -> Flow.CONTINUE;
+      case "break" -> ControlFlow.BREAK;
+      case "continue" -> ControlFlow.CONTINUE;
       case "cat" -> files.cat(rest, output);
-      case "date" -> rest.isEmpty() ? print(date() + "\n", output) : Flow.UNKNOWN;
+      case "date" -> rest.isEmpty() ? print(date() + "\n", output) : ControlFlow.UNKNOWN;
       case "echo" -> echo(rest, output);
       case "env", "printenv" -> rest.isEmpty() ? print(environment(), output) : env(rest, output);
       case "exec" -> exec(rest, output);
       case "exit" -> exit(rest);
       case "export" -> export(rest);
-      case "hostname" -> print(shell.around().host() + "\n", output);
+      case "hostname" -> print(shell.context().host() + "\n", output);
       case "ls" -> files.ls(rest, output);
       case "mkdir", "touch" -> files.make(rest);
       case "pwd" -> print("/\n", output);
@@ -103,70 +103,70 @@ final class Builtins {
       case "test" -> shell.ended(holds(rest) ? 0 : 1);
       case "trap" -> trap(rest);
       case "[" -> bracket(rest);
-      default -> Flow.UNKNOWN;
+      default -> ControlFlow.UNKNOWN;
     };
   }
 
-  private Flow print(String text, Output output) {
+  private ControlFlow print(String text, OutputTarget output) {
     shell.print(text, output);
     return shell.ended(0);
   }
 
-  private Flow echo(List<String> words, Output output) {
+  private ControlFlow echo(List<String> words, OutputTarget output) {
     boolean open = !words.isEmpty() && words.getFirst().equals("-n");
     String text = String.join(" ", open ? words.subList(1, words.size()) : words);
     return print(open ? text : text + "\n", output);
   }
 
   /** Reads an input line into a variable. The status is 1 at end of input. */
-  private Flow read(List<String> rest) {
+  private ControlFlow read(List<String> rest) {
     List<String> names = rest.stream().filter(word -> !word.equals("-r")).toList();
     if (names.size() != 1) {
-      return Flow.UNKNOWN;
+      return ControlFlow.UNKNOWN;
     }
-    return shell.typed().line(line -> shell.variables().put(names.getFirst(), line));
+    return shell.stdin().line(line -> shell.variables().put(names.getFirst(), line));
   }
 
   private String date() {
     return DATE.format(
-        VirtualClock.EPOCH.plusNanos(shell.around().startedAtNanos() + shell.nanos()));
+        VirtualClock.EPOCH.plusNanos(shell.context().startedAtNanos() + shell.nanos()));
   }
 
   private String environment() {
     return shell.variables().entrySet().stream()
-        .filter(variable -> shell.around().variables().containsKey(variable.getKey()))
+        .filter(variable -> shell.context().variables().containsKey(variable.getKey()))
         .map(variable -> variable.getKey() + "=" + variable.getValue() + "\n")
         .collect(Collectors.joining());
   }
 
   /** Prints one variable. Running a command with a modified environment is unsupported. */
-  private Flow env(List<String> rest, Output output) {
+  private ControlFlow env(List<String> rest, OutputTarget output) {
     String value = shell.variables().get(rest.getFirst());
     if (rest.size() > 1 || value == null) {
-      return Flow.UNKNOWN;
+      return ControlFlow.UNKNOWN;
     }
     return print(value + "\n", output);
   }
 
-  private Flow exec(List<String> rest, Output output) {
+  private ControlFlow exec(List<String> rest, OutputTarget output) {
     if (rest.isEmpty()) {
       return shell.ended(0);
     }
-    Flow flow = run(rest, output);
-    return flow == Flow.ON ? Flow.EXIT : flow;
+    ControlFlow flow = run(rest, output);
+    return flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow;
   }
 
-  private Flow exit(List<String> rest) {
+  private ControlFlow exit(List<String> rest) {
     if (!rest.isEmpty()) {
       if (rest.size() > 1 || !rest.getFirst().matches("[0-9]{1,9}")) {
-        return Flow.UNKNOWN;
+        return ControlFlow.UNKNOWN;
       }
       var unused = shell.ended(Integer.parseInt(rest.getFirst()));
     }
-    return Flow.EXIT;
+    return ControlFlow.EXIT;
   }
 
-  private Flow export(List<String> rest) {
+  private ControlFlow export(List<String> rest) {
     for (String word : rest) {
       int sign = word.indexOf('=');
       if (sign > 0) {
@@ -176,10 +176,10 @@ final class Builtins {
     return shell.ended(0);
   }
 
-  private Flow set(List<String> rest) {
+  private ControlFlow set(List<String> rest) {
     for (String word : rest) {
       if (!word.matches("-[eux]+")) {
-        return Flow.UNKNOWN;
+        return ControlFlow.UNKNOWN;
       }
       if (word.contains("e")) {
         shell.strict();
@@ -188,18 +188,18 @@ final class Builtins {
     return shell.ended(0);
   }
 
-  private Flow nested(List<String> rest) {
+  private ControlFlow nested(List<String> rest) {
     if (rest.stream().allMatch(word -> word.matches("-[il]"))) {
-      return shell.typed().commands();
+      return shell.stdin().commands();
     }
     if (rest.size() < 2 || !rest.getFirst().matches("-[eux]*c")) {
-      return Flow.UNKNOWN;
+      return ControlFlow.UNKNOWN;
     }
-    Flow flow = shell.run(ShellReader.read(rest.get(1)));
-    return flow == Flow.EXIT ? Flow.ON : flow;
+    ControlFlow flow = shell.run(ShellReader.read(rest.get(1)));
+    return flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow;
   }
 
-  private Flow sleep(List<String> rest) {
+  private ControlFlow sleep(List<String> rest) {
     long nanos = 0;
     for (String word : rest) {
       Matcher time = SLEEP.matcher(word);
@@ -207,18 +207,18 @@ final class Builtins {
         return shell.waitUntil(Long.MAX_VALUE);
       }
       if (!time.matches()) {
-        return Flow.UNKNOWN;
+        return ControlFlow.UNKNOWN;
       }
       nanos += new BigDecimal(time.group(1)).multiply(unit(time.group(2))).longValue();
     }
-    return rest.isEmpty() ? Flow.UNKNOWN : shell.sleep(nanos);
+    return rest.isEmpty() ? ControlFlow.UNKNOWN : shell.sleep(nanos);
   }
 
   /** Sets the SIGTERM handler. Handlers of other signals never run. */
-  private Flow trap(List<String> rest) {
+  private ControlFlow trap(List<String> rest) {
     if (rest.size() < 2
         || rest.subList(1, rest.size()).stream().anyMatch(END_OF_SCRIPT::contains)) {
-      return Flow.UNKNOWN;
+      return ControlFlow.UNKNOWN;
     }
     if (rest.subList(1, rest.size()).stream().anyMatch(SIGTERM::contains)) {
       String action = rest.getFirst();
@@ -239,12 +239,12 @@ final class Builtins {
   }
 
   private boolean holds(List<String> words) {
-    return Comparison.holds(words, shell.tree()::exists);
+    return ConditionalExpression.holds(words, shell.tree()::exists);
   }
 
-  private Flow bracket(List<String> rest) {
+  private ControlFlow bracket(List<String> rest) {
     if (rest.isEmpty() || !rest.getLast().equals("]")) {
-      return Flow.UNKNOWN;
+      return ControlFlow.UNKNOWN;
     }
     return shell.ended(holds(rest.subList(0, rest.size() - 1)) ? 0 : 1);
   }

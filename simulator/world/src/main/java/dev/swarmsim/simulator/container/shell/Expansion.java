@@ -54,7 +54,7 @@ final class Expansion {
       case Word.Literal literal -> false;
       case Word.Calculation calculation -> false;
       case Word.Variable variable -> !variable.quoted();
-      case Word.Result result -> !result.quoted();
+      case Word.Substitution result -> !result.quoted();
     };
   }
 
@@ -64,7 +64,7 @@ final class Expansion {
       case Word.Calculation calculation ->
           Long.toString(Arithmetic.value(text(calculation.text()), shell.variables()));
       case Word.Variable variable -> variable(variable);
-      case Word.Result result -> result(result.script());
+      case Word.Substitution result -> result(result.script());
     };
   }
 
@@ -79,7 +79,7 @@ final class Expansion {
   }
 
   private String result(Script script) {
-    Optional<String> text = shell.outputs().caught(() -> shell.run(script).goesOn());
+    Optional<String> text = shell.outputs().capture(() -> shell.run(script).finished());
     return text.orElseThrow(() -> new IllegalArgumentException(Phrase.SHELL_SUBSTITUTION.with()))
         .stripTrailing();
   }

@@ -12,10 +12,10 @@ final class FileCommands {
     this.shell = shell;
   }
 
-  Flow cat(List<String> names, Output output) {
+  ControlFlow cat(List<String> names, OutputTarget output) {
     if (names.isEmpty() || names.equals(List.of("-"))) {
       shell.print("", output);
-      return shell.typed().each(line -> shell.print(line + "\n", output.further()));
+      return shell.stdin().each(line -> shell.print(line + "\n", output.further()));
     }
     boolean all = true;
     var whole = new StringBuilder();
@@ -24,7 +24,7 @@ final class FileCommands {
       all &= text.isPresent();
       whole.append(text.orElse(""));
       if (text.isEmpty()) {
-        complain("cat: can't open '%s': No such file or directory".formatted(name));
+        printError("cat: can't open '%s': No such file or directory".formatted(name));
       }
     }
     shell.print(whole.toString(), output);
@@ -34,16 +34,16 @@ final class FileCommands {
   /**
    * Prints an error, except in a main process, whose image may have files that are not simulated.
    */
-  private void complain(String text) {
-    if (shell.around().whole()) {
-      shell.outputs().print(text + "\n", Output.Kind.STDERR, "");
+  private void printError(String text) {
+    if (shell.context().fullySimulated()) {
+      shell.outputs().print(text + "\n", OutputTarget.Kind.STDERR, "");
     }
   }
 
   /** Lists names only, one per line. */
-  Flow ls(List<String> words, Output output) {
+  ControlFlow ls(List<String> words, OutputTarget output) {
     if (words.stream().anyMatch(word -> word.startsWith("-") && !word.equals("-1"))) {
-      return Flow.UNKNOWN;
+      return ControlFlow.UNKNOWN;
     }
     List<String> paths = paths(words);
     boolean all = true;
@@ -59,7 +59,7 @@ final class FileCommands {
       names.forEach(name -> listed.append(name).append('\n'));
       all &= !names.isEmpty();
       if (names.isEmpty()) {
-        complain("ls: %s: No such file or directory".formatted(path));
+        printError("ls: %s: No such file or directory".formatted(path));
       }
     }
     shell.print(listed.toString(), output);
@@ -67,7 +67,7 @@ final class FileCommands {
   }
 
   /** Creates missing paths. A directory is modelled as an empty file. */
-  Flow make(List<String> words) {
+  ControlFlow make(List<String> words) {
     for (String path : paths(words)) {
       if (!shell.tree().exists(path)) {
         shell.tree().put(path, "");
@@ -76,7 +76,7 @@ final class FileCommands {
     return shell.ended(0);
   }
 
-  Flow remove(List<String> words) {
+  ControlFlow remove(List<String> words) {
     paths(words).forEach(shell.tree()::remove);
     return shell.ended(0);
   }

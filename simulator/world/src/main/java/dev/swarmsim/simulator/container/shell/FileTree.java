@@ -18,14 +18,14 @@ final class FileTree {
   private final List<FileChange> own = new ArrayList<>();
   private int taken;
 
-  FileTree(Shell shell, Surroundings around) {
+  FileTree(Shell shell, ProcessContext context) {
     this.shell = shell;
-    this.texts = new TreeMap<>(around.files());
-    this.foreign = around.changes();
+    this.texts = new TreeMap<>(context.files());
+    this.foreign = context.changes();
   }
 
   /** Applies the changes of other processes up to the given time. */
-  void pass(long nowNanos) {
+  void advanceTo(long nowNanos) {
     while (taken < foreign.size() && foreign.get(taken).atNanos() <= nowNanos) {
       apply(foreign.get(taken));
       taken++;

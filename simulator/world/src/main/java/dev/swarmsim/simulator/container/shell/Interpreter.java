@@ -25,7 +25,7 @@ final class Interpreter {
     strict = true;
   }
 
-  Flow run(Script script) {
+  ControlFlow run(Script script) {
     for (Script.Step step : script.steps()) {
       boolean skipped =
           switch (step.joint()) {
@@ -36,17 +36,17 @@ final class Interpreter {
       if (skipped) {
         continue;
       }
-      Flow flow = ++steps > Shell.MOST_STEPS ? Flow.STANDS : run(step.command());
-      if (flow != Flow.ON) {
+      ControlFlow flow = ++steps > Shell.MAX_STEPS ? ControlFlow.SUSPENDED : run(step.command());
+      if (flow != ControlFlow.NEXT) {
         return flow;
       }
       if (step.negated()) {
         shell.ended(shell.status() == 0 ? 1 : 0);
       } else if (strict && shell.status() != 0 && last(script, step)) {
-        return Flow.EXIT;
+        return ControlFlow.EXIT;
       }
     }
-    return Flow.ON;
+    return ControlFlow.NEXT;
   }
 
   /**
@@ -57,22 +57,22 @@ final class Interpreter {
     return next == script.steps().size() || script.steps().get(next).joint() == Script.Joint.ALWAYS;
   }
 
-  private Flow run(Command command) {
+  private ControlFlow run(ShellCommand command) {
     return switch (command) {
-      case Command.Simple simple -> simple(simple);
-      case Command.Loop loop -> loop(loop);
-      case Command.Each each -> each(each);
-      case Command.Choice choice -> choice(choice);
-      case Command.Group group -> {
-        Flow flow = run(group.script());
-        yield group.apart() && flow == Flow.EXIT ? Flow.ON : flow;
+      case ShellCommand.Simple simple -> simple(simple);
+      case ShellCommand.Loop loop -> loop(loop);
+      case ShellCommand.Each each -> each(each);
+      case ShellCommand.Choice choice -> choice(choice);
+      case ShellCommand.Group group -> {
+        ControlFlow flow = run(group.script());
+        yield group.subshell() && flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow;
       }
     };
   }
 
-  private Flow simple(Command.Simple command) {
+  private ControlFlow simple(ShellCommand.Simple command) {
     try {
-      for (Command.Assignment assignment : command.assignments()) {
+      for (ShellCommand.Assignment assignment : command.assignments()) {
         shell.variables().put(assignment.name(), expansion.text(assignment.value()));
       }
       List<String> words = new ArrayList<>();
@@ -80,81 +80,81 @@ final class Interpreter {
       if (words.isEmpty()) {
         return shell.ended(0);
       }
-      Flow flow = builtins.run(words, command.output());
-      return flow == Flow.UNKNOWN ? unknown(words) : flow;
+      ControlFlow flow = builtins.run(words, command.output());
+      return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
     } catch (IllegalArgumentException notUnderstood) {
-      return shell.refused(notUnderstood.getMessage(), Shell.MISUSED);
+      return shell.reject(notUnderstood.getMessage(), Shell.USAGE_ERROR);
     }
   }
 
-  private Flow unknown(List<String> words) {
+  private ControlFlow unknown(List<String> words) {
     return Builtins.known(words.getFirst())
-        ? shell.refused(Phrase.SHELL_ARGUMENTS.with(words.getFirst()), Shell.MISUSED)
-        : shell.refused(words.getFirst() + ": not found", NOT_FOUND);
+        ? shell.reject(Phrase.SHELL_ARGUMENTS.with(words.getFirst()), Shell.USAGE_ERROR)
+        : shell.reject(words.getFirst() + ": not found", NOT_FOUND);
   }
 
-  private boolean asked(Script condition) {
+  private boolean succeeded(Script condition) {
     return condition.steps().isEmpty() || shell.status() == 0;
   }
 
   /** Runs a condition, which is exempt from {@code set -e}. */
-  private Flow condition(Script condition) {
+  private ControlFlow condition(Script condition) {
     boolean before = strict;
     strict = false;
-    Flow flow = run(condition);
+    ControlFlow flow = run(condition);
     strict = before;
     return flow;
   }
 
-  private Flow loop(Command.Loop loop) {
+  private ControlFlow loop(ShellCommand.Loop loop) {
     while (true) {
-      Flow asking = condition(loop.condition());
-      if (asking != Flow.ON) {
-        return asking;
+      ControlFlow conditionFlow = condition(loop.condition());
+      if (conditionFlow != ControlFlow.NEXT) {
+        return conditionFlow;
       }
-      if (asked(loop.condition()) == loop.until()) {
+      if (succeeded(loop.condition()) == loop.until()) {
         return shell.ended(0);
       }
-      Flow flow = run(loop.body());
-      if (flow == Flow.BREAK) {
+      ControlFlow flow = run(loop.body());
+      if (flow == ControlFlow.BREAK) {
         return shell.ended(0);
       }
-      if (flow != Flow.ON && flow != Flow.CONTINUE) {
+      if (flow != ControlFlow.NEXT && flow != ControlFlow.CONTINUE) {
         return flow;
       }
-      if (shell.undisturbed() && !strict && Endless.is(loop)) {
-        return Flow.STANDS;
+      if (shell.unbounded() && !strict && InfiniteLoops.is(loop)) {
+        return ControlFlow.SUSPENDED;
       }
     }
   }
 
-  private Flow each(Command.Each each) {
+  private ControlFlow each(ShellCommand.Each each) {
     List<String> values = new ArrayList<>();
     each.words().forEach(word -> values.addAll(expansion.fields(word)));
     for (String value : values) {
       shell.variables().put(each.name(), value);
-      Flow flow = run(each.body());
-      if (flow == Flow.BREAK) {
+      ControlFlow flow = run(each.body());
+      if (flow == ControlFlow.BREAK) {
         return shell.ended(0);
       }
-      if (flow != Flow.ON && flow != Flow.CONTINUE) {
+      if (flow != ControlFlow.NEXT && flow != ControlFlow.CONTINUE) {
         return flow;
       }
     }
-    return Flow.ON;
+    return ControlFlow.NEXT;
   }
 
-  private Flow choice(Command.Choice choice) {
-    for (Command.Branch branch : choice.branches()) {
-      Flow asking = condition(branch.condition());
-      if (asking != Flow.ON) {
-        return asking;
+  private ControlFlow choice(ShellCommand.Choice choice) {
+    for (ShellCommand.Branch branch : choice.branches()) {
+      ControlFlow conditionFlow = condition(branch.condition());
+      if (conditionFlow != ControlFlow.NEXT) {
+        return conditionFlow;
       }
-      if (asked(branch.condition())) {
+      if (succeeded(branch.condition())) {
         return run(branch.then());
       }
     }
     shell.ended(0);
-    return choice.otherwise().isPresent() ? run(choice.otherwise().get()) : Flow.ON;
+    return choice.otherwise().isPresent() ? run(choice.otherwise().get()) : ControlFlow.NEXT;
   }
 }

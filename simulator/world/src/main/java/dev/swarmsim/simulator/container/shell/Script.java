@@ -20,7 +20,7 @@ public record Script(List<Step> steps) {
    *
    * @param negated whether {@code !} precedes it
    */
-  record Step(Joint joint, boolean negated, Command command) {}
+  record Step(Joint joint, boolean negated, ShellCommand command) {}
 
   /** Creates a script of one command with literal arguments. */
   public static Script ofWords(List<String> words) {
@@ -29,7 +29,9 @@ public record Script(List<Step> steps) {
             new Step(
                 Joint.ALWAYS,
                 false,
-                new Command.Simple(
-                    List.of(), words.stream().map(Word::literal).toList(), Output.TO_STDOUT))));
+                new ShellCommand.Simple(
+                    List.of(),
+                    words.stream().map(Word::literal).toList(),
+                    OutputTarget.TO_STDOUT))));
   }
 }

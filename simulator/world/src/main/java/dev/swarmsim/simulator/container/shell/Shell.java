@@ -15,41 +15,41 @@ import java.util.TreeMap;
  */
 public final class Shell {
   /** Exit status for a syntax error or unsupported arguments. */
-  static final int MISUSED = 2;
+  static final int USAGE_ERROR = 2;
 
   /** Maximum number of commands per evaluation. */
-  static final int MOST_STEPS = 200_000;
+  static final int MAX_STEPS = 200_000;
 
   /** Maximum number of output chunks kept. */
-  static final int MOST_LINES = 10_000;
+  static final int MAX_CHUNKS = 10_000;
 
   /** Exit status of an interrupted command: 128 + SIGINT. */
   private static final int INTERRUPTED = 130;
 
-  private final Surroundings around;
+  private final ProcessContext context;
   private final long untilNanos;
   private final Trap trap;
   private final Interpreter interpreter;
   private final TreeMap<String, String> variables;
   private final Expansion expansion = new Expansion(this);
-  private final Outputs outputs;
+  private final ShellOutput outputs;
   private final FileTree tree;
-  private final Typed typed;
+  private final StdinReader stdin;
   private long nanos;
   private long wakesNanos = Long.MAX_VALUE;
   private String child = "";
   private int status;
-  private Flow end = Flow.ON;
+  private ControlFlow end = ControlFlow.NEXT;
 
-  private Shell(Surroundings around, long untilNanos, long sigtermNanos) {
-    this.around = around;
+  private Shell(ProcessContext context, long untilNanos, long sigtermNanos) {
+    this.context = context;
     this.untilNanos = untilNanos;
     this.trap = new Trap(sigtermNanos);
-    this.variables = new TreeMap<>(around.variables());
-    this.outputs = new Outputs(this);
-    this.tree = new FileTree(this, around);
+    this.variables = new TreeMap<>(context.variables());
+    this.outputs = new ShellOutput(this);
+    this.tree = new FileTree(this, context);
     this.interpreter = new Interpreter(this, expansion);
-    this.typed = new Typed(this, around.input());
+    this.stdin = new StdinReader(this, context.input());
   }
 
   /**
@@ -58,11 +58,12 @@ public final class Shell {
    * @param untilNanos time since the start, inclusive
    * @param sigtermNanos time of SIGTERM since the start; {@code Long.MAX_VALUE} for never
    */
-  public static Shell walk(Script script, Surroundings around, long untilNanos, long sigtermNanos) {
-    var shell = new Shell(around, untilNanos, sigtermNanos);
-    shell.tree.pass(around.startedAtNanos());
+  public static Shell evaluate(
+      Script script, ProcessContext context, long untilNanos, long sigtermNanos) {
+    var shell = new Shell(context, untilNanos, sigtermNanos);
+    shell.tree.advanceTo(context.startedAtNanos());
     shell.end = shell.run(script);
-    shell.tree.pass(untilNanos == Long.MAX_VALUE ? untilNanos : shell.at(untilNanos));
+    shell.tree.advanceTo(untilNanos == Long.MAX_VALUE ? untilNanos : shell.at(untilNanos));
     return shell;
   }
 
@@ -73,12 +74,12 @@ public final class Shell {
 
   /** Returns whether the script finished within the evaluated time. */
   public boolean ended() {
-    return end.goesOn();
+    return end.finished();
   }
 
   /** Returns whether the script reached an unsupported command. */
   public boolean unknown() {
-    return end == Flow.UNKNOWN;
+    return end == ControlFlow.UNKNOWN;
   }
 
   /** Returns whether a SIGTERM trap has run. */
@@ -136,15 +137,15 @@ public final class Shell {
     child = command;
   }
 
-  Surroundings around() {
-    return around;
+  ProcessContext context() {
+    return context;
   }
 
   Map<String, String> variables() {
     return variables;
   }
 
-  Outputs outputs() {
+  ShellOutput outputs() {
     return outputs;
   }
 
@@ -156,8 +157,8 @@ public final class Shell {
     return trap;
   }
 
-  Typed typed() {
-    return typed;
+  StdinReader stdin() {
+    return stdin;
   }
 
   /** Returns the script's current time as absolute virtual time. */
@@ -166,22 +167,22 @@ public final class Shell {
   }
 
   private long at(long afterNanos) {
-    return around.startedAtNanos() + afterNanos;
+    return context.startedAtNanos() + afterNanos;
   }
 
   /** Writes text to a possibly redirected output. */
-  void print(String text, Output output) {
+  void print(String text, OutputTarget output) {
     outputs.print(text, output.kind(), expansion.text(output.file()));
   }
 
   /** Sets the exit status of the current command. */
-  Flow ended(int code) {
+  ControlFlow ended(int code) {
     status = code & 0xff;
-    return Flow.ON;
+    return ControlFlow.NEXT;
   }
 
   /** Sleeps for a duration. */
-  Flow sleep(long forNanos) {
+  ControlFlow sleep(long forNanos) {
     return waitUntil(forNanos > Long.MAX_VALUE - nanos ? Long.MAX_VALUE : nanos + forNanos);
   }
 
@@ -190,31 +191,31 @@ public final class Shell {
    *
    * @param goalNanos {@code Long.MAX_VALUE} to wait forever
    */
-  Flow waitUntil(long goalNanos) {
-    OptionalLong interrupt = typed.interruptedBefore(goalNanos);
+  ControlFlow waitUntil(long goalNanos) {
+    OptionalLong interrupt = stdin.interruptedBefore(goalNanos);
     if (interrupt.isPresent()) {
-      pass(interrupt.getAsLong());
+      advanceTo(interrupt.getAsLong());
       status = INTERRUPTED;
-      return Flow.INTERRUPTED;
+      return ControlFlow.INTERRUPTED;
     }
     if (goalNanos == Long.MAX_VALUE || goalNanos > untilNanos) {
       wakesNanos = goalNanos;
-      return Flow.STANDS;
+      return ControlFlow.SUSPENDED;
     }
-    pass(goalNanos);
+    advanceTo(goalNanos);
     child = "";
     // A shell runs a trap only after the foreground command has finished.
-    Flow flow = trap.goesOff(nanos).map(this::run).orElse(Flow.ON);
-    return flow == Flow.ON ? ended(0) : flow;
+    ControlFlow flow = trap.fire(nanos).map(this::run).orElse(ControlFlow.NEXT);
+    return flow == ControlFlow.NEXT ? ended(0) : flow;
   }
 
-  private void pass(long goalNanos) {
+  private void advanceTo(long goalNanos) {
     nanos = Math.max(nanos, goalNanos);
-    tree.pass(nowNanos());
+    tree.advanceTo(nowNanos());
   }
 
   /** Runs a script in this shell. */
-  Flow run(Script script) {
+  ControlFlow run(Script script) {
     return interpreter.run(script);
   }
 
@@ -224,7 +225,7 @@ public final class Shell {
   }
 
   /** Returns whether there is neither a time limit nor a pending trap. */
-  boolean undisturbed() {
+  boolean unbounded() {
     return untilNanos == Long.MAX_VALUE && !trap.isSet();
   }
 
@@ -232,11 +233,11 @@ public final class Shell {
    * Handles a malformed or unsupported command. It fails in a fully simulated process. A main
    * process keeps running instead, because the command may exist in its image.
    */
-  Flow refused(String why, int code) {
-    if (!around.whole()) {
-      return Flow.UNKNOWN;
+  ControlFlow reject(String why, int code) {
+    if (!context.fullySimulated()) {
+      return ControlFlow.UNKNOWN;
     }
-    outputs.print("sh: " + why + "\n", Output.Kind.STDERR, "");
+    outputs.print("sh: " + why + "\n", OutputTarget.Kind.STDERR, "");
     return ended(code);
   }
 }

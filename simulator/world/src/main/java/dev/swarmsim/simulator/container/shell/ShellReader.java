@@ -33,7 +33,7 @@ public final class ShellReader {
     var in = new WordReader(text);
     Script script = new ShellReader(in).script(Set.of());
     if (!in.atEnd()) {
-      throw in.refusal();
+      throw in.syntaxError();
     }
     return script;
   }
@@ -48,27 +48,27 @@ public final class ShellReader {
         return new Script(steps);
       }
       boolean negated = accept("!");
-      in.blanks();
+      in.skipBlanks();
       steps.add(new Script.Step(joint, negated, command()));
-      in.blanks();
-      if (in.literally("&&")) {
+      in.skipBlanks();
+      if (in.accept("&&")) {
         joint = Script.Joint.IF_TRUE;
-      } else if (in.literally("||")) {
+      } else if (in.accept("||")) {
         joint = Script.Joint.IF_FALSE;
       } else {
         joint = Script.Joint.ALWAYS;
         boolean ended = in.atEnd() || ";\n)#".indexOf(in.next()) >= 0;
         if (!ended || in.starts(";;")) {
-          throw in.refusal();
+          throw in.syntaxError();
         }
       }
     }
   }
 
-  private Command command() {
+  private ShellCommand command() {
     String keyword = keyword();
     if (keyword.isEmpty()) {
-      return in.next() == '(' ? apart() : simple();
+      return in.next() == '(' ? subshell() : simple();
     }
     in.goTo(in.at() + keyword.length());
     return switch (keyword) {
@@ -79,24 +79,24 @@ public final class ShellReader {
       case "{" -> {
         Script script = script(Set.of("}"));
         expect("}");
-        yield new Command.Group(script, false);
+        yield new ShellCommand.Group(script, false);
       }
-      default -> throw in.refusal();
+      default -> throw in.syntaxError();
     };
   }
 
-  private Command apart() {
+  private ShellCommand subshell() {
     in.goTo(in.at() + 1);
     Script script = script(Set.of());
-    if (!in.literally(")")) {
-      throw in.refusal();
+    if (!in.accept(")")) {
+      throw in.syntaxError();
     }
-    return new Command.Group(script, true);
+    return new ShellCommand.Group(script, true);
   }
 
-  private Command loop(boolean until) {
+  private ShellCommand loop(boolean until) {
     Script condition = script(Set.of("do"));
-    return new Command.Loop(condition, until, body());
+    return new ShellCommand.Loop(condition, until, body());
   }
 
   private Script body() {
@@ -106,42 +106,42 @@ public final class ShellReader {
     return body;
   }
 
-  private Command each() {
-    in.blanks();
+  private ShellCommand each() {
+    in.skipBlanks();
     Matcher name = in.here(NAME);
     if (!name.lookingAt()) {
-      throw in.refusal();
+      throw in.syntaxError();
     }
     in.goTo(name.end());
-    in.blanks();
+    in.skipBlanks();
     expect("in");
     List<Word> words = new ArrayList<>();
-    in.blanks();
+    in.skipBlanks();
     while (!in.atEndOfCommand()) {
       words.add(in.word());
-      in.blanks();
+      in.skipBlanks();
     }
     skipLines();
-    return new Command.Each(name.group(), words, body());
+    return new ShellCommand.Each(name.group(), words, body());
   }
 
-  private Command choice() {
-    List<Command.Branch> branches = new ArrayList<>();
+  private ShellCommand choice() {
+    List<ShellCommand.Branch> branches = new ArrayList<>();
     do {
       Script condition = script(Set.of("then"));
       expect("then");
-      branches.add(new Command.Branch(condition, script(Set.of("elif", "else", "fi"))));
+      branches.add(new ShellCommand.Branch(condition, script(Set.of("elif", "else", "fi"))));
     } while (accept("elif"));
     Optional<Script> otherwise =
         accept("else") ? Optional.of(script(Set.of("fi"))) : Optional.empty();
     expect("fi");
-    return new Command.Choice(branches, otherwise);
+    return new ShellCommand.Choice(branches, otherwise);
   }
 
-  private Command simple() {
-    List<Command.Assignment> assignments = new ArrayList<>();
+  private ShellCommand simple() {
+    List<ShellCommand.Assignment> assignments = new ArrayList<>();
     List<Word> words = new ArrayList<>();
-    Output output = Output.TO_STDOUT;
+    OutputTarget output = OutputTarget.TO_STDOUT;
     while (!in.atEndOfCommand()) {
       Matcher redirection = in.here(REDIRECTION);
       Matcher assigned = in.here(ASSIGNED);
@@ -151,34 +151,37 @@ public final class ShellReader {
       } else if (words.isEmpty() && assigned.lookingAt()) {
         in.goTo(assigned.end());
         Word value = in.atEndOfCommand() || in.blank() ? Word.literal("") : in.word();
-        assignments.add(new Command.Assignment(assigned.group(1), value));
+        assignments.add(new ShellCommand.Assignment(assigned.group(1), value));
       } else {
         words.add(in.word());
       }
-      in.blanks();
+      in.skipBlanks();
     }
     if (words.isEmpty() && assignments.isEmpty()) {
-      throw in.refusal();
+      throw in.syntaxError();
     }
-    return new Command.Simple(assignments, words, output);
+    return new ShellCommand.Simple(assignments, words, output);
   }
 
   /** Parses a redirection. Redirections of standard error are accepted and ignored. */
-  private Output redirected(Matcher redirection, Output before) {
+  private OutputTarget redirected(Matcher redirection, OutputTarget before) {
     String target = redirection.group(3);
     boolean errors = redirection.group(1).equals("2");
     if (target == null) {
-      in.blanks();
+      in.skipBlanks();
       Word file = in.word();
-      var kind = redirection.group(2).equals(">>") ? Output.Kind.FILE_APPENDED : Output.Kind.FILE;
-      return errors ? before : new Output(kind, file);
+      var kind =
+          redirection.group(2).equals(">>")
+              ? OutputTarget.Kind.FILE_APPENDED
+              : OutputTarget.Kind.FILE;
+      return errors ? before : new OutputTarget(kind, file);
     }
     if (errors || target.equals("&1")) {
       return before;
     }
     return target.equals("&2")
-        ? new Output(Output.Kind.STDERR, Word.literal(""))
-        : new Output(Output.Kind.FILE, Word.literal("/dev/null"));
+        ? new OutputTarget(OutputTarget.Kind.STDERR, Word.literal(""))
+        : new OutputTarget(OutputTarget.Kind.FILE, Word.literal("/dev/null"));
   }
 
   private String keyword() {
@@ -194,7 +197,7 @@ public final class ShellReader {
 
   private void expect(String keyword) {
     if (!accept(keyword)) {
-      throw in.refusal();
+      throw in.syntaxError();
     }
   }
 

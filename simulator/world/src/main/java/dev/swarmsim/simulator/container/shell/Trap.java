@@ -33,7 +33,7 @@ final class Trap {
   }
 
   /** Returns the handler and marks it as run, if the signal has arrived by the given time. */
-  Optional<Script> goesOff(long nanos) {
+  Optional<Script> fire(long nanos) {
     if (!isSet() || sigtermNanos > nanos) {
       return Optional.empty();
     }

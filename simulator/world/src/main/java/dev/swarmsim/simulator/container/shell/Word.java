@@ -31,5 +31,5 @@ record Word(List<Part> parts) {
   record Calculation(Word text) implements Part {}
 
   /** Command substitution, {@code $(…)}. */
-  record Result(Script script, boolean quoted) implements Part {}
+  record Substitution(Script script, boolean quoted) implements Part {}
 }

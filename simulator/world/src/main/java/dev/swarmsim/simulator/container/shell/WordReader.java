@@ -49,9 +49,9 @@ final class WordReader {
     return text.startsWith(prefix, at);
   }
 
-  IllegalArgumentException refusal() {
+  IllegalArgumentException syntaxError() {
     if (at >= text.stripTrailing().length()) {
-      return new UnfinishedException(text);
+      return new IncompleteScriptException(text);
     }
     return new IllegalArgumentException(Phrase.SHELL_SYNTAX.with(at + 1, text.substring(at)));
   }
@@ -88,7 +88,7 @@ final class WordReader {
           flush(plain, parts);
           parts.add(dollar(false));
         }
-        case '`', '(' -> throw refusal();
+        case '`', '(' -> throw syntaxError();
         default -> {
           plain.append(next);
           at++;
@@ -97,7 +97,7 @@ final class WordReader {
       empty = false;
     }
     if (empty) {
-      throw refusal();
+      throw syntaxError();
     }
     if (!plain.isEmpty() || parts.isEmpty()) {
       parts.add(new Word.Literal(plain.toString()));
@@ -107,7 +107,7 @@ final class WordReader {
 
   private int checked(int place) {
     if (place < 0) {
-      throw new UnfinishedException(text);
+      throw new IncompleteScriptException(text);
     }
     return place;
   }
@@ -129,7 +129,7 @@ final class WordReader {
         flush(plain, parts);
         parts.add(dollar(true));
       } else if (next == '`') {
-        throw refusal();
+        throw syntaxError();
       } else {
         boolean escaped =
             next == '\\' && at + 1 < text.length() && "\\\"$`".indexOf(text.charAt(at + 1)) >= 0;
@@ -145,20 +145,20 @@ final class WordReader {
 
   private Word.Part dollar(boolean quoted) {
     at++;
-    if (literally("((")) {
+    if (accept("((")) {
       int end = checked(text.indexOf("))", at));
       Word inside = inside(text.substring(at, end));
       at = end + 2;
       return new Word.Calculation(inside);
     }
-    if (literally("(")) {
+    if (accept("(")) {
       Script script = new ShellReader(this).script(Set.of());
-      if (!literally(")")) {
-        throw refusal();
+      if (!accept(")")) {
+        throw syntaxError();
       }
-      return new Word.Result(script, quoted);
+      return new Word.Substitution(script, quoted);
     }
-    if (literally("{")) {
+    if (accept("{")) {
       int end = checked(text.indexOf('}', at));
       String inside = text.substring(at, end);
       at = end + 1;
@@ -169,7 +169,7 @@ final class WordReader {
       at = name.end();
       return new Word.Variable(name.group(), Optional.empty(), quoted);
     }
-    if (literally("?")) {
+    if (accept("?")) {
       return new Word.Variable("?", Optional.empty(), quoted);
     }
     return new Word.Literal("$");
@@ -178,14 +178,14 @@ final class WordReader {
   private Word.Part variable(String inside, boolean quoted) {
     Matcher name = NAME.matcher(inside);
     if (!name.lookingAt()) {
-      throw refusal();
+      throw syntaxError();
     }
     String rest = inside.substring(name.end());
     if (rest.isEmpty()) {
       return new Word.Variable(name.group(), Optional.empty(), quoted);
     }
     if (!rest.startsWith(":-")) {
-      throw refusal();
+      throw syntaxError();
     }
     return new Word.Variable(name.group(), Optional.of(inside(rest.substring(2))), quoted);
   }
@@ -195,13 +195,13 @@ final class WordReader {
     return new Word(new WordReader("\"" + text.replace("\"", "\\\"") + "\"").quoted());
   }
 
-  boolean literally(String symbol) {
+  boolean accept(String symbol) {
     boolean there = text.startsWith(symbol, at);
     at += there ? symbol.length() : 0;
     return there;
   }
 
-  void blanks() {
+  void skipBlanks() {
     while (blank() || text.startsWith("\\\n", at)) {
       at += blank() ? 1 : 2;
     }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 final class ShellTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long FOR_EVER = Long.MAX_VALUE;
-  private static final Surroundings AROUND =
-      new Surroundings("h-1", Map.of("NAME", "web"), Map.of("/run/secrets/s", "hush"), 0);
+  private static final ProcessContext AROUND =
+      new ProcessContext("h-1", Map.of("NAME", "web"), Map.of("/run/secrets/s", "hush"), 0);
 
   @Test
   void aLoopPrintsAsOftenAsItsSleepsAllow() {
@@ -118,6 +118,6 @@ final class ShellTest {
   }
 
   private static Shell walk(String script, long untilNanos) {
-    return Shell.walk(ShellReader.read(script), AROUND, untilNanos, Long.MAX_VALUE);
+    return Shell.evaluate(ShellReader.read(script), AROUND, untilNanos, Long.MAX_VALUE);
   }
 }

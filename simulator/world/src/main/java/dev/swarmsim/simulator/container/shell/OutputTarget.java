@@ -5,14 +5,14 @@ package dev.swarmsim.simulator.container.shell;
  *
  * @param file the file name; ignored unless the kind is a file
  */
-record Output(Kind kind, Word file) {
-  static final Output TO_STDOUT = new Output(Kind.STDOUT, Word.literal(""));
+record OutputTarget(Kind kind, Word file) {
+  static final OutputTarget TO_STDOUT = new OutputTarget(Kind.STDOUT, Word.literal(""));
 
   /**
    * Returns the destination for subsequent writes, which append to a file instead of truncating it.
    */
-  Output further() {
-    return kind == Kind.FILE ? new Output(Kind.FILE_APPENDED, file) : this;
+  OutputTarget further() {
+    return kind == Kind.FILE ? new OutputTarget(Kind.FILE_APPENDED, file) : this;
   }
 
   /** Type of destination. */

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container.shell;
 
 /** Control flow after a command. */
-enum Flow {
-  ON,
+enum ControlFlow {
+  NEXT,
   BREAK,
   CONTINUE,
   /** The process exits. */
@@ -10,12 +10,12 @@ enum Flow {
   /** Interrupted by Ctrl-C. An interactive shell continues. */
   INTERRUPTED,
   /** Evaluation stops: the time limit is reached, or the process blocks forever. */
-  STANDS,
+  SUSPENDED,
   /** Evaluation stops at an unsupported command. */
   UNKNOWN;
 
   /** Returns whether the command finished, rather than stopping the evaluation. */
-  boolean goesOn() {
-    return this != STANDS && this != UNKNOWN;
+  boolean finished() {
+    return this != SUSPENDED && this != UNKNOWN;
   }
 }

@@ -3,17 +3,17 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.simulator.time.EventQueue;
 
 /** Timer with at most one pending action; scheduling another cancels the previous one. */
-final class Alarm {
-  private final Ground ground;
+final class OneShotTimer {
+  private final Ground host;
   private EventQueue.Scheduled next;
 
-  Alarm(Ground ground) {
-    this.ground = ground;
+  OneShotTimer(Ground host) {
+    this.host = host;
   }
 
   void after(long nanos, Runnable action) {
     cancel();
-    next = ground.after(nanos, action);
+    next = host.after(nanos, action);
   }
 
   void cancel() {

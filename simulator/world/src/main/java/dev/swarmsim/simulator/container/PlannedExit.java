@@ -17,37 +17,37 @@ import java.util.random.RandomGenerator;
  * @param code the exit code
  * @param outOfMemory whether the kernel's OOM killer ends the container
  */
-record Ending(long afterNanos, int code, boolean outOfMemory) {
+record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
 
   /** Plans the exit of a container started at {@code nowNanos}; empty if it runs forever. */
-  static Optional<Ending> of(
+  static Optional<PlannedExit> of(
       Behaviour behaviour,
       TaskSpec spec,
-      ShellMeaning meaning,
+      ShellMeaning commandModel,
       long nowNanos,
       NodePlan node,
-      RandomGenerator dice) {
-    Optional<Ending> exit =
+      RandomGenerator random) {
+    Optional<PlannedExit> exit =
         behaviour.exits().isEmpty()
-            ? meaning.end().map(end -> new Ending(end.afterNanos(), end.code(), false))
-            : byChance(behaviour, nowNanos, dice);
-    Optional<Ending> killed =
-        behaviour.memory().flatMap(memory -> outOfMemory(memory, limit(spec, node), dice));
+            ? commandModel.end().map(end -> new PlannedExit(end.afterNanos(), end.code(), false))
+            : drawExit(behaviour, nowNanos, random);
+    Optional<PlannedExit> killed =
+        behaviour.memory().flatMap(memory -> outOfMemory(memory, limit(spec, node), random));
     if (exit.isPresent() && killed.isPresent()) {
       return killed.get().afterNanos() < exit.get().afterNanos() ? killed : exit;
     }
     return exit.or(() -> killed);
   }
 
-  private static Optional<Ending> byChance(
-      Behaviour behaviour, long nowNanos, RandomGenerator dice) {
-    double drawn = dice.nextDouble();
+  private static Optional<PlannedExit> drawExit(
+      Behaviour behaviour, long nowNanos, RandomGenerator random) {
+    double drawn = random.nextDouble();
     for (Behaviour.Exit exit : behaviour.exits()) {
       drawn -= exit.chance();
       if (drawn < 0) {
         return nowNanos > exit.untilNanos()
             ? Optional.empty()
-            : Optional.of(new Ending(exit.after().draw(dice), exit.code(), false));
+            : Optional.of(new PlannedExit(exit.after().draw(random), exit.code(), false));
       }
     }
     return Optional.empty();
@@ -62,12 +62,12 @@ record Ending(long afterNanos, int code, boolean outOfMemory) {
    * Plans the OOM kill. When memory use exceeds the limit, the kernel sends SIGKILL (signal 9), so
    * the exit code is 128 + 9 = 137.
    */
-  private static Optional<Ending> outOfMemory(
-      Behaviour.Memory memory, long limitBytes, RandomGenerator dice) {
-    long every = memory.every().draw(dice);
+  private static Optional<PlannedExit> outOfMemory(
+      Behaviour.Memory memory, long limitBytes, RandomGenerator random) {
+    long every = memory.every().draw(random);
     long room = limitBytes - memory.startsBytes();
     if (room < 0) {
-      return Optional.of(new Ending(0, Life.KILLED, true));
+      return Optional.of(new PlannedExit(0, Life.KILLED, true));
     }
     if (memory.growsBytes() == 0) {
       return Optional.empty();
@@ -75,6 +75,6 @@ record Ending(long afterNanos, int code, boolean outOfMemory) {
     long steps = room / memory.growsBytes() + 1;
     long after =
         every > 0 && steps > Long.MAX_VALUE / 4 / every ? Long.MAX_VALUE / 4 : steps * every;
-    return Optional.of(new Ending(after, Life.KILLED, true));
+    return Optional.of(new PlannedExit(after, Life.KILLED, true));
   }
 }

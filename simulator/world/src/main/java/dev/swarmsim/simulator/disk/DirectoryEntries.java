@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * Directory entries of a disk: the durable state, the current state, and the unsynced changes
  * between them.
  */
-final class SimNames {
+final class DirectoryEntries {
   private final SortedMap<String, SimFile> durable = new TreeMap<>();
   private final SortedMap<String, SimFile> present = new TreeMap<>();
   private final List<Change> unsynced = new ArrayList<>();
@@ -80,7 +80,7 @@ final class SimNames {
   }
 
   /** Rolls back to the durable entries plus the first {@code kept} unsynced changes. */
-  private int fallBack(int kept) {
+  private int rollBack(int kept) {
     int lost = unsynced.size() - kept;
     unsynced.subList(0, kept).forEach(change -> apply(change, durable));
     unsynced.clear();
@@ -95,12 +95,12 @@ final class SimNames {
    * @return how many changes were lost
    */
   long loseUnsynced() {
-    return fallBack(0);
+    return rollBack(0);
   }
 
   /** Makes all changes durable. */
   long keepUnsynced() {
-    return fallBack(unsynced.size());
+    return rollBack(unsynced.size());
   }
 
   /**
@@ -108,8 +108,8 @@ final class SimNames {
    *
    * @return how many changes were lost
    */
-  long tear(RandomGenerator dice) {
-    return fallBack(unsynced.isEmpty() ? 0 : dice.nextInt(unsynced.size() + 1));
+  long tear(RandomGenerator random) {
+    return rollBack(unsynced.isEmpty() ? 0 : random.nextInt(unsynced.size() + 1));
   }
 
   void clear() {

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Resolves a container's health check and runs its command. */
-final class Healths {
-  static final HealthLog.Result WELL = new HealthLog.Result(0, "");
+final class HealthChecks {
+  static final HealthLog.Result PASSED = new HealthLog.Result(0, "");
 
-  private Healths() {}
+  private HealthChecks() {}
 
   /**
    * Returns the effective health check; empty if there is none or it is disabled. It is the
@@ -25,8 +25,8 @@ final class Healths {
   static Optional<HealthCheck> checkOf(ContainerSpec spec, Behaviour behaviour) {
     HealthCheck check = spec.getHealthCheck();
     boolean off = check.getTestCount() > 0 && check.getTest(0).equals("NONE");
-    boolean there = check.getTestCount() > 0 || behaviour.health().isPresent();
-    return there && !off ? Optional.of(check) : Optional.empty();
+    boolean defined = check.getTestCount() > 0 || behaviour.health().isPresent();
+    return defined && !off ? Optional.of(check) : Optional.empty();
   }
 
   /** Returns the scenario's health model, or a default in which only the command decides. */
@@ -42,7 +42,7 @@ final class Healths {
   static HealthLog.Result run(HealthCheck check, Map<String, String> files) {
     List<String> words = check.getTestList();
     if (words.size() < 2) {
-      return WELL;
+      return PASSED;
     }
     List<String> command =
         words.getFirst().equals("CMD-SHELL")
@@ -51,7 +51,7 @@ final class Healths {
     return ShellMeaning.of(command, files)
         .ended()
         .map(shell -> new HealthLog.Result(shell.status(), printed(shell)))
-        .orElse(WELL);
+        .orElse(PASSED);
   }
 
   private static String printed(Shell shell) {

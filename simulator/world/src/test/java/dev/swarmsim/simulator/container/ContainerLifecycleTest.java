@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class LifeTest {
+final class ContainerLifecycleTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long MEBI = 1L << 20;
 
-  private final TestGround ground = new TestGround();
+  private final TestContainerHost ground = new TestContainerHost();
 
   @Test
   void theFirstUseOfAnImagePullsItAndLaterOnesFindItThere() {

@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The {@link NodeGate} of each started host. */
-final class Gates {
+final class NodeGates {
   private final SimNetwork network;
 
   /** Looked up only, never iterated. */
   private final Map<String, NodeGate> gates = new HashMap<>();
 
-  Gates(SimNetwork network) {
+  NodeGates(SimNetwork network) {
     this.network = network;
   }
 

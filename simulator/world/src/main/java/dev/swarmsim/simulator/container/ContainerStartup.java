@@ -16,17 +16,17 @@ import java.util.random.RandomGenerator;
  * Startup sequence of a container: validate the spec, pull the image, create, start. Each step
  * takes time and may fail; failures are reported to the agent.
  *
- * @param alarm schedules the next step
- * @param own the request for a standalone container; empty for a task's container
- * @param dice creates the container's random streams, by purpose
+ * @param timer schedules the next step
+ * @param standalone the request for a standalone container; empty for a task's container
+ * @param random creates the container's random streams, by purpose
  */
-record Startup(
-    Ground ground,
-    Alarm alarm,
+record ContainerStartup(
+    Ground host,
+    OneShotTimer timer,
     Task task,
-    Optional<ContainerPlan> own,
+    Optional<ContainerPlan> standalone,
     Behaviour behaviour,
-    Function<String, RandomGenerator> dice) {
+    Function<String, RandomGenerator> random) {
 
   /** Time to create a container once its image is available. */
   private static final long CREATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -42,59 +42,58 @@ record Startup(
    * @param made receives the new container
    */
   void create(String command, Consumer<Container> made) {
-    Optional<String> refusal = CreateChecks.refusal(task, ground.plan().nanoCpus());
-    if (refusal.isPresent()) {
-      alarm.after(ground.slowed(CREATE_NANOS), () -> refuse(refusal.get()));
+    Optional<String> error = CreateChecks.validate(task, host.plan().nanoCpus());
+    if (error.isPresent()) {
+      timer.after(host.slowed(CREATE_NANOS), () -> reject(error.get()));
       return;
     }
     String image = task.getSpec().getContainer().getImage();
     ImageStore.Pull pull =
-        ground
-            .images()
+        host.images()
             .fetch(
-                image, ground.nowNanos(), () -> ground.pull(behaviour.image(), dice.apply("pull")));
-    long wait = Math.max(0, pull.readyNanos() - ground.nowNanos());
-    alarm.after(
-        wait + ground.slowed(CREATE_NANOS),
+                image, host.nowNanos(), () -> host.pull(behaviour.image(), random.apply("pull")));
+    long wait = Math.max(0, pull.readyNanos() - host.nowNanos());
+    timer.after(
+        wait + host.slowed(CREATE_NANOS),
         () -> {
           if (pull.succeeds()) {
             make(command, made);
           } else {
-            refuse(behaviour.image().pulling().error().orElse("No such image: " + image));
+            reject(behaviour.image().pulling().error().orElse("No such image: " + image));
           }
         });
   }
 
   private void make(String command, Consumer<Container> made) {
     Behaviour.Failure failure = behaviour.creation();
-    if (failure.happens(ground.nowNanos(), dice.apply("create"))) {
-      refuse(failure.error().orElse("Error response from daemon: no space left on device"));
+    if (failure.happens(host.nowNanos(), random.apply("create"))) {
+      reject(failure.error().orElse("Error response from daemon: no space left on device"));
     } else {
       made.accept(container(command));
     }
   }
 
-  private void refuse(String reason) {
-    ground.tell(new ContainerEvent.PrepareFailed(task.getId(), reason));
+  private void reject(String reason) {
+    host.tell(new ContainerEvent.PrepareFailed(task.getId(), reason));
   }
 
   private Container container(String command) {
-    RandomGenerator digits = dice.apply("id");
+    RandomGenerator digits = random.apply("id");
     return new Container(
         "%016x%016x%016x%016x"
             .formatted(digits.nextLong(), digits.nextLong(), digits.nextLong(), digits.nextLong()),
-        own.map(ContainerPlan::name).orElseGet(() -> Templates.name(task)),
+        standalone.map(ContainerPlan::name).orElseGet(() -> Templates.name(task)),
         task,
         command,
         Container.State.CREATED,
-        ground.nowNanos(),
+        host.nowNanos(),
         0,
         0,
         0,
         Container.Health.NONE,
         HealthLog.EMPTY,
         false,
-        own,
+        standalone,
         0);
   }
 
@@ -104,13 +103,13 @@ record Startup(
    * @param started called once its process is running
    */
   void start(Runnable started) {
-    alarm.after(
-        ground.slowed(behaviour.start().draw(dice.apply("start"))),
+    timer.after(
+        host.slowed(behaviour.start().draw(random.apply("start"))),
         () -> {
           Behaviour.Failure failure = behaviour.starting();
-          if (failure.happens(ground.nowNanos(), dice.apply("start-fails"))) {
+          if (failure.happens(host.nowNanos(), random.apply("start-fails"))) {
             String reason = "starting container failed: " + failure.error().orElse(NOT_RUNNABLE);
-            ground.tell(new ContainerEvent.Failed(task.getId(), reason));
+            host.tell(new ContainerEvent.Failed(task.getId(), reason));
           } else {
             started.run();
           }

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * @param needsNanos time until it exits; {@link #NEVER} if it ignores the signal
  * @param code the exit code
  */
-record Leaving(long needsNanos, int code) {
+record StopReaction(long needsNanos, int code) {
   static final long NEVER = Long.MAX_VALUE;
 
   /** Exit code of a process terminated by SIGTERM: 128 + 15. */
@@ -24,37 +24,37 @@ record Leaving(long needsNanos, int code) {
    * @param hangs whether its process hangs
    * @param behaviour the scenario's stop settings
    * @param ageNanos time since its start
-   * @param meaning the model of its command
+   * @param commandModel the model of its command
    * @param usual draws the normal time to stop, in nanoseconds
    */
-  static Leaving of(
+  static StopReaction of(
       Container container,
       boolean hangs,
       Behaviour.Stop behaviour,
       long ageNanos,
-      ShellMeaning meaning,
+      ShellMeaning commandModel,
       LongSupplier usual) {
-    boolean still =
+    boolean unresponsive =
         hangs
             || container.state() == Container.State.PAUSED
             || (container.health() == Container.Health.UNHEALTHY && !container.isOwn());
-    if (still) {
-      return new Leaving(NEVER, 0);
+    if (unresponsive) {
+      return new StopReaction(NEVER, 0);
     }
     if (behaviour.ignored().isEmpty()) {
-      Optional<ShellMeaning.End> caught = meaning.askedToStop(ageNanos).caughtEnd();
+      Optional<ShellMeaning.End> caught = commandModel.withSigterm(ageNanos).exitAfterTrap();
       if (caught.isPresent()) {
-        return new Leaving(caught.get().afterNanos() - ageNanos, caught.get().code());
+        return new StopReaction(caught.get().afterNanos() - ageNanos, caught.get().code());
       }
     }
-    if (behaviour.ignored().orElseGet(meaning::ignoresSigterm)) {
-      return new Leaving(NEVER, 0);
+    if (behaviour.ignored().orElseGet(commandModel::ignoresSigterm)) {
+      return new StopReaction(NEVER, 0);
     }
     // Under an init process the command is not PID 1, so SIGTERM ends it even without a handler.
-    boolean dies =
+    boolean terminated =
         container.isOwn()
             && container.task().getSpec().getContainer().getInit()
-            && meaning.withoutInit().ignoresSigterm();
-    return new Leaving(usual.getAsLong(), dies ? TERMINATED : 0);
+            && commandModel.withoutInit().ignoresSigterm();
+    return new StopReaction(usual.getAsLong(), terminated ? TERMINATED : 0);
   }
 }

@@ -6,11 +6,11 @@ import java.util.Optional;
  * Tracks clock steps, which suspend the deadlines of checks. Drift does not: the deadlines allow
  * for the ±10% that a scenario may set.
  */
-final class Clocks {
+final class ClockSteps {
   private Optional<Connectivity> world = Optional.empty();
 
   /** Updates the view of the world. Every clock step causes a call. */
-  void look(Connectivity now) {
+  void update(Connectivity now) {
     world = Optional.of(now);
   }
 

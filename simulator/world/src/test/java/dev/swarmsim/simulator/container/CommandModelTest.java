@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.ShellMeaning.End;
 import dev.swarmsim.simulator.container.shell.Printed;
-import dev.swarmsim.simulator.container.shell.Surroundings;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class ShellMeaningTest {
+final class CommandModelTest {
   private static final long SECOND = 1_000_000_000L;
-  private static final Surroundings ALONE = new Surroundings("", Map.of(), Map.of(), 0);
+  private static final ProcessContext ALONE = new ProcessContext("", Map.of(), Map.of(), 0);
 
   @Test
   void sleepEndsWithZeroAfterItsTime() {

@@ -18,7 +18,7 @@ import java.util.Map;
  * <p>Demoting and promoting a manager is not a loss: it joins as a new member, and the group has
  * agreed to remove the old one.
  */
-final class Promises {
+final class DiskLosses {
   private record Write(long number, long firstIndex, long lastIndex) {}
 
   /** An inclusive range of lost log indexes. */
@@ -46,7 +46,7 @@ final class Promises {
   // Looked up only, or iterated to count: the order does not matter.
   private final Map<MemberId, Disk> disks = new HashMap<>();
 
-  Promises(SharedHistory shared) {
+  DiskLosses(SharedHistory shared) {
     this.shared = shared;
   }
 
@@ -56,7 +56,7 @@ final class Promises {
     Fingerprints found = shared.log(start.node());
     if (disk.log != null) {
       long promised = disk.promisedIndex();
-      disk.safeIndex = remembered(disk.log, found, promised);
+      disk.safeIndex = recoveredIndex(disk.log, found, promised);
       if (disk.safeIndex < promised) {
         disk.forgotten.add(new Lost(disk.safeIndex + 1, promised));
       }
@@ -69,7 +69,7 @@ final class Promises {
    * Returns the last synced index that was recovered. Entries covered by a snapshot count as
    * recovered.
    */
-  private static long remembered(Fingerprints before, Fingerprints found, long promised) {
+  private static long recoveredIndex(Fingerprints before, Fingerprints found, long promised) {
     long index = Math.min(promised, found.lastIndex());
     long known = Math.max(before.baseIndex(), found.baseIndex());
     while (index > known && before.term(index) != found.term(index)) {
@@ -102,7 +102,7 @@ final class Promises {
    * Returns whether so many disks lost an entry that two quorums need not share a member that has
    * it. The group may then lose the entry even though it was committed.
    */
-  boolean broken(long index) {
+  boolean explainsLossOf(long index) {
     long forgetful = disks.values().stream().filter(disk -> disk.forgot(index)).count();
     int voters = Math.max(1, shared.configuration().voters().size());
     int overlap = 2 * QuorumRule.MAJORITY.quorum(voters) - voters;

@@ -4,7 +4,7 @@ package dev.swarmsim.simulator.check;
  * Tracks when a leader last had no pending writes. It commits one transaction at a time, so if each
  * takes seconds, as on a lossy network, a decision may be queued for minutes.
  */
-final class Backlog {
+final class LeaderBacklog {
   private static final long NEVER = -1;
 
   private long writtenNanos = NEVER;

@@ -12,27 +12,27 @@ import java.util.Map;
  * @param startedAtNanos virtual time of the start
  * @param changes file changes by other processes since then, as far as known, oldest first
  * @param input standard input
- * @param whole whether only the supported commands exist, so that any other is "not found". If
- *     false, as for most main processes, an unsupported command runs forever
+ * @param fullySimulated whether only the supported commands exist, so that any other is "not
+ *     found". If false, as for most main processes, an unsupported command runs forever
  */
-public record Surroundings(
+public record ProcessContext(
     String host,
     Map<String, String> variables,
     Map<String, String> files,
     long startedAtNanos,
     List<FileChange> changes,
-    Input input,
-    boolean whole) {
+    StandardInput input,
+    boolean fullySimulated) {
 
-  public Surroundings {
+  public ProcessContext {
     variables = Map.copyOf(variables);
     files = Map.copyOf(files);
     changes = List.copyOf(changes);
   }
 
   /** Creates the context of a main process without input or concurrent file changes. */
-  public Surroundings(
+  public ProcessContext(
       String host, Map<String, String> variables, Map<String, String> files, long startedAtNanos) {
-    this(host, variables, files, startedAtNanos, List.of(), Input.NONE, false);
+    this(host, variables, files, startedAtNanos, List.of(), StandardInput.NONE, false);
   }
 }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Collects a script's output in chunks, one per write. */
-final class Outputs {
-  private static final int WAYS = 2;
+final class ShellOutput {
+  private static final int STREAMS = 2;
 
   private final Shell shell;
   private final Deque<Printed> pieces = new ArrayDeque<>();
   private long printed;
-  private Optional<StringBuilder> caught = Optional.empty();
+  private Optional<StringBuilder> capture = Optional.empty();
 
-  Outputs(Shell shell) {
+  ShellOutput(Shell shell) {
     this.shell = shell;
   }
 
@@ -35,9 +35,9 @@ final class Outputs {
       }
       line.append(piece.text(), from, piece.text().length());
     }
-    for (int way = 0; way < WAYS; way++) {
-      if (!open[way].isEmpty()) {
-        lines.add(new Printed(shell.nanos(), open[way].toString(), way == 1));
+    for (int stream = 0; stream < STREAMS; stream++) {
+      if (!open[stream].isEmpty()) {
+        lines.add(new Printed(shell.nanos(), open[stream].toString(), stream == 1));
       }
     }
     return lines;
@@ -55,21 +55,21 @@ final class Outputs {
   }
 
   /** Captures standard output while an action runs; empty if the action does not finish. */
-  Optional<String> caught(BooleanSupplier ends) {
-    Optional<StringBuilder> outside = caught;
+  Optional<String> capture(BooleanSupplier ends) {
+    Optional<StringBuilder> outside = capture;
     var text = new StringBuilder();
-    caught = Optional.of(text);
+    capture = Optional.of(text);
     boolean ended = ends.getAsBoolean();
-    caught = outside;
+    capture = outside;
     return ended ? Optional.of(text.toString()) : Optional.empty();
   }
 
   /** Writes text to standard output, standard error or a file. */
-  void print(String text, Output.Kind kind, String file) {
+  void print(String text, OutputTarget.Kind kind, String file) {
     switch (kind) {
       case STDOUT -> {
-        if (caught.isPresent()) {
-          caught.get().append(text);
+        if (capture.isPresent()) {
+          capture.get().append(text);
         } else {
           show(text, false);
         }
@@ -92,7 +92,7 @@ final class Outputs {
     }
     pieces.add(new Printed(shell.nanos(), text, error));
     printed++;
-    if (pieces.size() > Shell.MOST_LINES) {
+    if (pieces.size() > Shell.MAX_CHUNKS) {
       pieces.removeFirst();
     }
   }

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Syntax tree node for one shell command. */
-sealed interface Command {
+sealed interface ShellCommand {
   /** Assignments, a command's words, or both. */
-  record Simple(List<Assignment> assignments, List<Word> words, Output output) implements Command {
+  record Simple(List<Assignment> assignments, List<Word> words, OutputTarget output)
+      implements ShellCommand {
     public Simple {
       assignments = List.copyOf(assignments);
       words = List.copyOf(words);
@@ -21,17 +22,17 @@ sealed interface Command {
    *
    * @param until whether a true condition ends the loop
    */
-  record Loop(Script condition, boolean until, Script body) implements Command {}
+  record Loop(Script condition, boolean until, Script body) implements ShellCommand {}
 
   /** {@code for NAME in WORDS}. */
-  record Each(String name, List<Word> words, Script body) implements Command {
+  record Each(String name, List<Word> words, Script body) implements ShellCommand {
     public Each {
       words = List.copyOf(words);
     }
   }
 
   /** {@code if}, with its {@code elif}s, and {@code else} if there is one. */
-  record Choice(List<Branch> branches, Optional<Script> otherwise) implements Command {
+  record Choice(List<Branch> branches, Optional<Script> otherwise) implements ShellCommand {
     public Choice {
       branches = List.copyOf(branches);
     }
@@ -43,7 +44,7 @@ sealed interface Command {
   /**
    * Commands in braces or parentheses.
    *
-   * @param apart whether this is a subshell, in which {@code exit} ends only the group
+   * @param subshell whether this is a subshell, in which {@code exit} ends only the group
    */
-  record Group(Script script, boolean apart) implements Command {}
+  record Group(Script script, boolean subshell) implements ShellCommand {}
 }

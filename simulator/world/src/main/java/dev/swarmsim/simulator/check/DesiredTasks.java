@@ -15,12 +15,12 @@ import java.util.TreeSet;
  * Index of each service's desired tasks by place, updated on every commit. A place is a slot or,
  * for global services and global jobs, a node.
  */
-final class Places {
-  private final TreeMap<String, Book> books = new TreeMap<>();
+final class DesiredTasks {
+  private final TreeMap<String, ServiceTasks> services = new TreeMap<>();
   private boolean begun;
 
   /** The desired tasks of one service. */
-  private record Book(boolean perNode, SortedMap<String, SortedSet<String>> wanted) {
+  private record ServiceTasks(boolean perNode, SortedMap<String, SortedSet<String>> desired) {
     String place(Task task) {
       return perNode ? "node " + task.getNodeId() : "slot " + task.getSlot();
     }
@@ -35,7 +35,7 @@ final class Places {
    *
    * @return the ids of the services whose tasks or specs changed
    */
-  SortedSet<String> take(StoreCommit commit) {
+  SortedSet<String> apply(StoreCommit commit) {
     var changed = new TreeSet<String>();
     if (!begun) {
       begun = true;
@@ -58,8 +58,8 @@ final class Places {
 
   /** Returns the sorted ids of a service's desired tasks by place, without finished job tasks. */
   SortedMap<String, SortedSet<String>> of(String serviceId) {
-    Book book = books.get(serviceId);
-    return book == null ? new TreeMap<>() : Collections.unmodifiableSortedMap(book.wanted);
+    ServiceTasks tasks = services.get(serviceId);
+    return tasks == null ? new TreeMap<>() : Collections.unmodifiableSortedMap(tasks.desired);
   }
 
   private void service(StoreEvent<Service> change, SortedSet<String> changed) {
@@ -67,27 +67,28 @@ final class Places {
       changed.add(change.object().getId());
     } else {
       changed.remove(change.object().getId());
-      books.remove(change.object().getId());
+      services.remove(change.object().getId());
     }
   }
 
   private void put(StoreCommit commit, Task task) {
     boolean counts =
-        StoreCheck.isWanted(task) && !(task.hasJobIteration() && StoreCheck.hasEnded(task));
+        StoreCheck.isDesired(task) && !(task.hasJobIteration() && StoreCheck.hasEnded(task));
     Optional<Service> service = commit.store().get(ObjectKind.SERVICE, task.getServiceId());
     if (counts && service.isPresent()) {
-      Book book =
-          books.computeIfAbsent(
-              task.getServiceId(), id -> new Book(isPerNode(service.get()), new TreeMap<>()));
-      book.wanted.computeIfAbsent(book.place(task), place -> new TreeSet<>()).add(task.getId());
+      ServiceTasks tasks =
+          services.computeIfAbsent(
+              task.getServiceId(),
+              id -> new ServiceTasks(isPerNode(service.get()), new TreeMap<>()));
+      tasks.desired.computeIfAbsent(tasks.place(task), place -> new TreeSet<>()).add(task.getId());
     }
   }
 
   private void remove(Task task) {
-    Book book = books.get(task.getServiceId());
-    if (book != null) {
-      book.wanted.computeIfPresent(
-          book.place(task),
+    ServiceTasks tasks = services.get(task.getServiceId());
+    if (tasks != null) {
+      tasks.desired.computeIfPresent(
+          tasks.place(task),
           (place, ids) -> {
             ids.remove(task.getId());
             return ids.isEmpty() ? null : ids;

@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.container.shell;
 import dev.swarmsim.simulator.phrase.Phrase;
 
 /** Thrown when a script ends inside a quote or an incomplete command. */
-final class UnfinishedException extends IllegalArgumentException {
+final class IncompleteScriptException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  UnfinishedException(String text) {
+  IncompleteScriptException(String text) {
     super(Phrase.SHELL_END.with(text.strip()));
   }
 }

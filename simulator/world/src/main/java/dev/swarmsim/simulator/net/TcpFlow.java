@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
  * One direction of a TCP connection, which delivers flushes in order and stalls them during a
  * partition. A slow link delays them. Nothing is lost from the middle of the stream.
  */
-final class Flow {
+final class TcpFlow {
   /** TCP control segments, which have no payload. */
   private enum Mark {
     /** The last step of the dialler's handshake. */
@@ -26,7 +26,7 @@ final class Flow {
   private final ArrayDeque<Object> stalled = new ArrayDeque<>();
   private long lastArrivalNanos;
 
-  Flow(
+  TcpFlow(
       SimNetwork network,
       SimConnection connection,
       Link link,
@@ -115,11 +115,11 @@ final class Flow {
       }
     } else if (connection.receives(towardsAcceptor)) {
       link.delivered++;
-      network.tellDelivered(link, payload);
+      network.notifyDelivered(link, payload);
       connection.deliver(towardsAcceptor, payload);
     } else {
       lose(payload);
-      connection.answerWithReset(towardsAcceptor);
+      connection.replyWithReset(towardsAcceptor);
     }
   }
 

@@ -8,11 +8,11 @@ import java.util.List;
  * @param terminal whether it comes from a terminal, on which a shell prints prompts
  * @param pieces input events, oldest first
  */
-public record Input(boolean terminal, List<Piece> pieces) {
+public record StandardInput(boolean terminal, List<Piece> pieces) {
   /** Empty, closed input. */
-  public static final Input NONE = new Input(false, List.of(new End(0)));
+  public static final StandardInput NONE = new StandardInput(false, List.of(new End(0)));
 
-  public Input {
+  public StandardInput {
     pieces = List.copyOf(pieces);
   }
 
@@ -24,8 +24,8 @@ public record Input(boolean terminal, List<Piece> pieces) {
   /**
    * Returns a copy with times relative to {@code nanos}. Earlier input is available immediately.
    */
-  public Input since(long nanos) {
-    return new Input(
+  public StandardInput since(long nanos) {
+    return new StandardInput(
         terminal,
         pieces.stream()
             .<Piece>map(

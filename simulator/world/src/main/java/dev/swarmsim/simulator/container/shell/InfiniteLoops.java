@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Detects infinite loops without evaluating them. */
-final class Endless {
+final class InfiniteLoops {
   private static final List<String> TRUE = List.of(":", "true");
   private static final List<String> WAYS_OUT = List.of("break", "exit", "exec", "set");
 
-  private Endless() {}
+  private InfiniteLoops() {}
 
   /** Returns whether the condition is always true and the body cannot leave the loop. */
-  static boolean is(Command.Loop loop) {
+  static boolean is(ShellCommand.Loop loop) {
     List<Script.Step> condition = loop.condition().steps();
     return !loop.until()
         && condition.size() == 1
@@ -24,24 +24,24 @@ final class Endless {
     return script.steps().stream().allMatch(step -> staysIn(step.command()));
   }
 
-  private static boolean staysIn(Command command) {
+  private static boolean staysIn(ShellCommand command) {
     return switch (command) {
-      case Command.Simple simple ->
+      case ShellCommand.Simple simple ->
           simple.words().isEmpty()
               || firstWord(simple).filter(word -> !WAYS_OUT.contains(word)).isPresent();
-      case Command.Loop loop -> staysIn(loop.condition()) && staysIn(loop.body());
-      case Command.Each each -> staysIn(each.body());
-      case Command.Choice choice ->
+      case ShellCommand.Loop loop -> staysIn(loop.condition()) && staysIn(loop.body());
+      case ShellCommand.Each each -> staysIn(each.body());
+      case ShellCommand.Choice choice ->
           choice.branches().stream()
                   .allMatch(branch -> staysIn(branch.condition()) && staysIn(branch.then()))
-              && choice.otherwise().map(Endless::staysIn).orElse(true);
-      case Command.Group group -> staysIn(group.script());
+              && choice.otherwise().map(InfiniteLoops::staysIn).orElse(true);
+      case ShellCommand.Group group -> staysIn(group.script());
     };
   }
 
   /** Returns the command's name if it is a literal. */
-  private static Optional<String> firstWord(Command command) {
-    if (command instanceof Command.Simple simple
+  private static Optional<String> firstWord(ShellCommand command) {
+    if (command instanceof ShellCommand.Simple simple
         && !simple.words().isEmpty()
         && simple.words().getFirst().parts().size() == 1
         && simple.words().getFirst().parts().getFirst() instanceof Word.Literal literal) {

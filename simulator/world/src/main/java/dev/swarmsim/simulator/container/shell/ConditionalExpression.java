@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Evaluates {@code test} and {@code [ … ]}. */
-final class Comparison {
-  private Comparison() {}
+final class ConditionalExpression {
+  private ConditionalExpression() {}
 
   /**
    * Returns whether the expression is true.

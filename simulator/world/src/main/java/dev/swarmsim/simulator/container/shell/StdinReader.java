@@ -5,18 +5,18 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Reads a process's standard input, and runs the prompt loop of an interactive shell. */
-final class Typed {
+final class StdinReader {
   private static final String PROMPT = "/ # ";
-  private static final String GOES_ON = "> ";
+  private static final String CONTINUATION_PROMPT = "> ";
 
   private final Shell shell;
-  private final Input input;
+  private final StandardInput input;
   private int read;
 
   /** Index of the next Ctrl-C, or the number of input events if there is none. Computed lazily. */
   private int interrupt = -1;
 
-  Typed(Shell shell, Input input) {
+  StdinReader(Shell shell, StandardInput input) {
     this.shell = shell;
     this.input = input;
   }
@@ -25,10 +25,11 @@ final class Typed {
    * Returns the time of the next Ctrl-C up to {@code goalNanos}, and discards the input before it.
    */
   OptionalLong interruptedBefore(long goalNanos) {
-    List<Input.Piece> pieces = input.pieces();
+    List<StandardInput.Piece> pieces = input.pieces();
     if (interrupt < read) {
       interrupt = read;
-      while (interrupt < pieces.size() && !(pieces.get(interrupt) instanceof Input.Interrupt)) {
+      while (interrupt < pieces.size()
+          && !(pieces.get(interrupt) instanceof StandardInput.Interrupt)) {
         interrupt++;
       }
     }
@@ -40,31 +41,31 @@ final class Typed {
   }
 
   /** Reads a line. The status is 0, or 1 at end of input. */
-  Flow line(Consumer<String> taken) {
+  ControlFlow line(Consumer<String> taken) {
     if (read == input.pieces().size()) {
       return shell.waitUntil(Long.MAX_VALUE);
     }
-    Input.Piece next = input.pieces().get(read);
-    Flow waited = shell.waitUntil(next.afterNanos());
-    if (waited != Flow.ON) {
+    StandardInput.Piece next = input.pieces().get(read);
+    ControlFlow waited = shell.waitUntil(next.afterNanos());
+    if (waited != ControlFlow.NEXT) {
       return waited;
     }
     return switch (next) {
-      case Input.Line(long afterNanos, String text) -> {
+      case StandardInput.Line(long afterNanos, String text) -> {
         read++;
         taken.accept(text);
         yield shell.ended(0);
       }
-      case Input.End end -> shell.ended(1);
-      case Input.Interrupt interrupt -> Flow.INTERRUPTED;
+      case StandardInput.End end -> shell.ended(1);
+      case StandardInput.Interrupt interrupt -> ControlFlow.INTERRUPTED;
     };
   }
 
   /** Reads all lines. The status is 0. */
-  Flow each(Consumer<String> taken) {
+  ControlFlow each(Consumer<String> taken) {
     while (true) {
-      Flow flow = line(taken);
-      if (flow != Flow.ON) {
+      ControlFlow flow = line(taken);
+      if (flow != ControlFlow.NEXT) {
         return flow;
       }
       if (shell.status() != 0) {
@@ -74,23 +75,23 @@ final class Typed {
   }
 
   /** Reads and runs commands. An incomplete command continues on the next line. */
-  Flow commands() {
+  ControlFlow commands() {
     var text = new StringBuilder();
     int status = shell.status();
     while (true) {
-      prompt(text.isEmpty() ? PROMPT : GOES_ON);
-      Flow flow = line(line -> text.append(line).append('\n'));
-      boolean over = flow == Flow.ON && shell.status() != 0;
+      prompt(text.isEmpty() ? PROMPT : CONTINUATION_PROMPT);
+      ControlFlow flow = line(line -> text.append(line).append('\n'));
+      boolean over = flow == ControlFlow.NEXT && shell.status() != 0;
       shell.ended(status);
-      if (flow == Flow.INTERRUPTED) {
+      if (flow == ControlFlow.INTERRUPTED) {
         text.setLength(0);
         continue;
       }
-      if (flow != Flow.ON) {
+      if (flow != ControlFlow.NEXT) {
         return flow;
       }
       if (over && text.isEmpty()) {
-        return Flow.ON;
+        return ControlFlow.NEXT;
       }
       if (!over && !finished(text.toString())) {
         continue;
@@ -98,10 +99,10 @@ final class Typed {
       flow = run(text.toString());
       text.setLength(0);
       status = shell.status();
-      if (flow == Flow.EXIT || over) {
-        return Flow.ON;
+      if (flow == ControlFlow.EXIT || over) {
+        return ControlFlow.NEXT;
       }
-      if (!flow.goesOn()) {
+      if (!flow.finished()) {
         return flow;
       }
     }
@@ -109,7 +110,7 @@ final class Typed {
 
   private void prompt(String text) {
     if (input.terminal()) {
-      shell.outputs().print(text, Output.Kind.STDERR, "");
+      shell.outputs().print(text, OutputTarget.Kind.STDERR, "");
     }
   }
 
@@ -117,18 +118,18 @@ final class Typed {
     try {
       ShellReader.read(text);
       return true;
-    } catch (UnfinishedException more) {
+    } catch (IncompleteScriptException more) {
       return false;
     } catch (IllegalArgumentException never) {
       return true;
     }
   }
 
-  private Flow run(String text) {
+  private ControlFlow run(String text) {
     try {
       return shell.run(ShellReader.read(text));
     } catch (IllegalArgumentException malformed) {
-      return shell.refused(malformed.getMessage(), Shell.MISUSED);
+      return shell.reject(malformed.getMessage(), Shell.USAGE_ERROR);
     }
   }
 }

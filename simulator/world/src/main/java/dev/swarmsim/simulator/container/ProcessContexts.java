@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.container.shell.FileChange;
-import dev.swarmsim.simulator.container.shell.Input;
-import dev.swarmsim.simulator.container.shell.Surroundings;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Builds the host name, environment variables and files that a container's processes see. */
-final class Interior {
+final class ProcessContexts {
   private static final int SHORT_ID = 12;
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  private Interior() {}
+  private ProcessContexts() {}
 
   /**
    * Returns the context of the main process.
@@ -24,23 +24,23 @@ final class Interior {
    * @param files files in addition to the standard ones
    * @param changes file changes by other processes
    * @param input its standard input
-   * @param whole whether it is an interactive shell, in which unsupported commands fail
+   * @param fullySimulated whether it is an interactive shell, in which unsupported commands fail
    */
-  static Surroundings of(
+  static ProcessContext of(
       Container container,
       Map<String, String> files,
       List<FileChange> changes,
-      Input input,
-      boolean whole) {
+      StandardInput input,
+      boolean fullySimulated) {
     ContainerSpec spec = container.task().getSpec().getContainer();
-    return new Surroundings(
+    return new ProcessContext(
         host(container),
         variables(container, spec.getEnvList()),
         files(container, files),
         container.startedAtNanos(),
         changes,
         input,
-        whole);
+        fullySimulated);
   }
 
   /** Returns the standard files of a container merged with {@code more}. */
@@ -51,22 +51,22 @@ final class Interior {
   }
 
   /** Returns the context of a {@code docker exec} process. */
-  static Surroundings entered(
+  static ProcessContext ofExec(
       Container container,
       List<String> environment,
       Map<String, String> files,
       long startedAtNanos,
       List<FileChange> changes,
-      Input input) {
+      StandardInput input) {
     var all = new ArrayList<>(container.task().getSpec().getContainer().getEnvList());
     all.addAll(environment);
-    return new Surroundings(
+    return new ProcessContext(
         host(container), variables(container, all), files, startedAtNanos, changes, input, true);
   }
 
   private static String host(Container container) {
-    String wished = container.task().getSpec().getContainer().getHostname();
-    return wished.isEmpty() ? container.id().substring(0, SHORT_ID) : wished;
+    String configured = container.task().getSpec().getContainer().getHostname();
+    return configured.isEmpty() ? container.id().substring(0, SHORT_ID) : configured;
   }
 
   private static Map<String, String> variables(Container container, List<String> environment) {

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** A machine with two processors and 1 GiB that remembers what it was told, and when. */
-final class TestGround implements Ground {
+final class TestContainerHost implements Ground {
   private final EventQueue queue = new EventQueue();
   private final RandomStreams streams = new RandomStreams(7);
   private final ImageStore images = new ImageStore();

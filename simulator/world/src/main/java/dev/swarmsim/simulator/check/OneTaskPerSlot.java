@@ -11,22 +11,22 @@ import java.util.function.Consumer;
  * ever used start-first updates are exempt: those overlap two tasks by design, and a failed update
  * may leave both.
  */
-final class OneTaskPerPlace extends StoreCheck {
-  private final Places places = new Places();
+final class OneTaskPerSlot extends StoreCheck {
+  private final DesiredTasks places = new DesiredTasks();
   private final TreeSet<String> excepted = new TreeSet<>();
 
-  OneTaskPerPlace(SharedHistory shared, Consumer<Violation> breaches) {
-    super("one-task-per-slot", breaches);
+  OneTaskPerSlot(SharedHistory shared, Consumer<Violation> violations) {
+    super("one-task-per-slot", violations);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    for (String serviceId : places.take(commit)) {
-      commit.store().get(ObjectKind.SERVICE, serviceId).ifPresent(found -> look(commit, found));
+    for (String serviceId : places.apply(commit)) {
+      commit.store().get(ObjectKind.SERVICE, serviceId).ifPresent(found -> check(commit, found));
     }
   }
 
-  private void look(StoreCommit commit, Service service) {
+  private void check(StoreCommit commit, Service service) {
     if (startsFirst(service)) {
       excepted.add(service.getId());
     }
@@ -38,7 +38,7 @@ final class OneTaskPerPlace extends StoreCheck {
         .forEach(
             (place, ids) -> {
               if (ids.size() > 1) {
-                breach(
+                report(
                     commit,
                     "service %s wants %d tasks in %s: %s"
                         .formatted(
