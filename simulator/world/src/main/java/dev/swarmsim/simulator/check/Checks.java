@@ -37,7 +37,7 @@ public final class Checks {
               LogMatching::new),
           new Kind(
               "leader-completeness",
-              "what a term committed is in the log of every later leader (Raft: leader"
+              "a committed entry is in the log of every later leader (Raft: leader"
                   + " completeness)",
               LeaderCompleteness::new),
           new Kind(
@@ -50,23 +50,20 @@ public final class Checks {
               CommittedOnMajority::new),
           new Kind(
               "monotonic-state",
-              "a manager's term, commit index and applied index never go back",
+              "a manager's term, commit index and applied index never decrease",
               MonotonicState::new),
-          new Kind(
-              "raft-steps",
-              "each step of a manager is one that Raft's rules allow",
-              RaftSteps::new),
+          new Kind("raft-steps", "every step of a manager follows Raft's rules", RaftSteps::new),
           new Kind(
               "writable-iff-quorum",
               "the swarm can be written to if and only if N/2+1 managers are up and connected",
               WritableIffQuorum::new),
           new Kind(
               "acknowledged-writes-last",
-              "what an Engine said is done stays done, across crashes and elections",
+              "acknowledged writes survive crashes and elections",
               AcknowledgedWritesLast::new),
           new Kind(
               "applied-once",
-              "what was asked for and acknowledged happened once, however often it was asked",
+              "an acknowledged request is applied exactly once, even if it was retried",
               AppliedOnce::new),
           new Kind(
               "task-lifecycle",
@@ -74,20 +71,20 @@ public final class Checks {
               TaskLifecycle::new),
           new Kind(
               "task-transitions",
-              "a task's observed state changes only as the task model allows, and what is assigned"
+              "a task's observed state changes only as the task model allows, and an assigned task"
                   + " has a node",
               TaskTransitions::new),
           new Kind(
               "tasks-have-services",
-              "a task is made for a service that exists",
+              "tasks are only created for existing services",
               TasksHaveServices::new),
           new Kind(
               "one-task-per-slot",
-              "no slot, and no node of a global service, is wanted to have two tasks",
+              "a slot, or a node of a global service, has at most one desired task",
               OneTaskPerSlot::new),
           new Kind(
               "services-are-whole",
-              "no service is without one of its tasks, or has one too many, for a minute",
+              "no service has too few or too many desired tasks for more than a minute",
               ServicesAreWhole::new),
           new Kind(
               "no-overcommit",
@@ -95,7 +92,7 @@ public final class Checks {
               NoOvercommit::new),
           new Kind(
               "unique-ports",
-              "a host port is taken once per node, an ingress port once in the swarm",
+              "a host port is unique on its node, an ingress port in the swarm",
               UniquePorts::new),
           new Kind(
               "unique-addresses",
@@ -107,7 +104,7 @@ public final class Checks {
               HistoryLimit::new),
           new Kind(
               "agents-in-session",
-              "a node is taken for dead only after its grace, and heard only in its latest session",
+              "a node is marked down only after its heartbeat timeout; stale sessions are rejected",
               AgentsInSession::new));
 
   private static final class Group {
@@ -248,6 +245,12 @@ public final class Checks {
     var group = new Group();
     for (Kind kind : kinds) {
       Check check = kind.factory().make(group.history, violations);
+      // Violations are filtered by name, so a mismatch would silently discard them.
+      if (!check.name().equals(kind.name())) {
+        throw new IllegalStateException(
+            "check \"%s\" is registered as \"%s\" in Checks.ALL; use the same name in both"
+                .formatted(check.name(), kind.name()));
+      }
       group.checks.add(check);
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);
