@@ -167,7 +167,7 @@ final class AcknowledgedWritesLast implements StepCheck {
                     lost(
                         commit.timeNanos(),
                         object.lastIndex(),
-                        "%s was acknowledged, but %s has taken office and %s"
+                        "%s was acknowledged, but the new leader %s has a store that %s"
                             .formatted(object.acknowledged(), commit.node(), lack)));
       }
     }
@@ -193,7 +193,7 @@ final class AcknowledgedWritesLast implements StepCheck {
           new Violation(
               name(),
               call.answeredNanos(),
-              "%s was acknowledged by %s, but no committed entry did it"
+              "%s was acknowledged by %s, but is in no committed entry"
                   .formatted(what, call.node())));
       return;
     }

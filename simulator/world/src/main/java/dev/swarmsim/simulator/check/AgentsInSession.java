@@ -90,14 +90,14 @@ final class AgentsInSession extends StoreCheck {
     if (!reply.getSessionId().equals(session.id)) {
       report(
           talk.timeNanos(),
-          "%s took a heartbeat of node %s in session %s; %s"
+          "%s accepted a heartbeat from node %s in session %s; %s"
               .formatted(
                   talk.leader(),
                   talk.nodeId(),
                   reply.getSessionId(),
                   session.id.isEmpty()
-                      ? "it has opened none for it"
-                      : "the one it opened last is " + session.id));
+                      ? "it never opened a session for that node"
+                      : "the latest session of that node is " + session.id));
     }
     session.lastContact = talk;
     session.periodNanos = reply.getPeriod();
@@ -134,7 +134,7 @@ final class AgentsInSession extends StoreCheck {
     if (silence < needed) {
       report(
           commit,
-          "%s takes node %s for dead, of which it heard %d ms ago; it has to wait for %d ms at least"
+          "%s marked node %s down %d ms after its last message; the timeout is at least %d ms"
               .formatted(
                   leaderTerm.leader,
                   node.getId(),

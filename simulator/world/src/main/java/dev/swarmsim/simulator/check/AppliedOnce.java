@@ -64,9 +64,7 @@ final class AppliedOnce extends StoreCheck {
                 .formatted(is, kind, id, was));
       }
     } else if (removed.contains(new ObjectId(kind, id))) {
-      report(
-          commit,
-          "%s %s is created, though it was there before and was removed".formatted(kind, id));
+      report(commit, "%s %s is created with the id of a removed object".formatted(kind, id));
     }
     if (NAMED.contains(kind)) {
       before.ifPresent(object -> names.remove(name(kind, object), id));

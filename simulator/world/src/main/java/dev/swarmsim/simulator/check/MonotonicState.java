@@ -49,7 +49,7 @@ final class MonotonicState implements StepCheck {
           new Violation(
               name(),
               step.timeNanos(),
-              "%s applied entry %d but knows only %d to be committed"
+              "%s applied entry %d although only entries up to %d are committed"
                   .formatted(step.node(), last.applied, last.commit)));
     }
   }

@@ -40,7 +40,7 @@ final class OneTaskPerSlot extends StoreCheck {
               if (ids.size() > 1) {
                 report(
                     commit,
-                    "service %s wants %d tasks in %s: %s"
+                    "service %s has %d competing desired tasks in %s: %s"
                         .formatted(
                             service.getSpec().getAnnotations().getName(),
                             ids.size(),

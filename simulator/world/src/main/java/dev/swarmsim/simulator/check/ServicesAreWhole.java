@@ -167,10 +167,10 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
       StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> desired) {
     long replicas = service.getSpec().getReplicated().getReplicas();
     if (desired.size() < replicas) {
-      return List.of(" wants tasks in fewer slots than it has replicas");
+      return List.of(" has had fewer active slots than replicas");
     }
     if (desired.size() > replicas) {
-      return List.of(" wants tasks in more slots than it has replicas");
+      return List.of(" has had more active slots than replicas");
     }
     return onLostNodes(commit, desired);
   }
@@ -198,7 +198,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   private static String onLostNode(Node node) {
-    return " wants a task on node " + node.getId() + ", which is down or drained";
+    return " has had a desired task on node " + node.getId() + ", which is down or drained";
   }
 
   private static List<String> onWrongNodes(
@@ -214,7 +214,8 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
               && Constraint.allMatch(constraints, node);
       boolean has = desired.containsKey("node " + node.getId());
       if (suits && !has) {
-        wrong.add(" wants no task on node " + node.getId() + ", which suits it");
+        wrong.add(
+            " has had no desired task on node " + node.getId() + ", which is eligible for it,");
       }
       if (lost && has) {
         wrong.add(onLostNode(node));

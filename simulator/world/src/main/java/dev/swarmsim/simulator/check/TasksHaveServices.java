@@ -26,7 +26,7 @@ final class TasksHaveServices extends StoreCheck {
         !task.getServiceId().isEmpty()
             && commit.store().get(ObjectKind.SERVICE, task.getServiceId()).isEmpty();
     if (orphan) {
-      report(commit, describe(task) + " was made for a service that is gone");
+      report(commit, describe(task) + " was created for a service that does not exist");
     }
   }
 }

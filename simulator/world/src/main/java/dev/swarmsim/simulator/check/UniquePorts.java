@@ -54,7 +54,7 @@ final class UniquePorts extends StoreCheck {
           if (own.contains(port)) {
             report(
                 commit,
-                "%s was given a node where task %s has host port %s"
+                "%s was assigned to a node where task %s already uses host port %s"
                     .formatted(describe(task), other.getId(), port));
           }
         }

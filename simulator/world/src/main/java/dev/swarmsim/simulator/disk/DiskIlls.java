@@ -29,7 +29,7 @@ public final class DiskIlls {
   /** Sets the slowdown factor of the whole machine; 1 is normal. */
   void machineSlowness(double factor) {
     if (!(factor >= 0)) {
-      throw new IllegalArgumentException("a disk is slowed by 0 or more, not by " + factor);
+      throw new IllegalArgumentException("the slowdown factor must be 0 or more, not " + factor);
     }
     machineSlowness = factor;
     notifyIfRecovered();

@@ -15,7 +15,7 @@ public record Latency(long minNanos, long meanNanos) {
   public Latency {
     if (minNanos < 0 || meanNanos < 0) {
       throw new IllegalArgumentException(
-          "latencies are 0 ns or more, not " + minNanos + " and " + meanNanos);
+          "latencies must be 0 ns or more, not " + minNanos + " and " + meanNanos);
     }
   }
 

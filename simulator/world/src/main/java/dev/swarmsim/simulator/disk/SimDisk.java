@@ -192,12 +192,12 @@ public final class SimDisk implements Disk {
 
   /** Returns how many bytes of one file a crash would lose now. */
   public long unsyncedBytes(String path) {
-    return file("look at", path).unsynced().bytes();
+    return file("inspect", path).unsynced().bytes();
   }
 
   /** Returns a file's length for inspection, unaffected by disk faults. */
   public long bytes(String path) {
-    return file("look at", path).length();
+    return file("inspect", path).length();
   }
 
   @Override

@@ -31,19 +31,19 @@ public final class PageText {
   }
 
   private void head() {
-    String role = page.swarm().map(NodePage.Membership::role).orElse("in no swarm");
+    String role = page.swarm().map(NodePage.Membership::role).orElse("not in a swarm");
     lines.add(
         "%s at %s: %s, %s"
             .formatted(page.node(), Times.clock(page.timeNanos()), page.machine(), role));
     page.swarm()
         .ifPresent(
             swarm -> {
-              fact("node", swarm.nodeId() + (swarm.locked() ? ", waits to be unlocked" : ""));
+              fact("node", swarm.nodeId() + (swarm.locked() ? ", locked" : ""));
               fact("managers", String.join(" ", swarm.managers()));
             });
-    long wrong = page.clockOffsetNanos();
-    if (wrong != 0) {
-      fact("clock", Durations.format(Math.abs(wrong)) + (wrong > 0 ? " fast" : " slow"));
+    long offset = page.clockOffsetNanos();
+    if (offset != 0) {
+      fact("clock", Durations.format(Math.abs(offset)) + (offset > 0 ? " fast" : " slow"));
     }
   }
 
@@ -57,7 +57,7 @@ public final class PageText {
     RaftPage.LogPage log = raft.log();
     fact(
         "log",
-        "%d..%d, last of term %d, durable %d, committed %d, applied %d%s"
+        "%d..%d, last term %d, durable %d, committed %d, applied %d%s"
             .formatted(
                 log.first(),
                 log.last(),
@@ -66,15 +66,17 @@ public final class PageText {
                 log.commit(),
                 log.applied(),
                 log.snapshot() == 0 ? "" : ", snapshot " + log.snapshot()));
-    fact("group", raft.group() + ", votes: " + String.join(" ", raft.voters()));
+    fact("group", raft.group() + ", voters: " + String.join(" ", raft.voters()));
     if (!raft.learners().isEmpty()) {
       fact("learners", String.join(" ", raft.learners()));
     }
-    fact("wakes", raft.wakesNanos() == Long.MAX_VALUE ? "never" : Times.clock(raft.wakesNanos()));
+    fact(
+        "next timer",
+        raft.wakesNanos() == Long.MAX_VALUE ? "never" : Times.clock(raft.wakesNanos()));
     for (RaftPage.FollowerPage other : raft.followers()) {
       fact(
           "to " + other.member(),
-          "%s, match %d, next %d, %d unanswered, heard at %s"
+          "%s, match %d, next %d, %d in flight, last contact %s"
               .formatted(
                   other.sending(),
                   other.match(),
@@ -88,7 +90,7 @@ public final class PageText {
   }
 
   private static String named(String member) {
-    return member.isEmpty() ? "nobody" : member;
+    return member.isEmpty() ? "none" : member;
   }
 
   private void store(StorePage store) {
@@ -116,7 +118,7 @@ public final class PageText {
   private void disk(DiskPage disk) {
     lines.add("disk");
     fact(
-        "all",
+        "total",
         String.format(
             Locale.ROOT,
             "%,d bytes, %,d not synced, %,d syncs",

@@ -10,7 +10,8 @@ package dev.swarmsim.simulator.net;
 public record DatagramModel(double loss, double duplicate, boolean reorder) {
   public DatagramModel {
     if (!(loss >= 0 && loss <= 1 && duplicate >= 0 && duplicate <= 1)) {
-      throw new IllegalArgumentException("chances are from 0 to 1: " + loss + ", " + duplicate);
+      throw new IllegalArgumentException(
+          "probabilities must be from 0 to 1: " + loss + ", " + duplicate);
     }
   }
 }

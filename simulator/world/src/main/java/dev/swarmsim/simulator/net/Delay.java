@@ -15,7 +15,7 @@ public record Delay(long minNanos, long meanExtraNanos) implements LinkDelay {
   public Delay {
     if (minNanos < 0 || meanExtraNanos < 0) {
       throw new IllegalArgumentException(
-          "a delay is not negative: at least %d ns, mean extra %d ns"
+          "a delay must not be negative: minimum %d ns, mean extra %d ns"
               .formatted(minNanos, meanExtraNanos));
     }
   }

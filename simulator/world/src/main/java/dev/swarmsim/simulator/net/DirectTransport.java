@@ -40,7 +40,7 @@ final class DirectTransport<M> implements Transport<M> {
 
   void listen() {
     if (!closed && !network.listen(address, server)) {
-      throw new IllegalStateException("cannot listen on " + address + ": the port is taken");
+      throw new IllegalStateException("cannot listen on " + address + ": address already in use");
     }
   }
 

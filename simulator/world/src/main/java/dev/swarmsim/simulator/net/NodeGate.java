@@ -178,7 +178,7 @@ public final class NodeGate {
       if (failure != null) {
         Throwable thrown = failure;
         failure = null;
-        throw new IllegalStateException("a node failed in a way that no node may", thrown);
+        throw new IllegalStateException("unexpected exception in a simulated node", thrown);
       }
     } finally {
       turn.holder = null;

@@ -105,7 +105,7 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
 
   @Override
   protected void doBind(SocketAddress local) {
-    throw new UnsupportedOperationException("a simulated channel dials from a port of its own");
+    throw new UnsupportedOperationException("cannot bind a simulated client channel");
   }
 
   @Override

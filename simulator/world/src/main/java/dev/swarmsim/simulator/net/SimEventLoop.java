@@ -155,7 +155,7 @@ public final class SimEventLoop extends AbstractScheduledEventExecutor implement
 
     @Override
     public void sleep(long delay, TimeUnit unit) {
-      throw new UnsupportedOperationException("nobody sleeps on virtual time; schedule a task");
+      throw new UnsupportedOperationException("cannot sleep on virtual time; schedule a task");
     }
   }
 }

@@ -102,7 +102,8 @@ public final class SimNetwork {
    */
   public void slow(String from, String to, double factor) {
     if (!(factor > 0)) {
-      throw new IllegalArgumentException("a factor of slowness is more than 0, not " + factor);
+      throw new IllegalArgumentException(
+          "the slowdown factor must be greater than 0, not " + factor);
     }
     link(from, to).slowness(factor);
   }
@@ -185,7 +186,7 @@ public final class SimNetwork {
   void start(String name, NodeGate gate) {
     Host host = host(name);
     if (host.up && host.gate != null && !host.gate.crashed()) {
-      throw new IllegalStateException("host " + name + " is up already; crash or kill it first");
+      throw new IllegalStateException("host " + name + " is already up; crash or kill it first");
     }
     host.gate = gate;
     host.up = true;

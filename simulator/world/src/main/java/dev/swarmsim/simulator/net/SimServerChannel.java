@@ -77,7 +77,7 @@ public final class SimServerChannel extends AbstractServerChannel {
       throw new BindException("cannot listen on " + requested + ": this is host " + host);
     }
     if (!network.listen(requested, server)) {
-      throw new BindException("cannot listen on " + requested + ": the port is taken");
+      throw new BindException("cannot listen on " + requested + ": address already in use");
     }
     address = requested;
     state = State.LISTENING;

@@ -42,8 +42,8 @@ class AcknowledgedWritesLastTest {
 
     assertEquals(
         List.of(
-            "the creation of config name-of-a was acknowledged by m1, but no committed entry did"
-                + " it"),
+            "the creation of config name-of-a was acknowledged by m1, but is in no committed"
+                + " entry"),
         history.said());
   }
 
@@ -54,7 +54,7 @@ class AcknowledgedWritesLastTest {
 
     assertEquals(
         List.of(
-            "version 2 of config name-of-a was acknowledged by m1, but no committed entry did it"),
+            "version 2 of config name-of-a was acknowledged by m1, but is in no committed entry"),
         history.said());
   }
 
@@ -105,8 +105,8 @@ class AcknowledgedWritesLastTest {
 
     assertEquals(
         List.of(
-            "the creation of config name-of-a was acknowledged, but m1 has taken office and does"
-                + " not have it"),
+            "the creation of config name-of-a was acknowledged, but the new leader m1 has a store"
+                + " that does not have it"),
         history.said());
   }
 

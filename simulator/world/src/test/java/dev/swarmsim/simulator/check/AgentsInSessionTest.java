@@ -103,8 +103,8 @@ class AgentsInSessionTest {
 
     assertEquals(
         List.of(
-            "m1 takes node n1 for dead, of which it heard 5000 ms ago; it has to wait for 12150 ms"
-                + " at least (entry 7)"),
+            "m1 marked node n1 down 5000 ms after its last message; the timeout is at least"
+                + " 12150 ms (entry 7)"),
         history.said());
   }
 
@@ -150,7 +150,9 @@ class AgentsInSessionTest {
     answers(8 * SECOND, "one");
 
     assertEquals(
-        List.of("m1 took a heartbeat of node n1 in session one; the one it opened last is two"),
+        List.of(
+            "m1 accepted a heartbeat from node n1 in session one; the latest session of that node"
+                + " is two"),
         history.said());
   }
 
@@ -187,7 +189,9 @@ class AgentsInSessionTest {
                 .build()));
 
     assertEquals(
-        List.of("m1 took a heartbeat of node n1 in session one; it has opened none for it"),
+        List.of(
+            "m1 accepted a heartbeat from node n1 in session one; it never opened a session for"
+                + " that node"),
         history.said());
   }
 

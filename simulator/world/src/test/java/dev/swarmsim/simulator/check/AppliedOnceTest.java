@@ -49,8 +49,7 @@ class AppliedOnceTest {
     writes.shows("m1", 4, CREATE, config("a", 1));
 
     assertEquals(
-        List.of("config a is created, though it was there before and was removed (entry 4)"),
-        history.said());
+        List.of("config a is created with the id of a removed object (entry 4)"), history.said());
   }
 
   @Test

@@ -112,7 +112,7 @@ class SimChannelTest {
 
     var stopped = assertThrows(IllegalStateException.class, this::runOut);
 
-    assertEquals("cannot listen on a:1: the port is taken", stopped.getCause().getMessage());
+    assertEquals("cannot listen on a:1: address already in use", stopped.getCause().getMessage());
   }
 
   private void runOut() {
