@@ -2,7 +2,7 @@ package dev.swarmsim.raft;
 
 import java.util.Optional;
 
-/** The term a member is in and its vote in it; every change is handed to the disk (figure 2). */
+/** Current term and vote of a member. Every change is persisted (figure 2). */
 final class Ballot {
   private final Outbox outbox;
   private long term;
@@ -22,7 +22,7 @@ final class Ballot {
     return vote;
   }
 
-  /** Enters a later term, in which no vote is given yet. */
+  /** Advances to a later term and clears the vote. */
   void enter(long later) {
     term = later;
     vote = Optional.empty();

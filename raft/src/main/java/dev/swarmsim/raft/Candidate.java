@@ -1,6 +1,6 @@
 package dev.swarmsim.raft;
 
-/** Stands for election in a term of its own (§5.2). */
+/** Candidate role: runs an election in a new term (§5.2). */
 final class Candidate implements Contender {
   private final MemberState state;
   private final VoteCount count = new VoteCount();
@@ -16,9 +16,9 @@ final class Candidate implements Contender {
   }
 
   /**
-   * Enters the next term, votes for itself and asks all others.
+   * Increments the term, votes for itself and requests votes from the other voters.
    *
-   * @param transfer whether the leader asked for this election
+   * @param transfer whether a leadership transfer triggered this election
    */
   static RoleBehavior start(MemberState state, boolean transfer) {
     Candidate candidate = new Candidate(state);
@@ -49,7 +49,7 @@ final class Candidate implements Contender {
     return state.mayStand() ? state.campaign() : Follower.waiting(state);
   }
 
-  /** Its own vote counts like any other: once it is durable. */
+  /** Counts the candidate's own vote once it is durable, like any other vote. */
   @Override
   public RoleBehavior onPersisted() {
     if (state.outbox.durable(ballotWrite)) {

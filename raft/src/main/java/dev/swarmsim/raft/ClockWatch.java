@@ -1,11 +1,11 @@
 package dev.swarmsim.raft;
 
 /**
- * Compares the rate of a follower's clock with the leader's, by the clock readings in its answers.
- * Only a clock that is certainly too fast is reported: network delay is never mistaken for drift.
+ * Detects a follower whose clock runs faster than the leader's, from the clock readings in its
+ * heartbeat replies. Reports only certain drift: network delay never causes a false positive.
  */
 final class ClockWatch {
-  /** How many answers a comparison spans before it begins anew. */
+  /** Number of replies in one measurement window. */
   private static final int SPAN = 64;
 
   private long sentNanos;
@@ -13,14 +13,14 @@ final class ClockWatch {
   private int answers;
 
   /**
-   * Takes in a reading.
+   * Records a clock reading and checks it for drift.
    *
-   * @param sent when the heartbeat left, by the leader's clock
-   * @param received when its answer arrived, by the leader's clock
-   * @param clock what the follower's clock said in between
-   * @param perMille by how much it may run faster
-   * @return whether more time has passed for the follower than its clock may make of it. A follower
-   *     that was started anew may look like that too; then the leader is careful without need
+   * @param sent when the heartbeat was sent, on the leader's clock
+   * @param received when the reply arrived, on the leader's clock
+   * @param clock the follower's clock reading in the reply
+   * @param perMille allowed drift
+   * @return whether the follower's clock advanced more than the drift allows. A restarted follower
+   *     can look the same; the leader then gives up its lease unnecessarily, which is safe
    */
   boolean runsFast(long sent, long received, long clock, int perMille) {
     if (answers == 0) {

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who belongs to the group. Nobody is in one of its lists twice.
+ * Membership of a Raft group. No list contains a member twice.
  *
  * <p>While {@code outgoing} is not empty the configuration is joint (§6): decisions need a quorum
- * of {@code voters} and a quorum of {@code outgoing}. Learners receive the log and count for
- * nothing.
+ * of {@code voters} and a quorum of {@code outgoing}. Learners receive the log but count towards no
+ * quorum. All lists are sorted by id.
  *
- * @param voters those who elect and commit, by id
- * @param outgoing the voters being replaced, by id; empty unless joint
- * @param learners those who only listen, by id
- * @param demoted those of the outgoing voters who will only listen once the joint configuration is
- *     left, by id; until then they vote
- * @param leavesItself whether a joint configuration is left as soon as it is committed
+ * @param voters members that count in elections and commits
+ * @param outgoing the voters being replaced; empty unless joint
+ * @param learners non-voting members
+ * @param demoted outgoing voters that become learners when the joint configuration ends; they vote
+ *     until then
+ * @param leavesItself whether a joint configuration ends automatically once it is committed
  */
 public record Configuration(
     List<Member> voters,
@@ -25,7 +25,7 @@ public record Configuration(
     List<Member> learners,
     List<Member> demoted,
     boolean leavesItself) {
-  /** Nobody: the configuration of a member that has not heard of its group yet. */
+  /** Configuration of a member that has not been added to a group yet. */
   public static final Configuration EMPTY = new Configuration(List.of(), List.of(), List.of());
 
   public Configuration {
@@ -35,17 +35,17 @@ public record Configuration(
     demoted = sorted(demoted);
   }
 
-  /** A configuration in which nobody waits to be demoted. */
+  /** Creates a configuration without pending demotions. */
   public Configuration(List<Member> voters, List<Member> outgoing, List<Member> learners) {
     this(voters, outgoing, learners, List.of(), false);
   }
 
-  /** A plain configuration of voters. */
+  /** Returns a non-joint configuration of the given voters. */
   public static Configuration of(Collection<Member> voters) {
     return new Configuration(List.copyOf(voters), List.of(), List.of());
   }
 
-  /** By id. Whoever were there twice would have two votes. */
+  /** Sorts by id and rejects duplicates, which would get two votes. */
   private static List<Member> sorted(List<Member> members) {
     List<Member> sorted = members.stream().sorted().toList();
     for (int i = 1; i < sorted.size(); i++) {
@@ -60,12 +60,14 @@ public record Configuration(
     return sorted;
   }
 
-  /** Whether decisions need two quorums. */
+  /** Returns whether decisions need two quorums. */
   public boolean joint() {
     return !outgoing.isEmpty();
   }
 
-  /** Everybody, each once, by id; of two records of one member the new voters' counts. */
+  /**
+   * Returns all members, sorted by id. For a member in two lists, the entry in {@code voters} wins.
+   */
   public List<Member> members() {
     List<Member> all = new ArrayList<>(voters);
     addUnknown(all, outgoing);
@@ -81,12 +83,12 @@ public record Configuration(
     }
   }
 
-  /** The member of that id, in whatever part. */
+  /** Finds a voter, outgoing voter or learner by id. */
   public Optional<Member> member(MemberId id) {
     return find(voters, id).or(() -> find(outgoing, id)).or(() -> find(learners, id));
   }
 
-  /** Whether that member's vote counts in any part. */
+  /** Returns whether the member is a voter or an outgoing voter. */
   public boolean votes(MemberId id) {
     return find(voters, id).isPresent() || find(outgoing, id).isPresent();
   }

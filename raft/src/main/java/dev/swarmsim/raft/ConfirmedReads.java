@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.Queue;
 import java.util.random.RandomGenerator;
 
-/** Reads whose index is known, until the application has been handed everything up to it. */
+/** Reads that have a read index and wait for the log to be applied up to it. */
 final class ConfirmedReads {
   private final Queue<Effect.ReadReady> waiting = new ArrayDeque<>();
   private final RandomGenerator random;
@@ -16,8 +16,8 @@ final class ConfirmedReads {
   }
 
   /**
-   * A number for a question to a leader, more than any before. The first is drawn, so that an
-   * answer to a question of this member's former life is not taken for one of this life.
+   * Returns the next, increasing number for a read request to the leader. The first number is
+   * random, so that a reply to a request from before a restart does not match a new request.
    */
   long nextNumber() {
     lastNumber = lastNumber == 0 ? 1 + random.nextLong(1L << 62) : lastNumber + 1;
@@ -28,7 +28,9 @@ final class ConfirmedReads {
     waiting.add(new Effect.ReadReady(request, index));
   }
 
-  /** The leader that named their indexes is lost: what is not committed by now may never be. */
+  /**
+   * Rejects reads beyond the commit index when the leader is lost: their index may never commit.
+   */
   void refuseBehind(long commitIndex, Outbox outbox) {
     for (Iterator<Effect.ReadReady> it = waiting.iterator(); it.hasNext(); ) {
       Effect.ReadReady read = it.next();
@@ -39,7 +41,7 @@ final class ConfirmedReads {
     }
   }
 
-  /** Tells of those that may be answered now. */
+  /** Emits the reads whose index has been applied. */
   void tell(long appliedIndex, Outbox outbox) {
     for (Iterator<Effect.ReadReady> it = waiting.iterator(); it.hasNext(); ) {
       Effect.ReadReady read = it.next();

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who asks the others for their votes, for certain or to see: knows no leader, and follows whoever
- * leads in its term (§5.2).
+ * Common behavior of candidates and pre-candidates: they collect votes, have no leader, and become
+ * followers on a message from a leader of their term (§5.2).
  */
 sealed interface Contender extends RoleBehavior permits PreCandidate, Candidate {
   @Override
@@ -34,10 +34,10 @@ sealed interface Contender extends RoleBehavior permits PreCandidate, Candidate 
     return Follower.of(state(), from).onSnapshotChunk(from, chunk);
   }
 
-  /** What it is once it has won what it asked for. */
+  /** Returns the next role after winning the vote. */
   RoleBehavior won();
 
-  /** Goes by the answers so far. */
+  /** Returns the next role, given the votes counted so far. */
   default RoleBehavior decide(VoteCount count) {
     VoteResult result = count.result(state().config.quorumRule(), state().configuration());
     return switch (result) {
@@ -47,7 +47,7 @@ sealed interface Contender extends RoleBehavior permits PreCandidate, Candidate 
     };
   }
 
-  /** All voters but this member. */
+  /** Returns all voters except this member. */
   static List<MemberId> electorate(MemberState state) {
     return state.configuration().members().stream()
         .map(Member::id)

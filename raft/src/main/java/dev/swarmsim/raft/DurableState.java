@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a member found on its disk when it started.
+ * State that a member recovers from its disk at startup.
  *
  * @param hardState term, vote and commit hint
- * @param snapshot the latest snapshot, if one was taken
- * @param entries the log behind the snapshot, without gaps
+ * @param snapshot the latest snapshot, if any
+ * @param entries the entries after the snapshot, without gaps
  */
 public record DurableState(HardState hardState, Optional<Snapshot> snapshot, List<Entry> entries) {
-  /** An empty disk: a member that waits to be told of its group by a leader. */
+  /** State of a new member that waits for a leader to add it to a group. */
   public static final DurableState EMPTY =
       new DurableState(HardState.INITIAL, Optional.empty(), List.of());
 
@@ -20,8 +20,8 @@ public record DurableState(HardState hardState, Optional<Snapshot> snapshot, Lis
   }
 
   /**
-   * The first state of a new group: entry 1 names its members and is committed from the start.
-   * Every founding member begins with the same state.
+   * Returns the initial state of a new group: entry 1 lists the members and is already committed.
+   * All initial members must start from the same state.
    */
   public static DurableState founding(Configuration configuration) {
     return new DurableState(

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How much of the present log is on the disk. Writes are under way for a while, and what they hold
- * may be replaced meanwhile; such a write then vouches only for the part that is still in the log.
+ * Tracks how much of the log is durable. Entries can be replaced while their write is in flight;
+ * such a write then counts only for the entries that are still in the log.
  */
 final class DurableTail {
   private static final class Write {
@@ -25,7 +25,7 @@ final class DurableTail {
     this.index = index;
   }
 
-  /** The last index up to which the present log is durable. */
+  /** Returns the last durable index of the current log. */
   long index() {
     return index;
   }
@@ -40,7 +40,7 @@ final class DurableTail {
     }
   }
 
-  /** The log lost that index and all after it. */
+  /** Records that the entries from this index on were removed. */
   void truncatedFrom(long from) {
     index = Math.min(index, from - 1);
     for (Write write : underWay) {

@@ -4,20 +4,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a {@link RaftNode} wants its host to do. The host takes effects in order; it may do them
- * later, as long as each kind keeps its order.
+ * Output of a {@link RaftNode}: an action that its host must perform. The host may defer effects,
+ * as long as effects of the same kind stay in order.
+ *
+ * <p>Each {@link Persist} has a number, and each {@link Send} names the write that it depends on. A
+ * host can therefore sync in batches on another thread and still never send a vote before it is
+ * durable.
  */
 public sealed interface Effect {
   /**
-   * Writes to the log. Writes are numbered from 1 without gaps and done in order; the host answers
-   * with {@link Input.Persisted}, for several at once if it likes.
+   * Writes to the log. Writes are numbered consecutively from 1 and performed in order. The host
+   * confirms them with {@link Input.Persisted}, which may cover several writes.
    *
    * @param hardState term, vote and commit hint, if they changed
-   * @param snapshot a snapshot that replaces the log up to and including its last entry; entries
-   *     behind it stay if the log agreed with the snapshot at that entry, and go if it did not
-   * @param entries entries to append; whatever the log held at or after the first of them goes
-   * @param sync whether the write must reach the platter before it is reported; otherwise it may
-   *     wait for the next one that must
+   * @param snapshot replaces the log up to and including its last entry; later entries are kept
+   *     only if the log matches the snapshot at that entry
+   * @param entries entries to append; they replace all entries at or after the first one's index
+   * @param sync whether the write must be synced before it is confirmed; otherwise it may be
+   *     deferred until the next synced write
    */
   record Persist(
       long number,
@@ -32,14 +36,13 @@ public sealed interface Effect {
   }
 
   /**
-   * Sends a message; losing it is allowed.
+   * Sends a message, which may be lost.
    *
-   * @param afterPersist the {@link Persist} that must be durable before the message leaves; 0 for
-   *     none
+   * @param afterPersist number of the {@link Persist} that must be durable first; 0 for none
    */
   record Send(MemberId to, Message message, long afterPersist) implements Effect {}
 
-  /** Hands committed entries to the application, each exactly once and in order. */
+  /** Passes committed entries to the application, each exactly once and in order. */
   record Apply(List<Entry> entries) implements Effect {
     public Apply {
       entries = List.copyOf(entries);
@@ -50,51 +53,51 @@ public sealed interface Effect {
   record Restore(Snapshot snapshot) implements Effect {}
 
   /**
-   * Proposals, or a membership change, got their places in the leader's log; not yet committed.
+   * Proposals or a membership change were appended to the leader's log. They are not committed yet.
    *
-   * <p>The place of a change by way of a joint membership that leaves itself is that of the entry
-   * which leaves it. If the leader loses its office before, the change is neither accepted nor
-   * refused: its outcome is unknown.
+   * <p>For a joint change that ends automatically, the position is that of the entry that ends the
+   * joint configuration. If leadership is lost before then, the change is neither accepted nor
+   * rejected, and its outcome is unknown.
    *
-   * @param request the number of the first of them; the others count on from it
-   * @param position the place of the first; the others follow it without gaps, in the same term
-   * @param count how many they are, from 1
+   * @param request number of the first request; the rest are numbered consecutively
+   * @param position position of the first entry; the rest follow without gaps in the same term
+   * @param count number of requests, at least 1
    */
   record Accepted(long request, LogPosition position, int count) implements Effect {
-    /** One request got its place. */
+    /** Accepts a single request. */
     public Accepted(long request, LogPosition position) {
       this(request, position, 1);
     }
   }
 
   /**
-   * Proposals, or another request, come to nothing.
+   * Proposals or another request were rejected.
    *
-   * @param request the number of the first of them; the others count on from it
-   * @param count how many they are, from 1
+   * @param request number of the first request; the rest are numbered consecutively
+   * @param count number of requests, at least 1
    */
   record Refused(long request, Refusal refusal, int count) implements Effect {
-    /** One request comes to nothing. */
+    /** Rejects a single request. */
     public Refused(long request, Refusal refusal) {
       this(request, refusal, 1);
     }
   }
 
   /**
-   * A read may be answered: the application was handed everything that was committed when the read
-   * was asked for.
+   * A read can be served: the application has received everything that was committed when the read
+   * was requested.
    *
-   * @param index the index of the last entry that the answer must include; it is applied already
+   * @param index the last entry that the result must reflect; it is already applied
    */
   record ReadReady(long request, long index) implements Effect {}
 
-  /** The handing over of the office that was under way is over. */
+  /** A leadership transfer has ended. */
   record TransferEnded(long request, TransferOutcome outcome) implements Effect {}
 
-  /** This member's role, term or idea of the leader changed. */
+  /** This member's role, term or known leader changed. */
   record RoleChanged(Role role, long term, Optional<MemberId> leader) implements Effect {}
 
-  /** A membership took effect: it was appended, or an earlier one is back after a truncation. */
+  /** A configuration took effect: it was appended, or a truncation restored an earlier one. */
   record MembershipChanged(Configuration configuration) implements Effect {}
 
   /** The roles of a member. */
@@ -105,38 +108,43 @@ public sealed interface Effect {
     LEADER
   }
 
-  /** How the handing over of the office ended. */
+  /** Outcome of a leadership transfer. */
   enum TransferOutcome {
-    /** The heir was told to stand, and this member leads no more: a later term has begun. */
+    /**
+     * A later term has begun, normally with the target's election, and this member no longer leads.
+     */
     LEFT_OFFICE,
-    /** This member has left its office for want of a quorum, or because it is no voter any more. */
+    /** This member stepped down because it lost its quorum or is no longer a voter. */
     STEPPED_DOWN,
-    /** The heir did not take over within E ticks; this member leads on. */
+    /** The target did not take over within E ticks; this member is still the leader. */
     TIMED_OUT,
-    /** Another request called it off, or the heir is no voter any more; this member leads on. */
+    /**
+     * Cancelled by another request or because the target is no longer a voter; this member still
+     * leads.
+     */
     CALLED_OFF
   }
 
-  /** Why a request is refused. */
+  /** Reason for rejecting a request. */
   enum Refusal {
-    /** This member is not the leader, or, for a read, knows none or lost it. */
+    /** This member is not the leader or, for a read, has no leader or has lost it. */
     NOT_LEADER,
-    /** The leader hands over its office. */
+    /** A leadership transfer is in progress. */
     TRANSFERRING,
     /**
-     * Another membership change is not committed yet, or nothing of this term is, or a new leader
-     * has not heard yet of enough of those who would remain.
+     * An earlier membership change is not committed yet, no entry of this term is committed yet, or
+     * a new leader has not yet reached enough of the remaining voters.
      */
     CHANGE_PENDING,
-    /** The change names a member that is not there, or would leave no voter. */
+    /** The change names an unknown member or would leave no voter. */
     INVALID_CHANGE,
-    /** The learner has not yet what was committed when the last heartbeats went out. */
+    /** The learner lacks entries that were committed when the last heartbeats were sent. */
     NOT_CAUGHT_UP,
-    /** Those who would remain and were heard of lately make no quorum of those who would remain. */
+    /** Too few of the remaining voters were recently active to form a quorum. */
     WOULD_LOSE_QUORUM,
-    /** Too much is waiting for its quorum. */
+    /** The uncommitted entries would exceed {@link RaftConfig#maxUncommittedBytes}. */
     TOO_MANY_UNCOMMITTED,
-    /** The command is larger than the limit. */
+    /** The command is larger than {@link RaftNode#MAX_COMMAND_BYTES}. */
     TOO_LARGE
   }
 }

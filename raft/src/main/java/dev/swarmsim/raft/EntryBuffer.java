@@ -3,7 +3,7 @@ package dev.swarmsim.raft;
 import java.util.Arrays;
 import java.util.List;
 
-/** A run of log entries without gaps: grows at the end, shrinks at both. */
+/** Buffer of consecutive log entries that grows at the end and shrinks at both ends. */
 final class EntryBuffer {
   private static final int INITIAL_SLOTS = 64;
 
@@ -12,7 +12,7 @@ final class EntryBuffer {
   private int size;
   private long firstIndex;
 
-  /** An empty run whose first entry will have that index. */
+  /** Creates an empty buffer whose first entry will have the given index. */
   EntryBuffer(long firstIndex) {
     this.firstIndex = firstIndex;
   }
@@ -21,7 +21,7 @@ final class EntryBuffer {
     return firstIndex;
   }
 
-  /** The last index held; the one before {@link #firstIndex()} when empty. */
+  /** Returns the last index, or {@link #firstIndex()} - 1 if the buffer is empty. */
   long lastIndex() {
     return firstIndex + size - 1;
   }
@@ -50,14 +50,14 @@ final class EntryBuffer {
     size++;
   }
 
-  /** Forgets that index and all after it. */
+  /** Removes the entry at the index and all later entries. */
   void truncateFrom(long index) {
     int kept = (int) (index - firstIndex);
     Arrays.fill(slots, head + kept, head + size, null);
     size = kept;
   }
 
-  /** Forgets everything up to and including that index. */
+  /** Removes all entries up to and including the index. */
   void dropThrough(long index) {
     int dropped = (int) (index - firstIndex + 1);
     Arrays.fill(slots, head, head + dropped, null);
@@ -66,7 +66,7 @@ final class EntryBuffer {
     firstIndex = index + 1;
   }
 
-  /** Forgets everything; the next entry will have that index. */
+  /** Removes all entries; the next entry will have the given index. */
   void restartAt(long index) {
     Arrays.fill(slots, head, head + size, null);
     head = 0;
@@ -74,7 +74,7 @@ final class EntryBuffer {
     firstIndex = index;
   }
 
-  /** The entries from one index to another, both included, as a list of their own. */
+  /** Returns a copy of the entries in an inclusive index range. */
   List<Entry> slice(long from, long to) {
     if (from > to) {
       return List.of();

@@ -6,7 +6,7 @@ import dev.swarmsim.raft.Message.SnapshotReply;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes what the leader sends and waits for it to fall silent (§5.2). */
+/** Follower role: stores the leader's entries and starts an election on timeout (§5.2). */
 final class Follower implements RoleBehavior {
   private final MemberState state;
   private final FollowerReads reads;
@@ -22,17 +22,17 @@ final class Follower implements RoleBehavior {
     this.leaseEndNanos = state.grid.electionInterval(state.nowNanos);
   }
 
-  /** Knows no leader and begins a wait of its own. */
+  /** Returns a follower with no leader and a new election timeout. */
   static Follower waiting(MemberState state) {
     return new Follower(state, Optional.empty(), state.grid.electionWait(state.nowNanos));
   }
 
-  /** Knows no leader and goes on with a wait that has begun before. */
+  /** Returns a follower with no leader that keeps an existing election deadline. */
   static Follower goingOnWaiting(MemberState state, long deadlineNanos) {
     return new Follower(state, Optional.empty(), deadlineNanos);
   }
 
-  /** Has just heard that leader. */
+  /** Returns a follower that has just received a message from the given leader. */
   static Follower of(MemberState state, MemberId leader) {
     state.grantLease();
     return new Follower(state, Optional.of(leader), state.grid.electionWait(state.nowNanos));
@@ -63,7 +63,7 @@ final class Follower implements RoleBehavior {
     if (state.mayStand()) {
       return state.campaign();
     }
-    // It cannot stand, as far as it knows, but it no longer vouches for the leader.
+    // This member cannot start an election, but it no longer assumes that the leader is up.
     return waiting(state);
   }
 
@@ -116,7 +116,7 @@ final class Follower implements RoleBehavior {
     heard(from);
     LogPosition previous = request.previous();
     if (previous.index() < state.log.commitIndex()) {
-      // Old news. What is committed is the same everywhere, so that much agrees for certain.
+      // Outdated request. Committed entries are the same on all members, so they match.
       state.outbox.promise(from, new AppendAccepted(state.term(), state.log.commitIndex()));
       return this;
     }
@@ -136,7 +136,7 @@ final class Follower implements RoleBehavior {
   @Override
   public RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
     heard(from);
-    // The leader has cut its commit index to what this member is known to have.
+    // The leader has capped the commit index at this member's match index.
     state.log.commitTo(heartbeat.commit());
     state.outbox.send(
         from, new Message.HeartbeatReply(state.term(), heartbeat.round(), state.nowNanos));
@@ -153,7 +153,7 @@ final class Follower implements RoleBehavior {
       return this;
     }
     if (state.rules.hasSnapshot(last, state.log.termAt(last.index()))) {
-      // The log has all of it already, and what follows stays (§7).
+      // The log already covers the snapshot; keep the entries that follow it (§7).
       state.log.commitTo(last.index());
       state.outbox.promise(from, new AppendAccepted(state.term(), last.index()));
       return this;
@@ -161,8 +161,7 @@ final class Follower implements RoleBehavior {
     SnapshotAssembly assembly = state.assembly;
     Optional<Snapshot> complete = assembly.take(chunk);
     if (assembly.spoilt()) {
-      return this; // No answer: the leader sends its last piece again, and hears then what is
-      // missing.
+      return this; // No reply: the leader resends the last chunk and then gets the right offset.
     }
     if (complete.isPresent()) {
       state.log.install(complete.get());
@@ -180,7 +179,7 @@ final class Follower implements RoleBehavior {
     leaseEndNanos = state.grid.electionInterval(state.nowNanos);
   }
 
-  /** Adds what the log does not have; whatever contradicts the leader goes (§5.3). */
+  /** Appends missing entries and removes those that conflict with the leader's (§5.3). */
   private void merge(List<Entry> entries) {
     RaftLog log = state.log;
     long changedFrom = Long.MAX_VALUE;

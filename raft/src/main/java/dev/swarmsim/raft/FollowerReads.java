@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Reads that a follower was asked for: it asks its leader up to where it must have applied
- * (dissertation §6.4). One question is under way at a time and stands for all reads before it; one
- * that is not answered between two heartbeats of the leader is asked again.
+ * Linearizable reads on a follower, which requests a read index from the leader (dissertation
+ * §6.4). One request is in flight at a time and covers all earlier reads. It is resent if no reply
+ * arrives between two heartbeats.
  */
 final class FollowerReads {
   private record Asked(long request, long number) {}
@@ -15,7 +15,7 @@ final class FollowerReads {
   private final Deque<Asked> waiting = new ArrayDeque<>();
   private boolean underWay;
 
-  /** Whether a heartbeat came since the question under way was asked. */
+  /** Whether a heartbeat has arrived since the request in flight was sent. */
   private boolean overdue;
 
   FollowerReads(MemberState state) {
@@ -29,7 +29,7 @@ final class FollowerReads {
     }
   }
 
-  /** The leader lives: what it may not have heard is asked again. */
+  /** Handles a heartbeat: resends the request if it is overdue. */
   void heartbeat(MemberId leader) {
     if (underWay && overdue) {
       askLeader(leader);
@@ -40,7 +40,7 @@ final class FollowerReads {
 
   void answered(Message.ReadReply reply, MemberId leader) {
     if (waiting.isEmpty() || reply.number() > waiting.getLast().number()) {
-      return; // An answer to somebody who bore this member's name before.
+      return; // Reply to a request from before a restart.
     }
     underWay = false;
     while (!waiting.isEmpty() && waiting.getFirst().number() <= reply.number()) {
@@ -51,7 +51,7 @@ final class FollowerReads {
     }
   }
 
-  /** The leader is lost or another: whoever asked must ask again. */
+  /** Rejects pending reads because the leader was lost or changed. Clients must retry. */
   void refuseAll() {
     underWay = false;
     while (!waiting.isEmpty()) {

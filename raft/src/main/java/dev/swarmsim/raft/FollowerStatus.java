@@ -1,24 +1,24 @@
 package dev.swarmsim.raft;
 
 /**
- * What a leader knows of one of the others, to be looked at.
+ * Read-only view of a leader's replication progress for one follower.
  *
- * @param id which member
- * @param sending how the leader sends to it
- * @param match the last index up to which its log is known to agree with the leader's
- * @param next the index of the next entry to be sent
- * @param unanswered how many appends are under way
- * @param heardNanos when it last said anything, by the leader's clock
+ * @param id the follower
+ * @param sending replication mode
+ * @param match last index at which the follower's log is known to match the leader's
+ * @param next index of the next entry to send
+ * @param unanswered number of appends in flight
+ * @param heardNanos time of the follower's last message, on the leader's clock
  */
 public record FollowerStatus(
     MemberId id, Sending sending, long match, long next, int unanswered, long heardNanos) {
-  /** How a leader sends to a follower. */
+  /** Replication mode. */
   public enum Sending {
-    /** One append at a time, to find out where the logs agree. */
+    /** One append at a time, to find where the logs match. */
     PROBE,
-    /** Many appends under way. */
+    /** Pipelined appends. */
     REPLICATE,
-    /** A snapshot, piece by piece. */
+    /** A snapshot, one chunk at a time. */
     SNAPSHOT
   }
 }

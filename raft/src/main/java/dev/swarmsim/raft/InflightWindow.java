@@ -1,11 +1,11 @@
 package dev.swarmsim.raft;
 
 /**
- * The unanswered appends to one follower, each by its last index and its size, oldest first.
+ * Flow control for one follower: the last index and size of each append in flight, oldest first.
  *
- * <p>Where messages overtake each other, a full window is mostly refused, and each refusal would
- * send it whole again: a storm. So a refusal halves the window, and each answer widens it by one,
- * as TCP does.
+ * <p>If the network reorders messages, the follower rejects most of a full window, and each
+ * rejection would resend all of it. To avoid such a storm, a rejection halves the window and each
+ * acknowledgement widens it by one, as in TCP.
  */
 final class InflightWindow {
   private final int limit;
@@ -13,7 +13,7 @@ final class InflightWindow {
   private long[] lastIndexes;
   private long[] bytes;
 
-  /** How many appends may be unanswered at present. */
+  /** Current limit on appends in flight. */
   private int width;
 
   private int head;
@@ -21,10 +21,10 @@ final class InflightWindow {
   private long sumBytes;
 
   /**
-   * An empty window.
+   * Creates an empty window.
    *
-   * @param limit how many appends may be unanswered, from 1
-   * @param limitBytes how many bytes of entries they may carry before no other goes
+   * @param limit maximum number of appends in flight, at least 1
+   * @param limitBytes entry bytes in flight at which the window is full
    */
   InflightWindow(int limit, long limitBytes) {
     this.limit = limit;
@@ -59,7 +59,7 @@ final class InflightWindow {
     size++;
   }
 
-  /** Everything up to that index is answered. */
+  /** Removes the appends that the match index acknowledges. */
   void answered(long match) {
     while (size > 0 && lastIndexes[head] <= match) {
       sumBytes -= bytes[head];
@@ -69,7 +69,7 @@ final class InflightWindow {
     }
   }
 
-  /** An append did not attach: what is under way will not either, and less shall be next time. */
+  /** Clears and halves the window after a rejection: the other appends in flight will fail too. */
   void refused() {
     clear();
     width = Math.max(1, width / 2);

@@ -3,66 +3,65 @@ package dev.swarmsim.raft;
 import com.google.protobuf.ByteString;
 import java.util.List;
 
-/** What can happen to a {@link RaftNode}. */
+/** Event or request that a {@link RaftNode} processes in one step. */
 public sealed interface Input {
-  /** The time of {@link RaftNode#deadlineNanos()} has come. Too early does nothing. */
+  /** The timer for {@link RaftNode#deadlineNanos()} fired. Firing early has no effect. */
   record Woken() implements Input {}
 
   /** A message arrived. */
   record Received(MemberId from, Message message) implements Input {}
 
-  /** Everything up to and including {@link Effect.Persist} of that number is durable. */
+  /** All writes up to and including the {@link Effect.Persist} with this number are durable. */
   record Persisted(long number) implements Input {}
 
   /**
-   * Clients want commands in the log, in this order. Answered with {@link Effect.Accepted} for
-   * those that got their places, and {@link Effect.Refused} for the rest.
+   * Proposes commands in the given order. Results in {@link Effect.Accepted} for the appended
+   * commands and {@link Effect.Refused} for the rest.
    *
-   * @param request the host's own number for the first command; the others count on from it
+   * @param request the host's number for the first command; the rest are numbered consecutively
    */
   record Propose(long request, List<ByteString> commands) implements Input {
     public Propose {
       commands = List.copyOf(commands);
     }
 
-    /** A client wants one command in the log. */
+    /** Proposes a single command. */
     public Propose(long request, ByteString command) {
       this(request, List.of(command));
     }
   }
 
   /**
-   * A client wants to read what the application holds, not older than now (dissertation §6.4). Any
-   * member may be asked. Answered with {@link Effect.ReadReady} or {@link Effect.Refused}, for
-   * which one that is no leader waits as long as it knows the same leader.
+   * Requests a linearizable read on any member (dissertation §6.4). Results in {@link
+   * Effect.ReadReady} or {@link Effect.Refused}. On a follower the read can stay pending for as
+   * long as the leader is unchanged.
    */
   record Read(long request) implements Input {}
 
-  /** A client wants the membership changed. */
+  /** Requests a membership change. */
   record Change(long request, MembershipChange change) implements Input {}
 
   /**
-   * The leader is to hand its office to that member (dissertation §3.10). Naming the leader itself
-   * calls off one that is under way. Answered with {@link Effect.TransferEnded} or {@link
-   * Effect.Refused}.
+   * Requests a leadership transfer (dissertation §3.10). Naming the leader itself cancels a
+   * transfer in progress. Results in {@link Effect.TransferEnded} or {@link Effect.Refused}.
    */
   record TransferLeadership(long request, MemberId to) implements Input {}
 
   /**
-   * A follower is to forget whom it follows, so that it may vote for another at once; its term,
-   * vote and wait stay as they are. For hosts that know that the leader is gone. Does nothing to
-   * anybody but a follower, and nothing where reads rest on a lease.
+   * Clears a follower's leader so that it can vote immediately; term, vote and election timer are
+   * unchanged. For hosts that know that the leader is down. Has no effect in other roles or with
+   * lease reads.
    */
   record ForgetLeader() implements Input {}
 
   /**
-   * The application has made a snapshot of everything applied so far; the log before it may go.
+   * The application took a snapshot, so the log up to it can be compacted.
    *
-   * @param appliedIndex the last index the state includes
+   * @param appliedIndex the last index that the state includes
    * @param data the application's state
    */
   record SnapshotTaken(long appliedIndex, ByteString data) implements Input {}
 
-  /** The transport lost its way to that member: what is under way to it may be gone. */
+  /** The transport lost its connection to the member; messages in flight may be lost. */
   record Unreachable(MemberId member) implements Input {}
 }

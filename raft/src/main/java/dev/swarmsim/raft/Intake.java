@@ -5,18 +5,18 @@ import dev.swarmsim.raft.Effect.Refusal;
 import java.util.List;
 import java.util.Optional;
 
-/** What a leader takes into its log, and how much of that is not committed yet (§5.3). */
+/** Appends proposals to the leader's log and limits the uncommitted bytes (§5.3). */
 final class Intake {
   private final MemberState state;
   private long uncommittedBytes;
 
-  /** Counts what earlier leaders left uncommitted as well. */
+  /** Starts with the bytes that earlier leaders left uncommitted. */
   Intake(MemberState state) {
     this.state = state;
     this.uncommittedBytes = bytes(state.log.commitIndex(), state.log.lastIndex());
   }
 
-  /** Puts an entry of the leader's term at the end of its log. */
+  /** Appends an entry in the leader's term. */
   LogPosition append(Entry.Payload payload) {
     Entry entry = new Entry(state.log.lastIndex() + 1, state.term(), payload);
     state.log.append(entry);
@@ -26,11 +26,11 @@ final class Intake {
   }
 
   /**
-   * Takes commands as far as they may be taken; the first that may not is refused with all behind
-   * it, so that their order stays.
+   * Appends commands until one is rejected. All later ones are rejected too, to preserve their
+   * order.
    *
-   * @param transferring whether the office is being handed over
-   * @return whether any was taken
+   * @param transferring whether a leadership transfer is in progress
+   * @return whether any command was appended
    */
   boolean take(Input.Propose proposal, boolean transferring) {
     List<ByteString> commands = proposal.commands();
@@ -52,7 +52,7 @@ final class Intake {
     return taken > 0;
   }
 
-  /** What is behind that index, up to the commit index, has just been committed. */
+  /** Subtracts the newly committed entries, those after the given index. */
   void committedSince(long index) {
     uncommittedBytes -= bytes(index, state.log.commitIndex());
   }
@@ -64,7 +64,7 @@ final class Intake {
     if (bytes > RaftNode.MAX_COMMAND_BYTES) {
       return Optional.of(Refusal.TOO_LARGE);
     }
-    // One proposal always fits, or a small limit would stop the group for good.
+    // Always allow one proposal; otherwise a small limit would block the group forever.
     if (uncommittedBytes > 0 && uncommittedBytes + bytes > state.config.maxUncommittedBytes()) {
       return Optional.of(Refusal.TOO_MANY_UNCOMMITTED);
     }

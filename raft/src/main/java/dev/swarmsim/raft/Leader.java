@@ -4,7 +4,7 @@ import dev.swarmsim.raft.Effect.Refusal;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes proposals, replicates them and commits what a quorum has (§5.3, §5.4). */
+/** Leader role: appends proposals, replicates them and commits on a quorum (§5.3, §5.4). */
 final class Leader implements RoleBehavior {
   private final MemberState state;
   private final Intake intake;
@@ -26,8 +26,8 @@ final class Leader implements RoleBehavior {
   }
 
   /**
-   * Takes office: appends an entry of its own term, which by being committed commits what earlier
-   * leaders left (§5.4.2, §8).
+   * Becomes leader and appends a no-op entry, whose commit also commits the entries of earlier
+   * terms (§5.4.2, §8).
    */
   static RoleBehavior elected(MemberState state) {
     Leader leader = new Leader(state);
@@ -56,7 +56,7 @@ final class Leader implements RoleBehavior {
     return Math.min(office.deadlineNanos(), transfer.deadlineNanos());
   }
 
-  /** A leader that lost its quorum would have stepped down, so it holds a lease for certain. */
+  /** Always true: a leader that had lost its quorum would have stepped down. */
   @Override
   public boolean leased() {
     return true;
@@ -83,7 +83,7 @@ final class Leader implements RoleBehavior {
     return advanceCommit();
   }
 
-  /** Two leaders in one term cannot be; the message is nothing to act upon. */
+  /** Ignores the request: a term cannot have two leaders. */
   @Override
   public RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
     return this;
@@ -149,7 +149,7 @@ final class Leader implements RoleBehavior {
     if (reply.next() >= snapshot.data().size()) {
       return matched(follower, snapshot.last().index());
     }
-    // An answer that asks for the piece under way is an old one; heartbeats see to lost pieces.
+    // A reply that requests the chunk in flight is stale. Heartbeat replies resend lost chunks.
     if (reply.next() != follower.offset()) {
       follower.moveTo(reply.next());
       replicator.sendPiece(follower);
@@ -215,7 +215,7 @@ final class Leader implements RoleBehavior {
     return replicator.followers().stream().map(Progress::status).toList();
   }
 
-  /** Puts a membership into the log; it counts from there on (§6). */
+  /** Appends a configuration, which takes effect immediately (§6). */
   private void enter(Configuration configuration) {
     changes.placed(intake.append(new Entry.Membership(configuration)));
     replicator.followConfiguration();
@@ -244,13 +244,13 @@ final class Leader implements RoleBehavior {
     return next;
   }
 
-  /** Whether the follower has the snapshot, or needs it no more. */
+  /** Returns whether the follower has the snapshot or no longer needs it. */
   private boolean mayEndSnapshot(Progress follower) {
     long sufficient = Math.min(follower.snapshot().last().index(), state.log.firstIndex() - 1);
     return follower.match() >= sufficient;
   }
 
-  /** Commits what a quorum has, tells the others, and goes if it is no voter any more (§6). */
+  /** Advances and sends the commit index; steps down once its own removal is committed (§6). */
   private RoleBehavior advanceCommit() {
     long before = state.log.commitIndex();
     long quorumHas = quorumHas();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Which changes of the membership a leader takes (§6; dissertation §4.1 to §4.3; Ongaro on
+ * Validates and tracks membership changes on the leader (§6; dissertation §4.1 to §4.3; Ongaro on
  * raft-dev, 2015-07).
  */
 final class LeaderChanges {
@@ -14,7 +14,7 @@ final class LeaderChanges {
   private final Office office;
   private final long firstOwnIndex;
 
-  /** The change that was taken and is not accepted yet. */
+  /** The change in progress, until {@link Effect.Accepted} is emitted for it. */
   private OptionalLong request = OptionalLong.empty();
 
   LeaderChanges(MemberState state, Replicator replicator, Office office, long firstOwnIndex) {
@@ -25,9 +25,9 @@ final class LeaderChanges {
   }
 
   /**
-   * Why a change is not taken now; empty if it is.
+   * Returns the reason to reject a change, or empty if it is allowed.
    *
-   * @param changed the membership after the change; empty if there can be none
+   * @param changed the resulting configuration; empty if the change is invalid
    */
   Optional<Refusal> refusal(MembershipChange change, Optional<Configuration> changed) {
     boolean committedInOwnTerm = state.log.commitIndex() >= firstOwnIndex;
@@ -47,8 +47,9 @@ final class LeaderChanges {
   }
 
   /**
-   * As SwarmKit asks before it removes a manager: can those who remain still agree? A new leader
-   * has heard of few, and who is silent may yet answer: it does not know before E ticks are over.
+   * Checks that the remaining voters can form a quorum, as SwarmKit does before it removes a
+   * manager. A new leader cannot rule this out during its first E ticks, because silent members may
+   * still reply.
    */
   private Optional<Refusal> guarded(Configuration changed) {
     if (office.quorumHeardOf(changed.voters())) {
@@ -62,8 +63,8 @@ final class LeaderChanges {
   }
 
   /**
-   * The present membership got its place. A joint one that leaves itself is only the way to what
-   * was asked for: until it is left the former voters are needed.
+   * Accepts the change once its final configuration is appended. A joint configuration that ends
+   * automatically is not final: the outgoing voters are needed until it ends.
    */
   void placed(LogPosition position) {
     if (request.isPresent() && !leavesByItself()) {
@@ -72,14 +73,14 @@ final class LeaderChanges {
     }
   }
 
-  /** The membership that follows by itself on the present one, if it is time for it. */
+  /** Returns the configuration that automatically ends a committed joint configuration, if any. */
   Optional<Configuration> due() {
     return leavesByItself() && state.log.configurationCommitted()
         ? Optional.of(MembershipChanges.left(state.configuration()))
         : Optional.empty();
   }
 
-  /** A joint membership can only be left, by hand if it does not do so by itself. */
+  /** Allows only one change to a joint configuration: leaving it, unless that is automatic. */
   private boolean mayFollowOnPresent(MembershipChange change) {
     return !state.configuration().joint()
         || (change instanceof MembershipChange.LeaveJoint && !leavesByItself());

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads that a leader was asked for, its own and its followers' (dissertation §6.4).
+ * Linearizable reads on the leader, both local and forwarded by followers (dissertation §6.4).
  *
- * <p>A read is answered with what was committed when a round of heartbeats began that a quorum
- * answered; those that come while a round is under way share the next one. A lease makes the round
- * unnecessary. Either way the leader must have committed in its own term first: before that it may
- * not know of everything its predecessors committed.
+ * <p>The read index is the commit index at the start of a heartbeat round that a quorum
+ * acknowledges. Reads that arrive during a round share the next one. With a lease no round is
+ * needed. In both cases the leader must first commit an entry in its own term; until then its
+ * commit index may be behind that of earlier leaders.
  */
 final class LeaderReads {
-  /** A read, of the leader itself if there is no asker. */
+  /** A pending read; {@code requester} is empty for a local one. */
   private record Asked(Optional<MemberId> asker, long number) {}
 
   private record Round(long number, long index, List<Asked> reads) {}
@@ -34,7 +34,7 @@ final class LeaderReads {
     take(new Asked(Optional.empty(), request));
   }
 
-  /** A follower asks. Its latest question stands for those before it. */
+  /** Adds a follower's read request, which supersedes its earlier ones. */
   void ask(MemberId asker, long number) {
     var asked = Optional.of(asker);
     waiting.removeIf(read -> read.asker().equals(asked));
@@ -50,7 +50,7 @@ final class LeaderReads {
     advance();
   }
 
-  /** More is committed, or a heartbeat was answered: answers what may be answered. */
+  /** Completes confirmed reads and starts the next round, after a commit or a heartbeat reply. */
   void advance() {
     while (true) {
       if (underWay.isPresent()) {
@@ -70,7 +70,7 @@ final class LeaderReads {
     }
   }
 
-  /** The office is gone: whoever asked here must ask elsewhere. */
+  /** Rejects pending reads when leadership is lost. */
   void refuseAll() {
     underWay.ifPresent(round -> round.reads().forEach(this::refuse));
     waiting.forEach(this::refuse);
@@ -89,7 +89,7 @@ final class LeaderReads {
     }
   }
 
-  /** Followers notice by themselves that the leader is another. */
+  /** Rejects a local read. Followers detect the change of leader themselves. */
   private void refuse(Asked read) {
     if (read.asker().isEmpty()) {
       state.outbox.add(new Effect.Refused(read.number(), Effect.Refusal.NOT_LEADER));

@@ -3,7 +3,7 @@ package dev.swarmsim.raft;
 import dev.swarmsim.raft.Effect.TransferOutcome;
 import java.util.Optional;
 
-/** The handing over of a leader's office (dissertation §3.10). */
+/** Leadership transfer (dissertation §3.10). */
 final class LeaderTransfer {
   private record UnderWay(long request, MemberId to, long endNanos) {}
 
@@ -20,7 +20,9 @@ final class LeaderTransfer {
     this.ownTerm = state.term();
   }
 
-  /** Whether the leader takes nothing new, so that the heir can catch up. */
+  /**
+   * Returns whether a transfer is in progress; proposals are blocked so the target can catch up.
+   */
   boolean underWay() {
     return underWay.isPresent();
   }
@@ -35,7 +37,9 @@ final class LeaderTransfer {
     }
   }
 
-  /** Begins, begins anew with another heir, or calls off if the leader itself is named. */
+  /**
+   * Starts a transfer, switches to another target, or cancels if the target is the leader itself.
+   */
   void begin(Input.TransferLeadership request) {
     MemberId to = request.to();
     if (to.equals(state.id)) {
@@ -61,10 +65,10 @@ final class LeaderTransfer {
   }
 
   /**
-   * Tells the heir to stand, once it has the whole log. Its request for votes breaks the lease that
-   * the voters granted, and may still come long after the transfer was given up.
+   * Sends {@code TimeoutNow} once the target has the whole log. Also ends the lease: the target's
+   * vote request overrides it, and can arrive long after the transfer was abandoned.
    *
-   * @return whether that was done
+   * @return whether the message was sent
    */
   boolean handOver(Progress follower) {
     boolean ready =
@@ -78,14 +82,14 @@ final class LeaderTransfer {
     return ready;
   }
 
-  /** An heir that is no voter any more cannot take over. */
+  /** Cancels the transfer if the target is no longer a voter. */
   void membershipChanged() {
     if (underWay.isPresent() && !state.configuration().votes(underWay.get().to())) {
       end(TransferOutcome.CALLED_OFF);
     }
   }
 
-  /** The leader has left its office. */
+  /** Ends the transfer when leadership is lost. */
   void left() {
     end(state.term() > ownTerm ? TransferOutcome.LEFT_OFFICE : TransferOutcome.STEPPED_DOWN);
   }

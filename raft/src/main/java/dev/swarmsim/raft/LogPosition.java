@@ -1,16 +1,16 @@
 package dev.swarmsim.raft;
 
 /**
- * A place in a log: the index of an entry and the term it was made in.
+ * Index and term of a log entry.
  *
- * <p>Positions are ordered as §5.4.1 of the Raft paper compares logs: the later term is the more
- * up-to-date one; within a term, the longer log.
+ * <p>Positions are ordered as §5.4.1 of the Raft paper compares logs: the later term is more up to
+ * date; within a term, the longer log is.
  *
- * @param index from 1; 0 is the place before the first entry
- * @param term from 1; 0 with index 0
+ * @param index starts at 1; 0 is the position before the first entry
+ * @param term starts at 1; 0 for index 0
  */
 public record LogPosition(long index, long term) implements Comparable<LogPosition> {
-  /** The place before the first entry of every log. */
+  /** The position before the first entry of every log. */
   public static final LogPosition ORIGIN = new LogPosition(0, 0);
 
   @Override

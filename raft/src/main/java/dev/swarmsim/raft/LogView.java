@@ -1,39 +1,35 @@
 package dev.swarmsim.raft;
 
-/** A member's log, to be looked at. Later steps of the member change what is seen. */
+/** Read-only view of a member's log. It reflects later steps of the member. */
 public interface LogView {
-  /** The index of the first entry held; what was before is in the snapshot. */
+  /** Returns the index of the first retained entry; earlier entries are in the snapshot. */
   long firstIndex();
 
-  /** The index of the last entry held, or of the snapshot's last if none is; 0 if empty. */
+  /** Returns the index of the last entry, else the snapshot's last index, else 0. */
   long lastIndex();
 
-  /** The end of the log, durable or not. */
+  /** Returns the end of the log, durable or not. */
   LogPosition last();
 
-  /** How far the log is durable on this member's own disk. */
+  /** Returns the last index that is durable on this member's disk. */
   long durableIndex();
 
-  /** The highest index this member knows to be committed. */
+  /** Returns the highest index this member knows to be committed. */
   long commitIndex();
 
-  /** The highest index handed to the application. */
+  /** Returns the highest index passed to the application. */
   long appliedIndex();
 
-  /**
-   * The term of the entry at that index.
-   *
-   * @return the term; -1 if the entry is compacted away or not there yet
-   */
+  /** Returns the term of an entry, or -1 if it was compacted or does not exist yet. */
   long termAt(long index);
 
   /**
-   * The entry at that index.
+   * Returns the entry at that index.
    *
    * @throws IllegalArgumentException if the log does not hold it
    */
   Entry entryAt(long index);
 
-  /** The place up to which the latest snapshot stands in for the log; the origin without one. */
+  /** Returns the last position in the latest snapshot, or the origin if there is none. */
   LogPosition snapshotPosition();
 }

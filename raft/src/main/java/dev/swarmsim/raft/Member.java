@@ -1,11 +1,11 @@
 package dev.swarmsim.raft;
 
 /**
- * A member of a Raft group as the group's configuration records it.
+ * A member of a Raft group, as listed in its configuration.
  *
  * @param id the member's Raft id
- * @param address where the others reach it, in the transport's own notation (host:port over TCP)
- * @param name what the application calls it; a swarm keeps its node id here; may be empty
+ * @param address address for peers, in the transport's notation (host:port for TCP)
+ * @param name application-defined name, may be empty; a swarm stores the node id here
  */
 public record Member(MemberId id, String address, String name) implements Comparable<Member> {
   @Override

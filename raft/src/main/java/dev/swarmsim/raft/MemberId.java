@@ -1,9 +1,9 @@
 package dev.swarmsim.raft;
 
 /**
- * Names one member of a Raft group, for ever: the id of a removed member is not given again.
+ * Permanent id of a group member. The id of a removed member must not be reused.
  *
- * @param value from 1; 0 stands for nobody and is refused
+ * @param value at least 1; 0 is reserved for "no member"
  */
 public record MemberId(long value) implements Comparable<MemberId> {
   public MemberId {

@@ -2,7 +2,7 @@ package dev.swarmsim.raft;
 
 import java.util.random.RandomGenerator;
 
-/** What a member keeps when its role changes, and what every role may use. */
+/** State shared by all roles of a member; it survives role changes. */
 final class MemberState {
   final MemberId id;
   final RaftConfig config;
@@ -13,13 +13,13 @@ final class MemberState {
   final RaftLog log;
   final ConfirmedReads reads;
 
-  /** What has come of a snapshot in this term. */
+  /** Snapshot chunks received in this term. */
   SnapshotAssembly assembly = new SnapshotAssembly();
 
-  /** The time of the present step. */
+  /** Time of the current step. */
   long nowNanos;
 
-  /** Until when this member gives no vote because a leader may count on it. */
+  /** End of the lease granted to a leader; this member does not vote before then. */
   private long leaseEndNanos = Long.MIN_VALUE;
 
   MemberState(
@@ -44,7 +44,7 @@ final class MemberState {
     return ballot.term();
   }
 
-  /** Enters a later term. Its leader may have another snapshot, and sends it from the beginning. */
+  /** Advances to a later term and discards partial snapshots: the new leader's may differ. */
   void enter(long term) {
     ballot.enter(term);
     assembly = new SnapshotAssembly();
@@ -54,24 +54,24 @@ final class MemberState {
     return log.configuration();
   }
 
-  /** Whether this member's vote counts. */
+  /** Returns whether this member is a voter. */
   boolean votes() {
     return configuration().votes(id);
   }
 
   /**
-   * Whether it may stand for election: it votes, and has no snapshot to take over first. One whose
-   * own removal is not known to be committed stands too, without a vote of its own: it may be the
-   * only one whose log is long enough to lead (dissertation §4.2.2).
+   * Returns whether this member may start an election: it is a voter and has no snapshot to
+   * restore. A member whose removal is not known to be committed may too, without counting its own
+   * vote, because it may be the only one with a long enough log (dissertation §4.2.2).
    */
   boolean mayStand() {
     return (votes() || log.committedConfiguration().votes(id)) && !log.restorePending();
   }
 
   /**
-   * A leader may count on this member's vote for E ticks from now (dissertation §6.4.1). Unlike a
-   * follower's own idea of its leader this outlives every change of role and term, or a stray
-   * message of a later term would break a lease.
+   * Grants a lease: this member withholds its vote for the next E ticks (dissertation §6.4.1). The
+   * lease belongs to the member, not to a role, and survives changes of role and term; otherwise a
+   * stray message with a later term would break it.
    */
   void grantLease() {
     if (config.reads() == RaftConfig.Reads.LEASE) {
@@ -79,12 +79,12 @@ final class MemberState {
     }
   }
 
-  /** Whether a leader may be counting on this member's vote. */
+  /** Returns whether a lease granted by this member is still valid. */
   boolean leaseGranted() {
     return nowNanos < leaseEndNanos;
   }
 
-  /** Stands for election, asking first if the group is set to. */
+  /** Starts an election, with a pre-vote if configured. */
   RoleBehavior campaign() {
     return config.preVote() ? PreCandidate.start(this) : Candidate.start(this, false);
   }

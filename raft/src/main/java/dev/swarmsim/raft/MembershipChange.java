@@ -4,23 +4,20 @@ import java.util.List;
 
 /** A change of the group's membership. */
 public sealed interface MembershipChange {
-  /** A change by one member, which needs no joint membership (dissertation §4.1). */
+  /** A single-member change, which needs no joint configuration (dissertation §4.1). */
   sealed interface Single extends MembershipChange {}
 
-  /**
-   * Adds a voter, or makes a voter of a learner that has caught up, or records a voter's new
-   * address.
-   */
+  /** Adds a voter, promotes a learner that has caught up, or updates a voter's address. */
   record AddVoter(Member member) implements Single {}
 
-  /** Adds a member that only listens, or makes one of a voter. */
+  /** Adds a learner or demotes a voter. */
   record AddLearner(Member member) implements Single {}
 
-  /** Removes a member of whatever kind. Its id is not to be used again. */
+  /** Removes a voter or learner. Its id must not be reused. */
   record Remove(MemberId member) implements Single {}
 
   /**
-   * Several changes as one, by way of a joint membership in which both the old and the new voters
+   * Applies several changes atomically by joint consensus, in which both the old and the new voters
    * must agree (§6).
    *
    * @param changes in order, at least one
@@ -36,11 +33,11 @@ public sealed interface MembershipChange {
 
   /** How a joint membership is entered and left. */
   enum Transition {
-    /** Entered only if more than one vote changes; left as soon as it is committed. */
+    /** Entered only if more than one voter changes; left as soon as it is committed. */
     AUTOMATIC,
-    /** Entered in any case; left as soon as it is committed. */
+    /** Always entered; left as soon as it is committed. */
     IMPLICIT,
-    /** Entered in any case; left when {@link LeaveJoint} says so. */
+    /** Always entered; left by {@link LeaveJoint}. */
     EXPLICIT
   }
 }

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a membership becomes by a change (dissertation §4.1, §4.3; paper §6). */
+/** Computes the configuration that results from a change (dissertation §4.1, §4.3; paper §6). */
 final class MembershipChanges {
   private MembershipChanges() {}
 
   /**
-   * The membership after the change.
+   * Returns the configuration after the change.
    *
-   * @return empty if the change names nobody there, would leave no voter, or does not fit a
-   *     membership that is, or is not, joint
+   * @return empty if the change names an unknown member, would leave no voter, leaves a
+   *     configuration that is not joint, or modifies one that is
    */
   static Optional<Configuration> apply(Configuration present, MembershipChange change) {
     boolean leaves = change instanceof MembershipChange.LeaveJoint;
@@ -26,7 +26,7 @@ final class MembershipChanges {
     };
   }
 
-  /** The membership when the outgoing voters are gone. */
+  /** Returns the configuration without the outgoing voters. */
   static Configuration left(Configuration joint) {
     List<Member> learners = new ArrayList<>(joint.learners());
     learners.addAll(joint.demoted());
@@ -55,7 +55,7 @@ final class MembershipChanges {
                 together.transition() != MembershipChange.Transition.EXPLICIT));
   }
 
-  /** Both memberships at once; who loses its vote keeps it until the joint one is left. */
+  /** Returns the joint configuration. Demoted voters keep their vote until it ends. */
   private static Configuration joint(
       Configuration present, Configuration target, boolean leavesItself) {
     List<Member> learners = new ArrayList<>();

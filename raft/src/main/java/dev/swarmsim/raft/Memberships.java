@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which membership holds at which place of the log, so that one that is truncated rolls back and a
- * snapshot carries the one of its own last entry.
+ * History of configurations by log index. Lets a truncation roll a change back, and gives each
+ * snapshot the configuration at its last entry.
  */
 final class Memberships {
   private record Since(long index, Configuration configuration) {}
@@ -16,12 +16,12 @@ final class Memberships {
     history.add(new Since(index, configuration));
   }
 
-  /** The latest membership in the log, committed or not: it counts from its append on (§6). */
+  /** Returns the latest configuration, committed or not: it takes effect when appended (§6). */
   Configuration latest() {
     return history.getLast().configuration();
   }
 
-  /** The index of the entry that brought the latest membership; 0 if none did. */
+  /** Returns the index of the latest configuration entry, or 0 if there is none. */
   long latestIndex() {
     return history.getLast().index();
   }
@@ -45,7 +45,7 @@ final class Memberships {
     }
   }
 
-  /** Forgets what only the log up to that index needed. */
+  /** Discards configurations that were superseded at or before the index. */
   void compactedThrough(long index) {
     while (history.size() > 1 && history.get(1).index() <= index) {
       history.removeFirst();

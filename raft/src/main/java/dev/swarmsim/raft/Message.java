@@ -3,27 +3,29 @@ package dev.swarmsim.raft;
 import com.google.protobuf.ByteString;
 import java.util.List;
 
-/** What members say to one another. Every message carries its sender's term. */
+/** Message between members. Every message carries its sender's term. */
 public sealed interface Message {
-  /** The sender's term; in a pre-vote request, and in a reply that grants it, the term aimed at. */
+  /**
+   * Returns the sender's term or, in a pre-vote request and a granting reply, the proposed term.
+   */
   long term();
 
-  /** Asks whether an election would succeed, without moving anybody's term (dissertation §9.6). */
+  /** Tests whether an election would succeed, without changing any term (dissertation §9.6). */
   record PreVoteRequest(long term, LogPosition tip) implements Message {}
 
-  /** Answers a {@link PreVoteRequest}. */
+  /** Reply to a {@link PreVoteRequest}. */
   record PreVoteReply(long term, boolean granted) implements Message {}
 
   /**
-   * Asks for a vote (§5.2).
+   * Requests a vote (§5.2).
    *
-   * @param tip the end of the candidate's log
-   * @param transfer whether the leader itself asked for this election, so that a voter does not
-   *     wait for it to fall silent
+   * @param tip last position of the candidate's log
+   * @param transfer whether a leadership transfer triggered the election, so that voters do not
+   *     wait for the leader to time out
    */
   record VoteRequest(long term, LogPosition tip, boolean transfer) implements Message {}
 
-  /** Answers a {@link VoteRequest}. */
+  /** Reply to a {@link VoteRequest}. */
   record VoteReply(long term, boolean granted) implements Message {}
 
   /**
@@ -40,44 +42,43 @@ public sealed interface Message {
   }
 
   /**
-   * The follower's log agrees with the leader's up to {@code match}, and that part is durable.
+   * The follower's log matches the leader's up to {@code match}, and that part is durable.
    *
-   * @param match the last index covered by the request that is answered
+   * @param match the last index covered by the request
    */
   record AppendAccepted(long term, long match) implements Message {}
 
   /**
-   * The follower's log did not have {@code previous} of the request.
+   * The follower's log does not contain the request's {@code previous} entry.
    *
-   * @param previous the index at which the request wanted to attach
-   * @param hint the last place at or before {@code previous} where the follower's log may agree
+   * @param previous index of that entry
+   * @param hint the last position at or before {@code previous} where the logs may match
    */
   record AppendRejected(long term, long previous, LogPosition hint) implements Message {}
 
   /**
-   * Says that the leader lives.
+   * Periodic message that maintains leadership.
    *
-   * @param commit the leader's commit index, cut to what this follower is known to have
-   * @param round counts the leader's rounds of heartbeats, so that an answer confirms one of them
+   * @param commit the leader's commit index, capped at this follower's match index
+   * @param round number of the heartbeat round, echoed in the reply
    */
   record Heartbeat(long term, long commit, long round) implements Message {}
 
   /**
-   * Answers a {@link Heartbeat} of that round.
+   * Reply to a {@link Heartbeat}.
    *
-   * @param clockNanos what the sender's clock said, by which the leader sees how fast it runs
+   * @param clockNanos the sender's clock reading, used by the leader to detect drift
    */
   record HeartbeatReply(long term, long round, long clockNanos) implements Message {}
 
   /**
-   * A piece of a snapshot (§7).
+   * One chunk of a snapshot (§7).
    *
-   * @param last the last entry the snapshot includes
+   * @param last the last entry that the snapshot includes
    * @param configuration the membership at that entry
-   * @param offset where {@code data} begins in the snapshot, in bytes
-   * @param done whether this is the last piece
-   * @param checksum the CRC-32C of all of the data, by which the receiver of the last piece sees
-   *     that what it put together is what was sent
+   * @param offset byte offset of {@code data} in the snapshot
+   * @param done whether this is the last chunk
+   * @param checksum CRC-32C of the whole snapshot data, verified after the last chunk
    */
   record SnapshotChunk(
       long term,
@@ -90,28 +91,28 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * Answers a {@link SnapshotChunk}.
+   * Reply to a {@link SnapshotChunk}.
    *
-   * @param last which snapshot is answered
-   * @param next the offset the follower wants next, in bytes
+   * @param last identifies the snapshot
+   * @param next the byte offset that the follower expects next
    */
   record SnapshotReply(long term, LogPosition last, long next) implements Message {}
 
   /**
-   * Asks the leader up to where a log must be applied before a read may be answered (dissertation
+   * Requests a read index: how far the log must be applied before a read is served (dissertation
    * §6.4).
    *
-   * @param number the asker's own number; an answer to it holds for all it asked before
+   * @param number the sender's request number; a reply also covers all earlier requests
    */
   record ReadRequest(long term, long number) implements Message {}
 
   /**
-   * Answers a {@link ReadRequest} of that number.
+   * Reply to the {@link ReadRequest} with this number.
    *
-   * @param index what was committed when the leader was sure of its office
+   * @param index the commit index at a time when leadership was confirmed
    */
   record ReadReply(long term, long number, long index) implements Message {}
 
-  /** Asks the receiver to stand for election at once (dissertation §3.10). */
+  /** Makes the receiver start an election immediately (dissertation §3.10). */
   record TimeoutNow(long term) implements Message {}
 }

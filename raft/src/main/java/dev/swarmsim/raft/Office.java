@@ -5,11 +5,11 @@ import dev.swarmsim.raft.quorum.VoteResult;
 import java.util.List;
 
 /**
- * How sure a leader may be that it still is one: its rounds of heartbeats, and who answered which
- * (§5.2; dissertation §6.2, §6.4).
+ * Sends heartbeat rounds and tracks their replies to confirm leadership: check-quorum, read
+ * confirmation and the lease (§5.2; dissertation §6.2, §6.4).
  */
 final class Office {
-  /** An answer to an older round than that renews no lease. */
+  /** Number of recent rounds whose replies can renew the lease. */
   private static final int ROUNDS_REMEMBERED = 64;
 
   private final MemberState state;
@@ -31,15 +31,15 @@ final class Office {
     this.quorumCheckNanos = state.grid.electionInterval(state.nowNanos);
   }
 
-  /** When {@link #onDeadline} has something to do. */
+  /** Returns when {@link #onDeadline} is next due. */
   long deadlineNanos() {
     return state.config.checkQuorum() ? Math.min(heartbeatNanos, quorumCheckNanos) : heartbeatNanos;
   }
 
   /**
-   * Sends heartbeats if they are due.
+   * Checks the quorum and sends heartbeats, if due.
    *
-   * @return whether the office is kept: false if too few voters were heard of since the last look
+   * @return false if the leader must step down: too few voters were active since the last check
    */
   boolean onDeadline() {
     if (state.config.checkQuorum() && state.nowNanos >= quorumCheckNanos) {
@@ -55,11 +55,7 @@ final class Office {
     return true;
   }
 
-  /**
-   * Begins a round of heartbeats.
-   *
-   * @return its number
-   */
+  /** Starts a heartbeat round and returns its number. */
   long beat() {
     round++;
     sentNanos[slot(round)] = state.nowNanos;
@@ -68,7 +64,7 @@ final class Office {
     return round;
   }
 
-  /** A follower has answered a heartbeat of this leader. */
+  /** Records a heartbeat reply and checks the follower's clock for drift. */
   void answered(Progress follower, Message.HeartbeatReply reply) {
     if (reply.round() < 1 || reply.round() > round) {
       return;
@@ -87,7 +83,7 @@ final class Office {
     }
   }
 
-  /** The latest round of heartbeats that a quorum answered: it led when that round began. */
+  /** Returns the latest round acknowledged by a quorum, which proves leadership at its start. */
   long confirmedRound() {
     Configuration configuration = state.configuration();
     long confirmed =
@@ -99,8 +95,8 @@ final class Office {
   }
 
   /**
-   * Whether nobody else can have been elected yet (dissertation §6.4.1): those who answered a round
-   * give no vote for E-1 ticks of their own clocks since then.
+   * Returns whether no other leader can have been elected yet (dissertation §6.4.1): voters that
+   * acknowledged a round withhold their vote for E-1 ticks on their own clocks.
    */
   boolean holdsLease() {
     if (!leaseTrusted || state.config.reads() != RaftConfig.Reads.LEASE) {
@@ -113,17 +109,19 @@ final class Office {
             && state.nowNanos < state.rules.leaseEnd(sentNanos[slot(confirmed)], leaseNanos()));
   }
 
-  /** From now on anybody may be elected at any time, by this leader's own doing. */
+  /**
+   * Gives up the lease for the rest of the term, because a transfer can now succeed at any time.
+   */
   void endLease() {
     leaseTrusted = false;
   }
 
-  /** Whether that follower has all that was committed when the last round of heartbeats began. */
+  /** Returns whether the follower has all entries committed before the last heartbeat round. */
   boolean caughtUp(Progress follower) {
     return follower.mode() == FollowerStatus.Sending.REPLICATE && follower.match() >= commitAtRound;
   }
 
-  /** Whether these voters, without those who were silent for E ticks, make a quorum. */
+  /** Returns whether a quorum of these voters was active within the last E ticks. */
   boolean quorumHeardOf(List<Member> voters) {
     long since = electionTicksAgo();
     int heard = 0;
@@ -137,7 +135,7 @@ final class Office {
     return Quorums.votes(state.config.quorumRule(), voters.size(), heard, 0) == VoteResult.WON;
   }
 
-  /** Whether the office is younger than E ticks, so that who is silent may yet be heard of. */
+  /** Returns whether leadership began less than E ticks ago, so silent members may still reply. */
   boolean isNew() {
     return sinceNanos > electionTicksAgo();
   }
@@ -186,7 +184,9 @@ final class Office {
     return (int) (number % ROUNDS_REMEMBERED);
   }
 
-  /** How long the promises behind a round last, on a leader's clock that may be a slow one. */
+  /**
+   * Returns the lease duration, shortened by the allowed drift in case the leader's clock is slow.
+   */
   private long leaseNanos() {
     long promised = (state.config.electionTicks() - 1) * state.config.tickNanos();
     return promised / 1000 * (1000 - state.config.clockDriftPerMille());

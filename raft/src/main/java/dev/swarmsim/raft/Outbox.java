@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gathers the effects of one step, with at most one write, which comes first. Knows which writes
- * are unfinished.
+ * Collects the effects of one step and tracks unfinished writes. A step has at most one write,
+ * which is its first effect.
  */
 final class Outbox {
   private static final long NOTHING = Long.MAX_VALUE;
 
-  /** Most steps have no more effects than these: an answer, and now and then a write. */
+  /** Initial capacity: most steps produce a reply and sometimes a write. */
   private static final int USUAL_EFFECTS = 3;
 
   private final SafetyRules rules;
@@ -35,7 +35,7 @@ final class Outbox {
     mustSync();
   }
 
-  /** The log changed from that index on. */
+  /** Records that the log changed from this index on. */
   void entriesFrom(long index) {
     entriesFrom = Math.min(entriesFrom, index);
     mustSync();
@@ -46,7 +46,7 @@ final class Outbox {
     mustSync();
   }
 
-  /** The number of the last write that must be synced, this step's included. */
+  /** Returns the number of the last write that must be synced, including this step's. */
   long lastSynced() {
     return lastSynced;
   }
@@ -63,12 +63,12 @@ final class Outbox {
     durableNumber = Math.max(durableNumber, number);
   }
 
-  /** Sends what rests on nothing unwritten. */
+  /** Sends a message that depends on no write. */
   void send(MemberId to, Message message) {
     effects.add(new Effect.Send(to, message, 0));
   }
 
-  /** Sends a promise: it leaves when every write so far, this step's included, is durable. */
+  /** Sends a message once all writes so far, including this step's, are durable. */
   void promise(MemberId to, Message message) {
     long unfinished = durable(lastSynced) ? 0 : lastSynced;
     effects.add(new Effect.Send(to, message, rules.promiseWaitsFor(unfinished)));
@@ -78,12 +78,12 @@ final class Outbox {
     effects.add(effect);
   }
 
-  /** Refuses so many requests, numbered from that one on. */
+  /** Rejects {@code count} consecutive requests, starting with {@code request}. */
   void refuse(long request, Effect.Refusal refusal, int count) {
     effects.add(new Effect.Refused(request, refusal, count));
   }
 
-  /** Ends the step. */
+  /** Ends the step and returns its effects. */
   List<Effect> flush(Ballot ballot, RaftLog log) {
     boolean sync = ballotChanged || entriesFrom != NOTHING || snapshot.isPresent();
     boolean hardStateChanged = ballotChanged || log.commitIndex() != writtenCommit;
@@ -115,7 +115,7 @@ final class Outbox {
     return persist;
   }
 
-  /** How far the log is durable once this write is, by what the write itself holds. */
+  /** Returns the last index that this write makes durable. */
   private long durableAfterwards(RaftLog log, List<Entry> entries) {
     if (!entries.isEmpty()) {
       return log.lastIndex();

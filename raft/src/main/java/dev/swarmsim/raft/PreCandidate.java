@@ -1,6 +1,9 @@
 package dev.swarmsim.raft;
 
-/** Asks whether an election would succeed before it disturbs anybody (dissertation §9.6). */
+/**
+ * Pre-candidate role: tests whether an election would succeed, without disrupting the group
+ * (dissertation §9.6).
+ */
 final class PreCandidate implements Contender {
   private final MemberState state;
   private final VoteCount count = new VoteCount();
@@ -44,7 +47,7 @@ final class PreCandidate implements Contender {
   @Override
   public RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
     boolean granted = Voting.answer(state, leader(), from, request);
-    // It asked for itself and now backs another: it waits like any voter.
+    // After voting for another candidate, give up the pre-vote and become a follower.
     return granted ? Follower.waiting(state) : this;
   }
 

@@ -4,12 +4,11 @@ import dev.swarmsim.raft.FollowerStatus.Sending;
 import java.util.Optional;
 
 /**
- * What a leader knows about one follower's log, and how it sends to it.
+ * A leader's replication state for one follower.
  *
- * <p>While it does not know where the logs agree it <em>probes</em>: one append at a time. Once an
- * append is accepted it <em>replicates</em>: many appends under way, the next one sent before the
- * last is answered. A follower that needs entries the leader has no more gets a <em>snapshot</em>,
- * one piece at a time.
+ * <p>Until it finds where the logs match, the leader <em>probes</em> with one append at a time.
+ * After an accepted append it <em>replicates</em>, pipelining appends. A follower that needs
+ * compacted entries gets a <em>snapshot</em>, one chunk at a time.
  */
 final class Progress {
   private final MemberId id;
@@ -20,15 +19,15 @@ final class Progress {
   private long next;
   private long commitSent;
 
-  /** While probing: an append is under way, or was lost and waits for a sign of life. */
+  /** Whether a probe is in flight, or was lost and will be resent after a heartbeat reply. */
   private boolean probeSent;
 
-  /** Whether the follower said anything since the leader last looked. */
+  /** Whether the follower has sent a message since the last quorum check. */
   private boolean active;
 
   private long heardNanos;
 
-  /** Whether the follower was heard of at all; until then its time is that of the election. */
+  /** Whether there was any contact; until then the last contact time is that of the election. */
   private boolean known;
 
   private long confirmedRound;
@@ -38,14 +37,14 @@ final class Progress {
   private int checksum;
   private long offset;
 
-  /** The latest round of heartbeats when the piece under way was sent. */
+  /** The latest heartbeat round at the time the current chunk was sent. */
   private long pieceRound;
 
   /**
-   * A follower nothing is known of.
+   * Creates the state for a follower whose log is unknown.
    *
-   * @param active whether it counts as heard of now, for the guard of removals and when the leader
-   *     next looks for its quorum
+   * @param active whether it counts as recently active for the removal guard and the next quorum
+   *     check
    */
   Progress(
       MemberId id,
@@ -87,7 +86,7 @@ final class Progress {
     return commitSent;
   }
 
-  /** How many appends are under way. */
+  /** Returns the number of appends in flight. */
   int unanswered() {
     return window.size();
   }
@@ -110,7 +109,7 @@ final class Progress {
     return known && heardNanos >= nanos;
   }
 
-  /** The latest round of heartbeats it answered; 0 for none. */
+  /** Returns the latest heartbeat round that the follower acknowledged, or 0. */
   long confirmedRound() {
     return confirmedRound;
   }
@@ -131,7 +130,7 @@ final class Progress {
     };
   }
 
-  /** An append with the entries from {@link #next()} to {@code lastIndex} goes out. */
+  /** Records a sent append with the entries from {@link #next()} to {@code lastIndex}. */
   void sent(long lastIndex, long bytes, long commit) {
     commitSent = commit;
     if (mode == Sending.PROBE) {
@@ -143,9 +142,9 @@ final class Progress {
   }
 
   /**
-   * The follower agrees up to that index. Late answers change nothing.
+   * Records that the follower's log matches up to the index. Ignores stale replies.
    *
-   * @return whether anything new was learnt
+   * @return whether the state changed
    */
   boolean accepted(long index) {
     window.answered(index);
@@ -160,11 +159,10 @@ final class Progress {
   }
 
   /**
-   * The follower could not attach at {@code previous}; never goes back behind what it once agreed
-   * to.
+   * Records a mismatch at {@code previous} and backs off, but never below the match index.
    *
-   * @param mayAgree the last place where the logs may agree
-   * @return whether the answer is to the point; late ones are not
+   * @param mayAgree the last index at which the logs may match
+   * @return false if the reply is stale
    */
   boolean rejected(long previous, long mayAgree) {
     boolean toThePoint =
@@ -182,14 +180,14 @@ final class Progress {
     return toThePoint;
   }
 
-  /** What was sent may be lost: finds out anew where the logs agree. */
+  /** Returns to probing, because messages in flight may be lost. */
   void unreachable() {
     if (mode == Sending.REPLICATE) {
       probe(match + 1);
     }
   }
 
-  /** The follower lives: an append lost while probing is sent again. */
+  /** Allows another probe after a heartbeat reply, in case the last one was lost. */
   void resume() {
     probeSent = false;
   }
@@ -202,22 +200,22 @@ final class Progress {
     window.clear();
   }
 
-  /** The snapshot under way. */
+  /** Returns the snapshot being sent. */
   Snapshot snapshot() {
     return snapshot.orElseThrow();
   }
 
-  /** The checksum of all of its data. */
+  /** Returns the checksum of the snapshot being sent. */
   int checksum() {
     return checksum;
   }
 
-  /** Whether the snapshot that ends there is under way. */
+  /** Returns whether the snapshot that ends at this position is being sent. */
   boolean receives(LogPosition last) {
     return mode == Sending.SNAPSHOT && snapshot().last().equals(last);
   }
 
-  /** Where the piece under way begins. */
+  /** Returns the offset of the chunk in flight. */
   long offset() {
     return offset;
   }
@@ -231,14 +229,15 @@ final class Progress {
   }
 
   /**
-   * Whether the piece under way must have been lost, now that this round of heartbeats is answered:
-   * the second one behind the piece, since the answer to the piece may wait for a write.
+   * Returns whether the chunk in flight counts as lost: the follower has acknowledged the second
+   * heartbeat round after it. One round is not enough, because the reply to a chunk may wait for a
+   * write.
    */
   boolean pieceLost(long answeredRound) {
     return answeredRound > pieceRound + 1;
   }
 
-  /** The follower has what the snapshot holds, or the log can go on from where it is. */
+  /** Resumes replication once the follower has the snapshot or no longer needs it. */
   void endSnapshot() {
     snapshot = Optional.empty();
     replicate();

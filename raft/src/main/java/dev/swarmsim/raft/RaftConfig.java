@@ -4,42 +4,42 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The knobs of one member. All members of a group use the same, but for {@code electionRank}.
+ * Protocol parameters of a member. All members of a group use the same values, except for {@code
+ * electionRank}.
  *
- * @param tickNanos the grain of the member's timers, from 1 ms to 1 h; timers fire on the grid of
- *     the member's own ticks
- * @param heartbeatTicks how often a leader sends heartbeats, in ticks, from 1
- * @param electionTicks E: a follower waits from E to 2E-1 ticks, drawn anew for each wait, before
- *     it stands for election (§5.2); a leader looks every E ticks whether it still hears a quorum;
- *     more than {@code heartbeatTicks}, ten times is usual; at most 1,000,000
- * @param electionRank the member's place in the order of those who stand for election, from 0 to
- *     1000: each rank waits E ticks longer than the one before it, so that a member stands only
- *     when all of lower rank had their chance. A preference, not a rule: it moves nothing but the
- *     waits
- * @param preVote whether a member asks first if an election would succeed (dissertation §9.6)
- * @param checkQuorum whether a leader that hears no quorum for E ticks steps down, and members that
- *     heard a leader less than E ticks ago ignore vote requests (dissertation §6.2 and §4.2.3)
- * @param maxMessageBytes how many bytes of entries go into one message; at least one entry goes
- * @param maxInflight how many appends may be unanswered per follower, from 1
- * @param maxInflightBytes how many bytes of entries may be unanswered per follower, from 1; the
- *     append that reaches the limit still goes
- * @param gatherBytes while an append to a follower is unanswered, entries wait until they make at
- *     least so many bytes, or the answer comes; 0 sends at once. Gathering makes few large messages
- *     of many small ones at the price of at most one round trip, and is meant for short ones. A
- *     commit index is then told with the next entries or heartbeat, or when the follower reads, so
- *     that followers may apply the last entries one heartbeat later
- * @param maxUncommittedBytes how many bytes of proposals may wait for their quorum, from 0; one
- *     proposal always may
- * @param entriesForSlowFollowers how many entries before a snapshot stay in the log, so that a
- *     follower a little behind needs no snapshot
- * @param snapshotChunkBytes the size of a piece of a snapshot in one message
- * @param reads how a leader makes sure that it still is one before a read is answered
- * @param clockDriftPerMille for {@link Reads#LEASE}: by how much a member's clock may run faster
- *     than the leader's, from 0 to 999
- * @param guardRemovals whether a change is refused if the voters that remain and were heard of
- *     within E ticks would make no quorum of those that remain, as SwarmKit does
- * @param quorumRule which sets of voters decide; anything but {@link QuorumRule#MAJORITY} is for
- *     lessons in what goes wrong
+ * @param tickNanos timer resolution, 1 ms to 1 h; timers fire on the member's own tick boundaries
+ * @param heartbeatTicks heartbeat interval in ticks, at least 1
+ * @param electionTicks E: each election timeout is drawn from E to 2E-1 ticks (§5.2), and a leader
+ *     checks its quorum every E ticks; greater than {@code heartbeatTicks}, usually ten times, and
+ *     at most 1,000,000
+ * @param electionRank election priority, 0 to 1000: each rank adds E ticks to the election timeout,
+ *     so that members of lower rank try first. It affects only timeouts and does not guarantee the
+ *     winner
+ * @param preVote whether a pre-vote precedes each election (dissertation §9.6)
+ * @param checkQuorum whether a leader steps down after E ticks without contact to a quorum, and
+ *     members ignore vote requests for E ticks after contact with a leader (dissertation §6.2 and
+ *     §4.2.3)
+ * @param maxMessageBytes maximum entry bytes per message; a single entry may exceed it
+ * @param maxInflight maximum appends in flight per follower, at least 1
+ * @param maxInflightBytes maximum entry bytes in flight per follower, at least 1; the append that
+ *     reaches the limit is still sent
+ * @param gatherBytes batching threshold: while an append is in flight, new entries wait until they
+ *     reach this size or the reply arrives; 0 sends immediately. Batching costs at most one round
+ *     trip and is meant for low-latency networks. The commit index is then sent only with the next
+ *     entries or heartbeat, or when the follower reads, so followers may apply the last entries one
+ *     heartbeat later
+ * @param maxUncommittedBytes maximum bytes of uncommitted proposals, at least 0; one proposal is
+ *     always allowed
+ * @param entriesForSlowFollowers entries retained before a snapshot, so that a slightly lagging
+ *     follower needs no snapshot
+ * @param snapshotChunkBytes size of a snapshot chunk
+ * @param reads how leadership is confirmed before a read is served
+ * @param clockDriftPerMille for {@link Reads#LEASE}: how much faster than the leader's a member's
+ *     clock may run, 0 to 999
+ * @param guardRemovals whether to reject a removal unless a quorum of the remaining voters was
+ *     active within E ticks, as SwarmKit does
+ * @param quorumRule quorum size; any rule but {@link QuorumRule#MAJORITY} is unsafe and only for
+ *     teaching
  */
 public record RaftConfig(
     long tickNanos,
@@ -63,16 +63,16 @@ public record RaftConfig(
   private static final int MAX_ELECTION_TICKS = 1_000_000;
   private static final int MAX_ELECTION_RANK = 1000;
 
-  /** How a leader makes sure of its office before a read is answered (dissertation §6.4). */
+  /** How leadership is confirmed before a read is served (dissertation §6.4). */
   public enum Reads {
-    /** It asks a quorum with a round of heartbeats. Needs no clock. */
+    /** By a heartbeat round that a quorum acknowledges. Does not depend on clocks. */
     QUORUM,
     /**
-     * It trusts that nobody is elected within E-1 ticks of a round of heartbeats that a quorum
-     * answered. Right only if no clock runs faster than the leader's by more than {@code
-     * clockDriftPerMille}; a leader that sees one that does, or that has begun to hand over its
-     * office, asks the quorum instead. Needs {@code checkQuorum}; a member that starts gives no
-     * vote for E ticks, since it may have forgotten a leader.
+     * By a lease: no other leader is elected within E-1 ticks of a heartbeat round that a quorum
+     * acknowledged. Correct only if no clock is faster than the leader's by more than {@code
+     * clockDriftPerMille}. A leader that detects such a clock, or has begun a leadership transfer,
+     * falls back to {@link #QUORUM}. Requires {@code checkQuorum}. A member does not vote for E
+     * ticks after startup, because it may have granted a lease before a restart.
      */
     LEASE
   }
@@ -112,9 +112,9 @@ public record RaftConfig(
   }
 
   /**
-   * Docker's numbers: tick 1 s, heartbeat 1, election 10 ticks, check-quorum without pre-vote,
-   * 65,535 bytes and 256 messages in flight, 500 entries kept, removals guarded (SwarmKit, {@code
-   * manager/state/raft}).
+   * Returns Docker's settings: tick 1 s, heartbeat 1 tick, election 10 ticks, check-quorum without
+   * pre-vote, 65,535 bytes per message, 256 messages in flight, 500 entries retained, guarded
+   * removals (SwarmKit, {@code manager/state/raft}).
    */
   public static RaftConfig docker() {
     return new RaftConfig(
@@ -138,11 +138,10 @@ public record RaftConfig(
   }
 
   /**
-   * Numbers for a group on one network that should miss its leader briefly: tick 20 ms, heartbeat
-   * every 2 ticks, election after 15 (300 to 580 ms), pre-vote and check-quorum, messages of up to
-   * 1 MiB, 64 of them and 4 MiB in flight, gathered to 8 KiB, 10,000 entries kept. What is in
-   * flight fits into the 8 MiB that the transport lets wait for a slow peer before it drops
-   * messages.
+   * Returns settings for fast failover on a local network: tick 20 ms, heartbeat 2 ticks, election
+   * 15 ticks (300 to 580 ms), pre-vote and check-quorum, 1 MiB per message, 64 messages and 4 MiB
+   * in flight, batches of 8 KiB, 10,000 entries retained. The data in flight fits into the 8 MiB
+   * that the transport buffers for a slow peer before it drops messages.
    */
   public static RaftConfig local() {
     return docker()
@@ -159,12 +158,12 @@ public record RaftConfig(
         .build();
   }
 
-  /** The same knobs, to be turned. */
+  /** Returns a builder initialized with these settings. */
   public RaftConfigBuilder but() {
     return new RaftConfigBuilder(this);
   }
 
-  /** The same knobs under another quorum rule. */
+  /** Returns a copy with another quorum rule. */
   public RaftConfig withQuorumRule(QuorumRule rule) {
     return but().quorumRule(rule).build();
   }

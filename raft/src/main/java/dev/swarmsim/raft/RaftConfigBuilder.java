@@ -2,7 +2,7 @@ package dev.swarmsim.raft;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
 
-/** Turns single knobs of a {@link RaftConfig}, where each is described. */
+/** Builder for {@link RaftConfig}, which documents the parameters. */
 public final class RaftConfigBuilder {
   private long tickNanos;
   private int heartbeatTicks;
@@ -145,9 +145,9 @@ public final class RaftConfigBuilder {
   }
 
   /**
-   * The knobs as they stand now.
+   * Builds the configuration.
    *
-   * @throws IllegalArgumentException if one is out of range, or two do not go together
+   * @throws IllegalArgumentException if a value is out of range or conflicts with another
    */
   public RaftConfig build() {
     return new RaftConfig(

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One member's log: entries, the snapshot before them, and how far it is durable, committed and
- * applied. Knows nothing of terms to be in or of other members.
+ * In-memory log of a member: the entries, the snapshot before them, and the durable, commit and
+ * applied indexes. Independent of the current term and of other members.
  */
 final class RaftLog implements LogView {
-  /** The term of a place the log cannot speak about. */
+  /** Term returned for an index outside the log. */
   static final long UNKNOWN_TERM = -1;
 
-  /** About what an entry costs in a message beside its command. */
+  /** Approximate overhead of an entry in a message, excluding its command. */
   private static final int ENTRY_BYTES = 16;
 
   private final EntryBuffer entries;
   private final Memberships memberships;
   private final DurableTail durable;
 
-  /** The place right before the first entry held. */
+  /** Position just before the first retained entry. */
   private LogPosition base;
 
   private Optional<Snapshot> snapshot;
@@ -92,22 +92,22 @@ final class RaftLog implements LogView {
     return snapshot;
   }
 
-  /** The latest membership in the log. */
+  /** Returns the latest membership in the log. */
   Configuration configuration() {
     return memberships.latest();
   }
 
-  /** The latest membership that is known to be committed. */
+  /** Returns the latest membership that is known to be committed. */
   Configuration committedConfiguration() {
     return memberships.at(commitIndex);
   }
 
-  /** Whether the latest membership is committed. */
+  /** Returns whether the latest membership is committed. */
   boolean configurationCommitted() {
     return memberships.latestIndex() <= commitIndex;
   }
 
-  /** The place at that index, which the log must know. */
+  /** Returns the position at an index, which must be within the log. */
   LogPosition position(long index) {
     long term = termAt(index);
     if (term == UNKNOWN_TERM) {
@@ -119,8 +119,8 @@ final class RaftLog implements LogView {
   }
 
   /**
-   * The last place at or before {@code index} whose term is {@code term} or earlier: nothing after
-   * it can agree with a log that has {@code term} at {@code index} (§5.3, quick back-off).
+   * Returns the last position at or before {@code index} whose term is at most {@code term}. No
+   * later entry can match a log that has {@code term} at {@code index} (§5.3, fast back-off).
    */
   LogPosition lastThatMayAgree(long index, long term) {
     long at = Math.min(index, lastIndex());
@@ -131,8 +131,8 @@ final class RaftLog implements LogView {
   }
 
   /**
-   * Takes up the entries that go on from the snapshot. What contradicts it, and all behind that,
-   * belongs to a log that the snapshot replaced.
+   * Loads the recovered entries that follow the snapshot. Stops at the first entry that conflicts
+   * with it: the rest belongs to a log that the snapshot replaced.
    */
   private void takeUp(List<Entry> found) {
     for (Entry entry : found) {
@@ -161,10 +161,10 @@ final class RaftLog implements LogView {
   }
 
   /**
-   * Cuts the end off.
+   * Truncates the end of the log.
    *
-   * @param index the first entry that goes
-   * @param membershipsFrom from where on memberships go with it
+   * @param index the first entry to remove
+   * @param membershipsFrom the index from which configurations are rolled back
    */
   void truncateFrom(long index, long membershipsFrom) {
     if (index <= commitIndex) {
@@ -181,7 +181,7 @@ final class RaftLog implements LogView {
     commitIndex = Math.max(commitIndex, Math.min(index, lastIndex()));
   }
 
-  /** A write with the entries up to that index is under way. */
+  /** Records a write in flight that covers entries up to the index. */
   void writing(long number, long lastIndexWritten) {
     durable.writing(number, lastIndexWritten);
   }
@@ -191,8 +191,7 @@ final class RaftLog implements LogView {
   }
 
   /**
-   * Puts another member's snapshot in place of the whole log. It becomes durable, and is restored,
-   * by the write that carries it.
+   * Replaces the whole log with a received snapshot, which is restored once its write is durable.
    */
   void install(Snapshot received) {
     snapshot = Optional.of(received);
@@ -204,7 +203,7 @@ final class RaftLog implements LogView {
     commitIndex = base.index();
   }
 
-  /** Takes the application's own snapshot and drops what nobody is likely to ask for. */
+  /** Stores the application's snapshot and drops the entries it covers, except the most recent. */
   Snapshot compact(long index, ByteString data, int entriesKept) {
     Snapshot taken = new Snapshot(position(index), memberships.at(index), data);
     snapshot = Optional.of(taken);
@@ -217,12 +216,12 @@ final class RaftLog implements LogView {
     return taken;
   }
 
-  /** Whether the application has yet to take over a snapshot. */
+  /** Returns whether the application still has to restore a snapshot. */
   boolean restorePending() {
     return toRestore.isPresent();
   }
 
-  /** The snapshot the application must take over before anything is applied, once durable. */
+  /** Returns and clears the pending snapshot once it is durable. No entry is applied before it. */
   Optional<Snapshot> takeRestorable() {
     if (toRestore.isEmpty() || durable.index() < toRestore.get().last().index()) {
       return Optional.empty();
@@ -233,7 +232,9 @@ final class RaftLog implements LogView {
     return restored;
   }
 
-  /** The entries that are committed, durable here and not yet applied. */
+  /**
+   * Returns the unapplied entries that are committed and locally durable, and marks them applied.
+   */
   List<Entry> takeApplicable() {
     long upTo = Math.min(commitIndex, durable.index());
     if (toRestore.isPresent() || upTo <= appliedIndex) {
@@ -244,12 +245,14 @@ final class RaftLog implements LogView {
     return applicable;
   }
 
-  /** The entries from one index to another, both included. */
+  /** Returns the entries in an inclusive index range. */
   List<Entry> slice(long from, long to) {
     return entries.slice(from, to);
   }
 
-  /** The entries from that index on that fit into so many bytes; at least one if there is one. */
+  /**
+   * Returns entries starting at {@code from}, up to {@code maxBytes}; at least one if any exists.
+   */
   List<Entry> batch(long from, int maxBytes) {
     long last = lastIndex();
     long bytes = 0;
@@ -265,8 +268,8 @@ final class RaftLog implements LogView {
   }
 
   /**
-   * Whether the entries from that index on make so many bytes; those that were dropped do: a
-   * snapshot stands for them.
+   * Returns whether the entries starting at {@code from} reach the given size. True for compacted
+   * entries, which are sent as a snapshot.
    */
   boolean hasBytes(long from, long wanted) {
     if (from < firstIndex()) {
@@ -279,7 +282,7 @@ final class RaftLog implements LogView {
     return bytes >= wanted;
   }
 
-  /** The size of the command an entry carries; 0 if it carries none. */
+  /** Returns the size of an entry's command, or 0 if it has none. */
   static int bytes(Entry entry) {
     return entry.payload() instanceof Entry.Command(var data) ? data.size() : 0;
   }

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One member of a Raft group. Knows no clock, thread or socket: equal inputs give equal effects.
+ * One member of a Raft group: a state machine without clock, thread or socket. Equal inputs produce
+ * equal effects.
  *
- * <p>Not thread-safe. How a host serves it is told in the description of this package.
+ * <p>Not thread-safe. The package documentation explains how to host it.
  */
 public final class RaftNode {
-  /** The largest command taken: 1.5 MiB, SwarmKit's limit for one transaction. */
+  /** Maximum command size: 1.5 MiB, SwarmKit's limit for one transaction. */
   public static final int MAX_COMMAND_BYTES = 3 << 19;
 
   private record Told(Effect.Role role, long term, Optional<MemberId> leader) {
@@ -29,22 +30,22 @@ public final class RaftNode {
   private Configuration toldConfiguration;
 
   /**
-   * Starts a member from what its disk holds. Nothing comes out before the first step; that one
-   * hands over the snapshot and what is known to be committed, and lets a sole voter stand for
-   * election at once, unless a leader may still count on its vote.
+   * Creates a member from its recovered state. The first step emits the snapshot and the entries
+   * known to be committed. It also makes a sole voter start an election, unless a lease may still
+   * be valid.
    *
    * @param id this member
-   * @param durable what the writes that were reported durable add up to
-   * @param random draws the phase of the ticks and election timeouts
-   * @param nowNanos the time of the member's clock, in nanoseconds from wherever it likes
-   * @throws IllegalArgumentException if an entry is missing from the log that was found
+   * @param durable the result of all writes that were reported durable
+   * @param random source of the tick phase and election timeouts
+   * @param nowNanos the member's clock, in nanoseconds from any origin
+   * @throws IllegalArgumentException if the recovered log has a gap
    */
   public RaftNode(
       MemberId id, RaftConfig config, DurableState durable, RandomGenerator random, long nowNanos) {
     this(id, config, durable, random, nowNanos, new SafetyRules());
   }
 
-  /** Starts a member whose safety rules a test may have broken. */
+  /** Creates a member with the given safety rules, so that tests can plant bugs. */
   RaftNode(
       MemberId id,
       RaftConfig config,
@@ -55,7 +56,7 @@ public final class RaftNode {
     state = new MemberState(id, config, rules, random, nowNanos, durable);
     termRules = new TermRules(state);
     startNanos = nowNanos;
-    // It may have forgotten a leader that counts on it.
+    // The member may have granted a lease before a restart.
     state.grantLease();
     role = Follower.waiting(state);
     told = standing();
@@ -63,12 +64,12 @@ public final class RaftNode {
   }
 
   /**
-   * Takes one input and says what is to be done.
+   * Processes one input and returns its effects.
    *
-   * @param nowNanos the time, never less than in an earlier step
-   * @return the effects in order; at most one {@link Effect.Persist}, which is the first
-   * @throws IllegalArgumentException if the time goes back, or the input contradicts what was asked
-   *     for: a write reported durable that was never asked for, a snapshot of what is not applied
+   * @param nowNanos the current time, never less than in an earlier step
+   * @return the effects in order; at most one {@link Effect.Persist}, which comes first
+   * @throws IllegalArgumentException if time goes backwards, or the input reports a write that was
+   *     never requested or a snapshot of unapplied entries
    */
   public List<Effect> step(long nowNanos, Input input) {
     if (nowNanos < state.nowNanos) {
@@ -90,67 +91,67 @@ public final class RaftNode {
     return state.outbox.flush(state.ballot, state.log);
   }
 
-  /** When this member next wants {@link Input.Woken}; at first at once. */
+  /** Returns when the next {@link Input.Woken} is due; the first is due immediately. */
   public long deadlineNanos() {
     return started ? role.deadlineNanos() : startNanos;
   }
 
-  /** This member. */
+  /** Returns this member's id. */
   public MemberId id() {
     return state.id;
   }
 
-  /** The numbers it goes by. */
+  /** Returns the protocol parameters. */
   public RaftConfig config() {
     return state.config;
   }
 
-  /** What its clock said at its last step, or at its start before the first. */
+  /** Returns the time of the last step, or the start time before the first step. */
   public long clockNanos() {
     return state.nowNanos;
   }
 
-  /** The role it is in. */
+  /** Returns the current role. */
   public Effect.Role role() {
     return role.role();
   }
 
-  /** The latest term it has seen. */
+  /** Returns the current term. */
   public long term() {
     return state.term();
   }
 
-  /** Whom it voted for in that term, itself included. */
+  /** Returns the candidate that this member voted for in the current term, possibly itself. */
   public Optional<MemberId> votedFor() {
     return state.ballot.vote();
   }
 
-  /** The leader it knows of in that term. */
+  /** Returns the leader of the current term, if known. */
   public Optional<MemberId> leader() {
     return role.leader();
   }
 
-  /** The highest index it knows to be committed. */
+  /** Returns the highest index known to be committed. */
   public long commitIndex() {
     return state.log.commitIndex();
   }
 
-  /** The highest index it handed to its application. */
+  /** Returns the highest index passed to the application. */
   public long appliedIndex() {
     return state.log.appliedIndex();
   }
 
-  /** The latest membership in its log, committed or not. */
+  /** Returns the latest configuration in the log, committed or not. */
   public Configuration configuration() {
     return state.configuration();
   }
 
-  /** What it knows of the others as their leader, by id; nothing if it does not lead. */
+  /** Returns the progress of each follower, sorted by id; empty unless this member leads. */
   public List<FollowerStatus> followers() {
     return role.followers();
   }
 
-  /** Its log, to be looked at between two steps. */
+  /** Returns a view of the log for use between steps. */
   public LogView log() {
     return state.log;
   }
@@ -159,7 +160,7 @@ public final class RaftNode {
     started = true;
     Configuration configuration = state.configuration();
     boolean alone = state.votes() && configuration.voters().size() == 1 && !configuration.joint();
-    // Until its being alone is committed, a leader of those before may count on its vote.
+    // Until this configuration is committed, a leader of the previous one may hold a lease.
     if (alone && (state.log.configurationCommitted() || !state.leaseGranted())) {
       role = state.campaign();
     }
@@ -168,7 +169,7 @@ public final class RaftNode {
   private RoleBehavior take(Input input) {
     return switch (input) {
       case Input.Woken() -> state.nowNanos >= role.deadlineNanos() ? role.onDeadline() : role;
-      // Nobody speaks to himself; who does so in this member's name is not to be believed.
+      // Ignore messages that claim to come from this member.
       case Input.Received(MemberId from, Message message) when from.equals(state.id) -> role;
       case Input.Received(MemberId from, Message message) ->
           termRules
@@ -212,7 +213,7 @@ public final class RaftNode {
     };
   }
 
-  /** Shortens the log; a snapshot older than the present one is of no use. */
+  /** Compacts the log. Ignores a snapshot that is not newer than the current one. */
   private void onSnapshotTaken(long appliedIndex, ByteString data) {
     if (appliedIndex > state.log.appliedIndex()) {
       throw new IllegalArgumentException(
@@ -225,21 +226,21 @@ public final class RaftNode {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // Only saves time; what follows compares members.
+  @SuppressWarnings("ReferenceEquality") // A shortcut; equals() follows.
   private void tellChanges() {
     if (!told.holdsFor(role.role(), state.term(), role.leader())) {
       told = standing();
       state.outbox.add(new Effect.RoleChanged(told.role(), told.term(), told.leader()));
     }
     Configuration configuration = state.configuration();
-    // Most steps leave it alone, and comparing members takes long.
+    // Most steps do not change the configuration, and comparing members is slow.
     if (configuration != toldConfiguration && !configuration.equals(toldConfiguration)) {
       state.outbox.add(new Effect.MembershipChanged(configuration));
     }
     toldConfiguration = configuration;
   }
 
-  /** Hands over what is committed and on this member's own disk. */
+  /** Emits the snapshot, entries and reads that are committed and locally durable. */
   private void handOverCommitted() {
     state
         .log

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends a leader's log to the others (§5.3, §7), and counts what they have. */
+/** Replicates the leader's log to its followers and tracks their progress (§5.3, §7). */
 final class Replicator {
   private final MemberState state;
   private final List<Progress> followers = new ArrayList<>();
@@ -19,7 +19,7 @@ final class Replicator {
     followConfiguration(false);
   }
 
-  /** All followers and learners, by id. */
+  /** Returns all followers, including learners, sorted by id. */
   List<Progress> followers() {
     return followers;
   }
@@ -29,8 +29,8 @@ final class Replicator {
   }
 
   /**
-   * Takes in who joined and lets go who left, after the membership changed. A new leader has heard
-   * of nobody yet; who joins later is given until the next look for a quorum but one.
+   * Adds and removes followers after a membership change. Unlike a new leader's initial followers,
+   * added ones count as active, so they pass the next quorum check.
    */
   void followConfiguration() {
     followConfiguration(true);
@@ -55,14 +55,14 @@ final class Replicator {
     followers.sort(Comparator.comparing(Progress::id));
   }
 
-  /** Sends everybody what there is to send. */
+  /** Sends pending entries to all followers. */
   void sendToAll() {
     for (Progress follower : followers) {
       send(follower);
     }
   }
 
-  /** Sends what the window allows: entries, or at least a commit index not told yet. */
+  /** Sends entries, or just a new commit index, as far as flow control allows. */
   void send(Progress follower) {
     while (follower.maySend() && hasNews(follower) && !gathers(follower)) {
       if (!sendAppend(follower, state.config.maxMessageBytes())) {
@@ -71,14 +71,14 @@ final class Replicator {
     }
   }
 
-  /** Tells a follower now what is committed: it has a read that waits for it. */
+  /** Sends the commit index immediately, because a read on the follower waits for it. */
   void tellCommit(Progress follower) {
     if (follower.maySend() && follower.commitSent() < state.log.commitIndex()) {
       sendAppend(follower, state.config.maxMessageBytes());
     }
   }
 
-  /** Sends an append even if there is nothing new, to find out where the follower stands. */
+  /** Sends an append even without new entries, to find the follower's match index. */
   void sendProbe(Progress follower) {
     if (follower.maySend()) {
       sendAppend(follower, state.config.maxMessageBytes());
@@ -87,7 +87,7 @@ final class Replicator {
     }
   }
 
-  /** Sends the piece of the snapshot that is due. */
+  /** Sends the current snapshot chunk. */
   void sendPiece(Progress follower) {
     Snapshot snapshot = follower.snapshot();
     ByteString data = snapshot.data();
@@ -106,7 +106,7 @@ final class Replicator {
     follower.pieceSent(round);
   }
 
-  /** The follower has answered a heartbeat of that round: what seems to be lost goes again. */
+  /** Resends messages that appear lost, after the follower acknowledged a heartbeat round. */
   void livesOn(Progress follower, long answeredRound) {
     follower.resume();
     switch (follower.mode()) {
@@ -127,13 +127,13 @@ final class Replicator {
   void sendHeartbeats(long newRound) {
     round = newRound;
     for (Progress follower : followers) {
-      // Cut to what the follower is known to have: it may have more, of another leader.
+      // Cap at the match index: beyond it the follower may have another leader's entries.
       long commit = Math.min(follower.match(), state.log.commitIndex());
       state.outbox.send(follower.id(), new Message.Heartbeat(state.term(), commit, round));
     }
   }
 
-  /** The last index that each of these members has, as far as the leader may count on it. */
+  /** Returns the match index of each member. */
   long[] matches(List<Member> members) {
     long[] matches = new long[members.size()];
     for (int i = 0; i < matches.length; i++) {
@@ -149,8 +149,8 @@ final class Replicator {
   }
 
   /**
-   * Whether what there is to send waits for more: a commit index alone, which heartbeats tell, too,
-   * and entries that are too few to go beside what is unanswered.
+   * Returns whether batching delays the next append: it would carry only a commit index, which
+   * heartbeats also deliver, or too few entries while another append is in flight.
    */
   private boolean gathers(Progress follower) {
     int enough = state.config.gatherBytes();
@@ -166,7 +166,9 @@ final class Replicator {
         || follower.commitSent() < state.log.commitIndex();
   }
 
-  /** Returns whether an append went out; instead of one a snapshot may have begun. */
+  /**
+   * Sends an append and returns true, or returns false if the follower needs a snapshot instead.
+   */
   private boolean sendAppend(Progress follower, int maxBytes) {
     RaftLog log = state.log;
     long previousIndex = follower.next() - 1;
@@ -178,8 +180,8 @@ final class Replicator {
     List<Entry> entries = log.batch(follower.next(), maxBytes);
     var previous = new LogPosition(previousIndex, previousTerm);
     var append = new Message.AppendRequest(state.term(), previous, entries, log.commitIndex());
-    // A leader may send what it is still writing: it does not count itself yet (dissertation
-    // §10.2.1).
+    // A leader may send entries that it is still writing, because it does not count its own copy
+    // yet (dissertation §10.2.1).
     state.outbox.send(follower.id(), append);
     follower.sent(previousIndex + entries.size(), bytes(entries), log.commitIndex());
     return true;
@@ -208,7 +210,7 @@ final class Replicator {
 
   private void beginSnapshot(Progress follower) {
     if (!follower.active()) {
-      return; // It would go nowhere, and it is large. A sign of life brings it here again.
+      return; // Snapshots are large. Retry when the follower responds again.
     }
     follower.startSnapshot(state.log.snapshot().orElseThrow());
     sendPiece(follower);

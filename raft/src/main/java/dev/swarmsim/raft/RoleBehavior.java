@@ -4,34 +4,34 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a member does in one role. Each method takes one thing that happened and returns the role
- * the member is in afterwards; what a role does not care about, it ignores.
+ * Behavior of a member in one role. Each method handles one event and returns the next role; a role
+ * ignores events that do not concern it.
  *
- * <p>Messages have passed the term rules ({@link TermRules}): they are of the member's own term,
- * but for pre-vote requests, and replies to them that grant, which aim at a later one.
+ * <p>Messages have passed {@link TermRules} and carry the member's current term, except pre-vote
+ * requests and granting replies, which carry a later one.
  */
 sealed interface RoleBehavior permits Follower, Contender, Leader {
   MemberState state();
 
   Effect.Role role();
 
-  /** The leader this member knows of in its term. */
+  /** Returns the leader of the current term, if known. */
   Optional<MemberId> leader();
 
-  /** When {@link #onDeadline()} is due. */
+  /** Returns when {@link #onDeadline()} is due. */
   long deadlineNanos();
 
   RoleBehavior onDeadline();
 
-  /** Whether a leader was heard so lately that nobody else may be elected (dissertation §6.2). */
+  /** Returns whether recent contact with a leader blocks elections (dissertation §6.2). */
   boolean leased();
 
-  /** What this member knows of the others as their leader; nothing if it is none. */
+  /** Returns the progress of each follower; empty unless this member leads. */
   default List<FollowerStatus> followers() {
     return List.of();
   }
 
-  /** The member has left this role: what only it could answer is refused. */
+  /** Called when the member leaves this role; rejects the role's pending requests. */
   default void left() {}
 
   RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request);
@@ -82,12 +82,12 @@ sealed interface RoleBehavior permits Follower, Contender, Leader {
     return this;
   }
 
-  /** Who may stand does so at once and asks nobody first; anybody else does nothing. */
+  /** Starts an election without a pre-vote, if this member is eligible. */
   default RoleBehavior onTimeoutNow(MemberId from) {
     return state().mayStand() ? Candidate.start(state(), true) : this;
   }
 
-  /** More of this member's writes are durable. */
+  /** Called when more writes have become durable. */
   default RoleBehavior onPersisted() {
     return this;
   }

@@ -7,28 +7,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules on which Raft's safety rests, one method each. Everything else in a member may be slow
- * or clumsy; these may not be wrong.
+ * The rules that Raft's safety depends on, one method each, with their sections of the paper.
  *
- * <p>Not final, so that a test can break one rule and see that the checks notice.
+ * <p>The class is not final so that a test can override one rule to plant a bug and verify that the
+ * checks find it. Production code therefore needs no mutation switches. For a bug that no override
+ * can express, a test recompiles one class with one line changed.
  */
 class SafetyRules {
-  /** A message of an older term is not acted upon (§5.1). */
+  /** A message with an older term has no effect (§5.1). */
   boolean stale(Message message, long ownTerm) {
     return message.term() < ownTerm;
   }
 
-  /** One vote a term, first come, first served; none once its leader is known (§5.2). */
+  /** One vote per term, first come, first served; none once the term's leader is known (§5.2). */
   boolean mayVote(Optional<MemberId> vote, Optional<MemberId> leader, MemberId candidate) {
     return vote.isPresent() ? vote.get().equals(candidate) : leader.isEmpty();
   }
 
-  /** Only a log at least as complete as one's own gets a vote (§5.4.1). */
+  /** Election restriction: a candidate with an older or shorter log gets no vote (§5.4.1). */
   boolean upToDate(LogPosition candidateTip, LogPosition ownTip) {
     return candidateTip.compareTo(ownTip) >= 0;
   }
 
-  /** Entries attach only where the logs agree (§5.3). */
+  /** Log matching: entries are appended only if the previous entry matches (§5.3). */
   boolean attaches(LogPosition previous, long ownTermThere) {
     return previous.term() == ownTermThere;
   }
@@ -38,17 +39,17 @@ class SafetyRules {
     return ownTerm != leaderTerm;
   }
 
-  /** A follower vouches for what the request covered, not for its own unverified tail (§5.3). */
+  /** A follower acknowledges only what the request covered, not its unverified tail (§5.3). */
   long match(long lastCovered, long ownLastIndex) {
     return lastCovered;
   }
 
-  /** A follower commits no further than the request proved the logs equal (figure 2). */
+  /** A follower commits only as far as the request proved that the logs match (figure 2). */
   long followerCommit(long leaderCommit, long lastCovered) {
     return Math.min(leaderCommit, lastCovered);
   }
 
-  /** A membership goes with its entry when that is truncated (dissertation §4.1). */
+  /** A configuration is rolled back when its entry is truncated (dissertation §4.1). */
   long membershipsGoFrom(long truncatedFrom) {
     return truncatedFrom;
   }
@@ -58,17 +59,17 @@ class SafetyRules {
     return snapshotLast.term() == ownTermThere;
   }
 
-  /** A leader never goes back behind what a follower once agreed to (§5.3). */
+  /** A leader never backs off below a follower's match index (§5.3). */
   long resumeAt(long wanted, long match) {
     return Math.max(wanted, match + 1);
   }
 
-  /** Whose copies count towards a commit; learners' do not (dissertation §4.2.1). */
+  /** Only voters count towards a commit; learners do not (dissertation §4.2.1). */
   List<Member> committers(Configuration configuration) {
     return configuration.voters();
   }
 
-  /** What a quorum of each half of the configuration has (§5.3, §6). */
+  /** A commit needs a quorum in each half of a joint configuration (§5.3, §6). */
   long committed(QuorumRule rule, long[] incoming, long[] outgoing) {
     return Quorums.committedIndex(rule, incoming, outgoing);
   }
@@ -78,13 +79,14 @@ class SafetyRules {
     return entryTerm == leaderTerm;
   }
 
-  /** A leader counts itself for what is on its own disk (figure 2, dissertation §10.2.1). */
+  /** A leader counts only its durable entries as its own copy (figure 2, dissertation §10.2.1). */
   long ownMatch(long durableIndex, long lastIndex) {
     return durableIndex;
   }
 
   /**
-   * Promises (votes given or asked for, acceptances) leave after the write they rest on (figure 2).
+   * Votes, vote requests and acknowledgements are sent only after their write is durable (figure
+   * 2).
    *
    * @param unfinishedWrite the number of the last write that must be synced, 0 if all are done
    * @return the write to wait for; 0 for none
@@ -106,40 +108,40 @@ class SafetyRules {
     return caughtUp;
   }
 
-  /** A leader answers no read before it committed in its own term (dissertation §6.4). */
+  /** A leader serves no read before it has committed in its own term (dissertation §6.4). */
   boolean mayAnswerReads(long commitIndex, long firstOwnIndex) {
     return commitIndex >= firstOwnIndex;
   }
 
-  /** A read is answered when a quorum has answered a heartbeat that left after it was asked. */
+  /** A read is served once a quorum has acknowledged a heartbeat sent after the read arrived. */
   boolean readConfirmed(long confirmedRound, long roundOfRead) {
     return confirmedRound >= roundOfRead;
   }
 
-  /** A lease counts from when the heartbeat left, not from its answers (dissertation §6.4.1). */
+  /** A lease starts when the heartbeat is sent, not when replies arrive (dissertation §6.4.1). */
   long leaseEnd(long sentNanos, long leaseNanos) {
     return sentNanos + leaseNanos;
   }
 
   /**
-   * Who hears a leader, or granted it a lease, hears no candidate but one that the leader itself
-   * told to stand (dissertation §4.2.3, §6.4.1).
+   * A member with an active leader or a granted lease ignores vote requests, except those of a
+   * leadership transfer (dissertation §4.2.3, §6.4.1).
    */
   boolean mayHearCandidate(boolean leaderHeard, boolean transfer) {
     return !leaderHeard || transfer;
   }
 
-  /** A leader that hears no quorum leaves its office (dissertation §6.2). */
+  /** A leader without contact to a quorum steps down (dissertation §6.2). */
   boolean keepsOffice(VoteResult heard) {
     return heard == VoteResult.WON;
   }
 
-  /** The heir stands only with the whole log (dissertation §3.10). */
+  /** A transfer target starts its election only once it has the whole log (dissertation §3.10). */
   boolean mayHandOver(long match, long lastIndex) {
     return match == lastIndex;
   }
 
-  /** Only a granted vote makes a voter wait anew (§5.2). */
+  /** Only a granted vote resets the voter's election timer (§5.2). */
   boolean voteResetsWait(boolean granted) {
     return granted;
   }

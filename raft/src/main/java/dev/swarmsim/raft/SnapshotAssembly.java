@@ -3,7 +3,7 @@ package dev.swarmsim.raft;
 import com.google.protobuf.ByteString;
 import java.util.Optional;
 
-/** Puts the pieces of a snapshot together as they come from one leader, in order (§7). */
+/** Reassembles a snapshot from the chunks that one leader sends in order (§7). */
 final class SnapshotAssembly {
   private LogPosition last = LogPosition.ORIGIN;
   private int checksum;
@@ -11,9 +11,9 @@ final class SnapshotAssembly {
   private boolean spoilt;
 
   /**
-   * Takes a piece; one that does not fit the end of what is there is left out.
+   * Adds a chunk, or ignores it if it is not at the expected offset.
    *
-   * @return the snapshot, if this piece was its last
+   * @return the snapshot, if this chunk completed it
    */
   Optional<Snapshot> take(Message.SnapshotChunk chunk) {
     if (!chunk.last().equals(last) || chunk.checksum() != checksum) {
@@ -39,14 +39,14 @@ final class SnapshotAssembly {
   }
 
   /**
-   * Whether all pieces together were not what was sent. Everything is forgotten then, and the
-   * sender has to begin anew.
+   * Returns whether the assembled snapshot failed its checksum. All chunks are then discarded, and
+   * the sender must start over.
    */
   boolean spoilt() {
     return spoilt;
   }
 
-  /** How many bytes are there: where the next piece must begin. */
+  /** Returns the offset of the next expected chunk. */
   long next() {
     return data.size();
   }

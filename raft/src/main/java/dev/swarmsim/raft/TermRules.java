@@ -2,7 +2,7 @@ package dev.swarmsim.raft;
 
 import java.util.Optional;
 
-/** What a message's term means before its content is looked at (§5.1; dissertation §6.2, §9.6). */
+/** Checks the term of a message before a role handles it (§5.1; dissertation §6.2, §9.6). */
 final class TermRules {
   private final MemberState state;
 
@@ -11,9 +11,9 @@ final class TermRules {
   }
 
   /**
-   * Settles whose term counts.
+   * Compares the terms and becomes a follower if the message requires it.
    *
-   * @return the role in which the message is to be handled; empty if it is dealt with
+   * @return the role that must handle the message; empty if no further handling is needed
    */
   Optional<RoleBehavior> admit(RoleBehavior role, MemberId from, Message message) {
     if (message instanceof Message.VoteRequest request
@@ -66,7 +66,7 @@ final class TermRules {
     return enter(term, Follower.of(state, leader));
   }
 
-  /** A later term alone is no reason to wait anew: the asker may be one that cannot win (§5.2). */
+  /** Keeps the election timer running: the sender of a later term may be unable to win (§5.2). */
   private RoleBehavior waiting(RoleBehavior role) {
     return role.role() == Effect.Role.LEADER
         ? Follower.waiting(state)
@@ -74,8 +74,9 @@ final class TermRules {
   }
 
   /**
-   * Tells the sender the later term, or drops the message. A leader of an old term must hear of it:
-   * the lease of its followers would otherwise keep a member whose term ran ahead out for ever.
+   * Replies to a stale request with the current term; drops other stale messages. A leader of an
+   * older term needs this reply: otherwise its followers' leases would lock out a member with a
+   * higher term forever.
    */
   private void answerStale(MemberId from, Message message) {
     long term = state.term();

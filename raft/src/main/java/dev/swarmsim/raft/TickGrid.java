@@ -3,10 +3,10 @@ package dev.swarmsim.raft;
 import java.util.random.RandomGenerator;
 
 /**
- * The instants at which a member's timers may fire: its own ticks, at a phase drawn at the start.
+ * Aligns a member's timers to its tick boundaries, whose phase is chosen randomly at startup.
  *
- * <p>Waits are counted in tick boundaries, as a member driven by a ticker counts them: a wait of r
- * ticks ends with the r-th boundary after its beginning, so it lasts from r-1 to r whole ticks.
+ * <p>Timeouts are counted as a ticker would count them: a timeout of r ticks ends at the r-th
+ * boundary after its start, so it lasts between r-1 and r ticks.
  */
 final class TickGrid {
   private final long originNanos;
@@ -15,7 +15,7 @@ final class TickGrid {
   private final int rankTicks;
   private final RandomGenerator random;
 
-  /** Draws the phase, evenly from {@code [0, tick)}. */
+  /** Draws the phase uniformly from {@code [0, tick)}. */
   TickGrid(RaftConfig config, RandomGenerator random, long nowNanos) {
     this.tickNanos = config.tickNanos();
     this.electionTicks = config.electionTicks();
@@ -24,19 +24,19 @@ final class TickGrid {
     this.originNanos = nowNanos + random.nextLong(tickNanos);
   }
 
-  /** The instant of the {@code ticks}-th boundary after {@code nowNanos}. */
+  /** Returns the instant of the {@code ticks}-th boundary after {@code nowNanos}. */
   long after(long nowNanos, int ticks) {
     long passed = Math.floorDiv(nowNanos - originNanos, tickNanos);
     return originNanos + (passed + ticks) * tickNanos;
   }
 
-  /** The end of a lease or interval of E ticks that begins now. */
+  /** Returns the end of a lease or interval of E ticks that begins now. */
   long electionInterval(long nowNanos) {
     return after(nowNanos, electionTicks);
   }
 
   /**
-   * The end of a wait drawn anew, evenly from E to 2E-1 ticks (§5.2), and E ticks more for each
+   * Returns a new election deadline: uniformly E to 2E-1 ticks from now (§5.2), plus E ticks per
    * rank.
    */
   long electionWait(long nowNanos) {

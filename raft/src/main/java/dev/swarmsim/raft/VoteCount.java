@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Who said what in one election. Counts voters, not replies: the first answer of each stands. */
+/** Tally of one election. Only the first reply of each voter counts. */
 final class VoteCount {
   private final SortedMap<MemberId, Boolean> answers = new TreeMap<>();
 
@@ -15,7 +15,7 @@ final class VoteCount {
     answers.putIfAbsent(voter, granted);
   }
 
-  /** Where the election stands; a joint configuration needs both of its halves (§6). */
+  /** Returns the result so far; a joint configuration needs a quorum in both halves (§6). */
   VoteResult result(QuorumRule rule, Configuration configuration) {
     return result(rule, configuration.voters()).and(result(rule, configuration.outgoing()));
   }

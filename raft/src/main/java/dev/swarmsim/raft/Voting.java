@@ -2,14 +2,14 @@ package dev.swarmsim.raft;
 
 import java.util.Optional;
 
-/** How a member of whatever role answers those who stand for election. */
+/** Handles vote and pre-vote requests for all roles. */
 final class Voting {
   private Voting() {}
 
   /**
-   * Votes or refuses (§5.2, §5.4.1).
+   * Grants or denies a vote (§5.2, §5.4.1).
    *
-   * @return whether the vote was given
+   * @return whether the vote was granted
    */
   static boolean answer(
       MemberState state,
@@ -22,14 +22,14 @@ final class Voting {
     if (granted) {
       state.ballot.voteFor(candidate);
     }
-    // A vote that a crash could make forgotten could be given twice, so it leaves after its write.
+    // The vote must be durable before it is sent: a vote lost in a crash could be given twice.
     state.outbox.promise(candidate, new Message.VoteReply(state.term(), granted));
     return granted;
   }
 
   /**
-   * Says whether it would vote, which binds to nothing (dissertation §9.6). Only an election of a
-   * later term can be won.
+   * Replies to a pre-vote request without changing any state (dissertation §9.6). Only a later term
+   * can be granted.
    */
   static void answer(MemberState state, MemberId candidate, Message.PreVoteRequest request) {
     boolean granted =

@@ -1,74 +1,77 @@
 /**
- * Raft without hands: one member of a group as a deterministic state machine.
+ * The Raft core: one member of a group as a deterministic state machine.
  *
- * <p>Start at {@link dev.swarmsim.raft.RaftNode}: {@link dev.swarmsim.raft.Input} and the time go
- * in, {@link dev.swarmsim.raft.Effect} come out. There is no thread, clock, disk or socket here;
- * the host does what the effects say.
+ * <p>Start at {@link dev.swarmsim.raft.RaftNode}: it takes an {@link dev.swarmsim.raft.Input} and
+ * the time, and returns {@link dev.swarmsim.raft.Effect}s for its host to perform. The core has no
+ * thread, clock, disk, socket or unseeded randomness, which is what makes simulation and replay
+ * possible. The {@code host} package has a ready-made host.
  *
- * <h2>How to host a member</h2>
+ * <h2>Hosting a member</h2>
  *
  * <ol>
- *   <li>Read the disk into a {@link dev.swarmsim.raft.DurableState}: {@link
- *       dev.swarmsim.raft.DurableState#founding} for each founder of a new group, {@link
- *       dev.swarmsim.raft.DurableState#EMPTY} for one that a leader will add. Make the node; give
- *       {@link dev.swarmsim.raft.Input.Woken} at once. Who the others are, {@link
- *       dev.swarmsim.raft.RaftNode#configuration()} tells, and later {@link
+ *   <li>Recover a {@link dev.swarmsim.raft.DurableState} from the disk. On an empty disk, use
+ *       {@link dev.swarmsim.raft.DurableState#initial} for each initial member of a new group, or
+ *       {@link dev.swarmsim.raft.DurableState#EMPTY} for a member that a leader will add. Create
+ *       the node and pass it {@link dev.swarmsim.raft.Input.Woken}. Get the peers from {@link
+ *       dev.swarmsim.raft.RaftNode#configuration()} and later from {@link
  *       dev.swarmsim.raft.Effect.MembershipChanged}.
- *   <li>Give it one input at a time, with a time that never goes back, and do the effects in order.
- *   <li>{@link dev.swarmsim.raft.Effect.Persist}: hand it to the disk, in order of number. Once it
- *       and all before it are on the platter, give {@link dev.swarmsim.raft.Input.Persisted}. A
- *       failed write is never reported; the member has to be started again from its disk.
- *   <li>{@link dev.swarmsim.raft.Effect.Send}: send it, but not before the write it names is
- *       durable. Messages may be lost, repeated and overtaken.
- *   <li>{@link dev.swarmsim.raft.Effect.Restore} and {@link dev.swarmsim.raft.Effect.Apply}: feed
- *       the application. What it holds after a start comes again from the latest snapshot on.
- *   <li>After each step read {@link dev.swarmsim.raft.RaftNode#deadlineNanos()}, and give {@link
- *       dev.swarmsim.raft.Input.Woken} then. A wake that is out of date does no harm.
- *   <li>Now and then let the application take a snapshot and give {@link
- *       dev.swarmsim.raft.Input.SnapshotTaken}. Tell of lost peers with {@link
+ *   <li>Pass one input at a time with a monotonic time, and perform the effects in order.
+ *   <li>{@link dev.swarmsim.raft.Effect.Persist}: write in the order of the numbers. Pass {@link
+ *       dev.swarmsim.raft.Input.Persisted} once the write and all earlier ones are durable. Never
+ *       confirm a failed write; restart the member from its disk.
+ *   <li>{@link dev.swarmsim.raft.Effect.Send}: send once the write that it names is durable.
+ *       Messages may be lost, duplicated and reordered.
+ *   <li>{@link dev.swarmsim.raft.Effect.Restore} and {@link dev.swarmsim.raft.Effect.Apply}: update
+ *       the application. After a restart its state is rebuilt from the latest snapshot and the log.
+ *   <li>After each step, schedule {@link dev.swarmsim.raft.Input.Woken} for {@link
+ *       dev.swarmsim.raft.RaftNode#deadlineNanos()}. An outdated timer is harmless.
+ *   <li>Periodically snapshot the application and pass {@link
+ *       dev.swarmsim.raft.Input.SnapshotTaken}. Report lost connections with {@link
  *       dev.swarmsim.raft.Input.Unreachable}.
- *   <li>Serve a read when its {@link dev.swarmsim.raft.Effect.ReadReady} comes: the application
- *       then holds all that was committed when the read was asked for. Whoever was refused, or
- *       waits longer than it likes, may ask any member again.
- *   <li>A proposal is done when its {@link dev.swarmsim.raft.Effect.Accepted} position is applied
- *       with the same index <em>and</em> term; another term at that index says that it is lost.
+ *   <li>Serve a read on its {@link dev.swarmsim.raft.Effect.ReadReady}: the application then has
+ *       everything that was committed when the read was requested. A rejected or slow read can be
+ *       retried on any member.
+ *   <li>A proposal succeeds when an entry with the index <em>and</em> term of its {@link
+ *       dev.swarmsim.raft.Effect.Accepted} is applied. Another term at that index means that it was
+ *       lost.
  * </ol>
  *
- * <h2>How it is made</h2>
+ * <h2>Structure</h2>
  *
- * <p>{@code RaftNode} dispatches; {@code TermRules} settles whose term counts; one class per role
- * ({@code Follower}, {@code PreCandidate}, {@code Candidate}, {@code Leader}) has one method per
- * message. A leader's duties are a class each: {@code Intake} takes proposals, {@code Replicator}
- * sends the log, {@code Office} beats and knows how sure the leader is of its office, {@code
- * LeaderReads}, {@code LeaderChanges} and {@code LeaderTransfer} do what their names say. {@code
- * RaftLog} is the log, {@code Progress} what a leader knows about a follower, and {@code
- * SafetyRules} holds the few rules that must not be wrong.
+ * <p>{@code RaftNode} dispatches inputs and {@code TermRules} checks terms. Each role ({@code
+ * Follower}, {@code PreCandidate}, {@code Candidate}, {@code Leader}) is a class with one method
+ * per message. The leader delegates to {@code Intake} (proposals), {@code Replicator}
+ * (replication), {@code Office} (heartbeats, check-quorum, lease), {@code LeaderReads}, {@code
+ * LeaderChanges} and {@code LeaderTransfer}. {@code RaftLog} is the log, {@code Progress} is the
+ * replication state of one follower, and {@code SafetyRules} holds the rules that safety depends
+ * on.
  *
- * <h2>Where it differs</h2>
+ * <h2>Design choices, compared with etcd/raft</h2>
  *
  * <ul>
- *   <li>A membership takes effect when it is appended, as in the dissertation (§4.1), and is rolled
- *       back if its entry is truncated. etcd/raft, and so Docker, lets it take effect when the
- *       entry is applied. A removed member is therefore not sent the entry that removes it.
- *   <li>A candidate counts its own vote only when it is durable, and a leader its own entries
- *       likewise, as etcd/raft does with asynchronous storage.
- *   <li>A member that is asked for its vote in a later term, and refuses, goes on with the wait it
- *       had begun. etcd/raft begins a new one.
- *   <li>A vote request of an older term is answered with a refusal, as in figure 2 of the paper;
- *       etcd/raft drops it.
- *   <li>A follower does not pass proposals on: its host knows the leader.
- *   <li>With reads by lease a voter keeps the promise behind a lease through every change of its
- *       term and role, and for E ticks after a start; a leader that has told an heir to stand, or
- *       sees a clock run too fast, reads by quorum. etcd/raft leaves all of this to its user.
- *   <li>A learner is made a voter only when it has what was committed when the last heartbeats went
- *       out; adding a voter that is no learner is left to who asks for it, as in Docker.
- *   <li>There are no witnesses: a commit by one full member and a witness leaves one copy of the
- *       data, which a swarm has no use for.
- *   <li>A snapshot whose last entry the follower's log has already is not restored; it only tells
- *       that the log up to there is committed.
+ *   <li>A configuration takes effect when it is appended, as in the dissertation (§4.1), and is
+ *       rolled back if its entry is truncated. In etcd/raft, and so in Docker, it takes effect when
+ *       applied. A removed member is therefore not sent the entry that removes it, and a second
+ *       member must take part in committing its own addition.
+ *   <li>A candidate counts its own vote, and a leader its own entries, only when durable, as
+ *       etcd/raft does with asynchronous storage.
+ *   <li>A member that denies a vote in a later term keeps its election timer running; etcd/raft
+ *       resets it.
+ *   <li>A vote request with an older term is denied, as in figure 2 of the paper; etcd/raft drops
+ *       it.
+ *   <li>A follower does not forward proposals; its host redirects clients to the leader.
+ *   <li>With lease reads, a voter honors the lease across changes of term and role, and for E ticks
+ *       after startup. A leader that has sent {@code TimeoutNow} or detects a fast clock falls back
+ *       to quorum reads. etcd/raft leaves all of this to its user.
+ *   <li>A learner is promoted only when it has all entries committed before the last heartbeat
+ *       round. Adding a voter directly is not checked, as in Docker.
+ *   <li>There are no witnesses: a commit by one full member and a witness would leave only one copy
+ *       of the data.
+ *   <li>A snapshot whose last entry is already in the follower's log is not restored; it only
+ *       advances the commit index.
  * </ul>
  *
- * <p>Sources: Ongaro and Ousterhout, «In Search of an Understandable Consensus Algorithm» (sections
- * are given as §n) and Ongaro's dissertation (named).
+ * <p>Sources: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (cited as
+ * §n) and Ongaro's dissertation. E stands for {@link dev.swarmsim.raft.RaftConfig#electionTicks}.
  */
 package dev.swarmsim.raft;

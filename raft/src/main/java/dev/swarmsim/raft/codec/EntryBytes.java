@@ -7,15 +7,15 @@ import dev.swarmsim.raft.wire.WireEntry;
 import java.io.IOException;
 
 /**
- * An entry as the bytes of a {@code WireEntry}, written straight from the record.
+ * Encodes an entry as a {@code WireEntry} without allocating protobuf objects.
  *
- * <p>The same bytes as {@link WireTypes#toWire(Entry)} would give, without an object for each
- * entry. Memberships, which are rare, go through the generated classes.
+ * <p>Produces the same bytes as {@link WireTypes#toWire(Entry)}. Membership entries are rare and
+ * use the generated classes.
  */
 public final class EntryBytes {
   private EntryBytes() {}
 
-  /** How many bytes {@link #write} will write. */
+  /** Returns how many bytes {@link #write} will write. */
   public static int size(Entry entry) {
     return sizeOfNumber(WireEntry.INDEX_FIELD_NUMBER, entry.index())
         + sizeOfNumber(WireEntry.TERM_FIELD_NUMBER, entry.term())
@@ -39,7 +39,7 @@ public final class EntryBytes {
     writeNumber(WireEntry.TERM_FIELD_NUMBER, entry.term(), out);
     switch (entry.payload()) {
       case Entry.Noop() -> {
-        // Neither of the payloads: nothing to write.
+        // A no-op has no payload field.
       }
       case Entry.Command(var data) -> out.writeBytes(WireEntry.COMMAND_FIELD_NUMBER, data);
       case Entry.Membership(var members) -> {
@@ -49,7 +49,7 @@ public final class EntryBytes {
     }
   }
 
-  /** How many bytes {@link #writeNumber} will write. */
+  /** Returns how many bytes {@link #writeNumber} will write. */
   public static int sizeOfNumber(int field, long value) {
     return value == 0 ? 0 : CodedOutputStream.computeUInt64Size(field, value);
   }

@@ -12,17 +12,16 @@ import dev.swarmsim.raft.wire.WirePosition;
 import java.util.List;
 
 /**
- * Raft's records as protobuf messages, and back.
+ * Converts Raft's records to and from protobuf messages.
  *
- * <p>Going out never fails. Coming in, what no record can hold is refused with an {@link
- * IllegalArgumentException} that says which value was wrong: the bytes came from a disk or a peer
- * and are not to be trusted. Whether entries follow each other without gaps is for the reader to
- * ask; here each stands alone.
+ * <p>Encoding never fails. Decoding treats its input as untrusted and throws an {@link
+ * IllegalArgumentException} that names the invalid value. Entries are validated one by one; the
+ * caller must check that they are consecutive.
  */
 public final class WireTypes {
   private WireTypes() {}
 
-  /** A member of a group. */
+  /** Encodes a member. */
   public static WireMember toWire(Member member) {
     return WireMember.newBuilder()
         .setId(member.id().value())
@@ -31,12 +30,12 @@ public final class WireTypes {
         .build();
   }
 
-  /** A member of a group; its id must be 1 or more. */
+  /** Decodes a member; its id must be at least 1. */
   public static Member fromWire(WireMember wire) {
     return new Member(new MemberId(wire.getId()), wire.getAddress(), wire.getName());
   }
 
-  /** A configuration with all its parts. */
+  /** Encodes a configuration. */
   public static WireConfiguration toWire(Configuration configuration) {
     var wire = WireConfiguration.newBuilder();
     configuration.voters().forEach(member -> wire.addVoters(toWire(member)));
@@ -47,7 +46,7 @@ public final class WireTypes {
     return wire.build();
   }
 
-  /** A configuration; each member in it must be well-formed. */
+  /** Decodes a configuration; all members must be valid. */
   public static Configuration fromWire(WireConfiguration wire) {
     return new Configuration(
         members(wire.getVotersList()),
@@ -57,12 +56,12 @@ public final class WireTypes {
         wire.getLeavesItself());
   }
 
-  /** A place in a log. */
+  /** Encodes a log position. */
   public static WirePosition toWire(LogPosition position) {
     return WirePosition.newBuilder().setIndex(position.index()).setTerm(position.term()).build();
   }
 
-  /** A place in a log; 0@0 is the place before the first entry. */
+  /** Decodes a log position; 0@0 is the position before the first entry. */
   public static LogPosition fromWire(WirePosition wire) {
     if (wire.getIndex() < 0 || wire.getTerm() < 0) {
       throw new IllegalArgumentException(
@@ -74,7 +73,7 @@ public final class WireTypes {
     return new LogPosition(wire.getIndex(), wire.getTerm());
   }
 
-  /** An entry with its payload; a no-op is an entry without one. */
+  /** Encodes an entry; a no-op has no payload. */
   public static WireEntry toWire(Entry entry) {
     var wire = WireEntry.newBuilder().setIndex(entry.index()).setTerm(entry.term());
     switch (entry.payload()) {
@@ -85,7 +84,7 @@ public final class WireTypes {
     return wire.build();
   }
 
-  /** An entry; index and term must be 1 or more, and its payload one that this version knows. */
+  /** Decodes an entry; index and term must be at least 1 and the payload type must be known. */
   public static Entry fromWire(WireEntry wire) {
     if (wire.getIndex() <= 0 || wire.getTerm() <= 0) {
       throw new IllegalArgumentException(
@@ -102,7 +101,7 @@ public final class WireTypes {
       case COMMAND -> new Entry.Command(wire.getCommand());
       case MEMBERSHIP -> new Entry.Membership(fromWire(wire.getMembership()));
       case PAYLOAD_NOT_SET -> {
-        // A kind from a newer version arrives as an unknown field; it must not pass for a no-op.
+        // A payload type from a newer version is an unknown field. Do not treat it as a no-op.
         if (!wire.getUnknownFields().isEmpty()) {
           throw new IllegalArgumentException(
               "entry "

@@ -1,2 +1,5 @@
-/** What the log and the transport share: Raft's records as protobuf and back. */
+/**
+ * Protobuf encoding of Raft's records, shared by storage and transport. Start at {@link
+ * dev.swarmsim.raft.codec.WireTypes}. Framing and checksums are left to those packages.
+ */
 package dev.swarmsim.raft.codec;

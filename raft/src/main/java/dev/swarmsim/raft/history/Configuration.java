@@ -1,30 +1,30 @@
 package dev.swarmsim.raft.history;
 
 /**
- * A way in which things may stand just before an answer.
+ * State of the linearizability search just before a response.
  *
- * @param answer the first answer whose operation has not taken effect
- * @param state what the object holds
- * @param ahead the operations with later answers that took effect already
- * @param spent the operations without an answer that took effect
- * @param trail all that took effect, in order
+ * @param answer the first response whose operation is not linearized yet
+ * @param state state of the model
+ * @param ahead linearized operations with later responses
+ * @param spent linearized operations without a response
+ * @param trail all linearized operations, in order
  */
 record Configuration<S>(int answer, S state, NumberSet ahead, NumberSet spent, Trail trail) {
   static <S> Configuration<S> first(S state) {
     return new Configuration<>(0, state, NumberSet.EMPTY, NumberSet.EMPTY, Trail.EMPTY);
   }
 
-  /** An operation with a later answer takes effect. */
+  /** Linearizes an operation with a later response. */
   Configuration<S> ahead(int operation, S next) {
     return new Configuration<>(answer, next, ahead.with(operation), spent, trail.then(operation));
   }
 
-  /** An operation without an answer takes effect. */
+  /** Linearizes an operation without a response. */
   Configuration<S> spend(int operation, S next) {
     return new Configuration<>(answer, next, ahead, spent.with(operation), trail.then(operation));
   }
 
-  /** The answer's own operation takes effect: on to the next answer that has to be explained. */
+  /** Linearizes the current operation and advances to the next unexplained response. */
   Configuration<S> explained(S next) {
     int after = answer + 1;
     NumberSet rest = ahead;

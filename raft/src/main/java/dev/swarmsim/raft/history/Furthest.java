@@ -3,7 +3,7 @@ package dev.swarmsim.raft.history;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The latest answer that a search came to, in which states, and on which way. */
+/** The latest response that a search reached, with its states and the path to it. */
 final class Furthest<S> {
   private static final int MAX_STATES = 5;
 
@@ -25,7 +25,7 @@ final class Furthest<S> {
     }
   }
 
-  /** The order that led there first. */
+  /** Returns the first path that reached the response. */
   Trail trail() {
     return trail;
   }
@@ -34,7 +34,7 @@ final class Furthest<S> {
     return answer;
   }
 
-  /** Some of the states, in words. */
+  /** Formats the first few states. */
   String states() {
     String some =
         String.join(", ", states.stream().limit(MAX_STATES).map(String::valueOf).toList());

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The picture of one key: a row for each client, a column for each moment. */
+/** SVG diagram of one key's history: a row per client, a column per timestamp. */
 final class HistoryDrawing {
   private static final int COLUMN = 30;
   private static final int ROW = 36;
@@ -32,8 +32,10 @@ final class HistoryDrawing {
   private final TreeMap<Integer, Integer> rows = new TreeMap<>();
 
   /**
-   * @param order the bars that took effect, in that order; empty if there is nothing to explain
-   * @param culprit the bar that does not fit, if there is one
+   * Lays out the diagram.
+   *
+   * @param order the linearized operations in order; empty if there is no violation
+   * @param culprit the operation that cannot be linearized, if any
    */
   HistoryDrawing(String key, List<Bar> all, List<Bar> order, List<Bar> culprit) {
     this.key = key;
@@ -161,9 +163,9 @@ final class HistoryDrawing {
     svg.append("</g>\n");
   }
 
-  /** The line from each operation that took effect to the next; it never goes back in time. */
+  /** Draws the line through the linearized operations; it never goes back in time. */
   private void order(StringBuilder svg) {
-    // Looked up only: whether a bar is drawn.
+    // Never iterated, because the order is undefined.
     Set<Bar> drawn = new HashSet<>(shown);
     var line = new StringBuilder();
     var points = new StringBuilder();

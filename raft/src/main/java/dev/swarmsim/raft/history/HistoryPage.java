@@ -9,19 +9,19 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A history as a page of its own, for a browser: a picture for each key, clients as rows,
- * operations as bars. Where no order explains an answer, it shows the order that came furthest and
- * the first answer that does not fit.
+ * Renders a history as an HTML page: a diagram per key, with clients as rows and operations as
+ * bars. For a violation it shows the longest partial linearization and the first response that does
+ * not fit.
  *
- * <p>The page is one text without scripts and without anything to be fetched. Of a long history it
- * draws a window of each key, {@value #WINDOW} operations around the place that matters, and says
- * what it leaves out. The idea of the picture is Porcupine's.
+ * <p>The page is self-contained and has no scripts. For a long history it draws {@value #WINDOW}
+ * operations per key, around the violation, and states how many are omitted. The diagram is modeled
+ * on Porcupine's.
  */
 public final class HistoryPage {
-  /** How many operations of a key are drawn. */
+  /** Maximum number of operations drawn per key. */
   static final int WINDOW = 240;
 
-  /** How an operation ended, as far as its colour goes. */
+  /** Outcome of an operation, which determines its color. */
   enum Look {
     OK,
     FAIL,
@@ -29,9 +29,9 @@ public final class HistoryPage {
   }
 
   /**
-   * A bar of the picture.
+   * One operation in the diagram.
    *
-   * @param number tells it from all other bars of the page
+   * @param number unique within the page
    */
   record Bar(int number, int client, String text, Look look, long fromNanos, long toNanos) {}
 
@@ -39,15 +39,15 @@ public final class HistoryPage {
   private final SortedMap<String, List<Bar>> keys = new TreeMap<>();
   private int lastNumber;
 
-  // Looked up only: which bar shows an operation.
+  // Never iterated, because the order is undefined.
   private final IdentityHashMap<Operation<?, ?>, Bar> bars = new IdentityHashMap<>();
 
-  /** A page with nothing on it. */
+  /** Creates an empty page. */
   public HistoryPage(String title) {
     this.title = title;
   }
 
-  /** Draws an operation that belongs into the history. */
+  /** Adds an operation of the history. */
   public HistoryPage add(Operation<?, ?> operation) {
     var bar =
         new Bar(
@@ -62,14 +62,14 @@ public final class HistoryPage {
     return this;
   }
 
-  /** Draws an operation that had no effect and says nothing: no order needs it. */
+  /** Adds an operation that failed without effect and is not part of the checked history. */
   public HistoryPage addFailed(int client, String key, String text, long fromNanos, long toNanos) {
     keys.computeIfAbsent(key, unseen -> new ArrayList<>())
         .add(new Bar(++lastNumber, client, text, Look.FAIL, fromNanos, toNanos));
     return this;
   }
 
-  /** {@link #add}s all of a history and writes the page. */
+  /** Renders a whole history. */
   public static String of(String title, List<? extends Operation<?, ?>> history, Verdict verdict) {
     var page = new HistoryPage(title);
     history.forEach(page::add);
@@ -77,10 +77,9 @@ public final class HistoryPage {
   }
 
   /**
-   * The page.
+   * Renders the page.
    *
-   * @param verdict what the search for an order came to; the operations it names must be those that
-   *     were added
+   * @param verdict result of the check; it must refer to the added operations
    */
   public String html(Verdict verdict) {
     var html = new StringBuilder();
@@ -120,7 +119,7 @@ public final class HistoryPage {
     draw(html, broken.key(), keys.getOrDefault(broken.key(), List.of()), broken);
   }
 
-  /** The other keys are folded away. */
+  /** Renders a key without a violation as a collapsed section. */
   private void key(StringBuilder html, String key, List<Bar> drawn, Verdict verdict) {
     if (verdict instanceof Verdict.Broken broken && broken.key().equals(key)) {
       return;
@@ -145,7 +144,7 @@ public final class HistoryPage {
     html.append(new HistoryDrawing(key, drawn, order, culprit).svg());
   }
 
-  /** {@code 12.345 s}. */
+  /** Formats a time, such as {@code 12.345000 s}. */
   static String seconds(long nanos) {
     return nanos == Operation.NEVER
         ? "never"

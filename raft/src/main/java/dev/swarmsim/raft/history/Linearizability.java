@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells whether a history could have happened on one copy that does one thing at a time. */
+/** Checks whether a history is linearizable: equivalent to a sequential run on a single copy. */
 public final class Linearizability {
   /** Enough for long histories of a few dozen clients; takes seconds at worst. */
   public static final long DEFAULT_BUDGET = 20_000_000;
@@ -19,12 +19,12 @@ public final class Linearizability {
   }
 
   /**
-   * Judges a history, key by key.
+   * Checks a history, key by key.
    *
-   * @param model the object behind each key
+   * @param model sequential specification of the object behind each key
    * @param history operations in any order
-   * @param budget after how many steps of the search for one key to give up, from 1; a step tries
-   *     one operation, or compares two configurations
+   * @param budget maximum search steps per key, at least 1; a step tries one operation or compares
+   *     two search states
    */
   public static <S, C, A> Verdict check(
       Model<S, C, A> model, List<Operation<C, A>> history, long budget) {

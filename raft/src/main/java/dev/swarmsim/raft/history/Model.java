@@ -1,27 +1,27 @@
 package dev.swarmsim.raft.history;
 
 /**
- * What an object does when it is asked one thing at a time. Must be deterministic.
+ * Sequential specification of an object. Must be deterministic.
  *
- * @param <S> its states; compared with {@code equals}
- * @param <C> what it can be asked to do
- * @param <A> its answers; compared with {@code equals}
+ * @param <S> state type; compared with {@code equals}
+ * @param <C> call type
+ * @param <A> response type; compared with {@code equals}
  */
 public interface Model<S, C, A> {
-  /** The state before anything was asked. */
+  /** Returns the initial state. */
   S initial();
 
-  /** What the call leads to in that state. */
+  /** Applies a call to a state. */
   Step<S, A> apply(S state, C call);
 
   /**
-   * Whether a call that is answered so leaves every state as it was; saying so makes searches
-   * faster, and must be true.
+   * Returns whether a call with this response never changes the state. True speeds up the search,
+   * but makes it unsound if the claim is false.
    */
   default boolean onlyReads(C call, A answer) {
     return false;
   }
 
-  /** The state after a call, and the answer to it. */
+  /** The state after a call, and its response. */
   record Step<S, A>(S state, A answer) {}
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.raft.history;
 
 import java.util.Optional;
 
-/** What can take effect in a configuration, and what comes of it. */
+/** Computes the successors of a search state. */
 final class Moves<S, C, A> {
   private final Model<S, C, A> model;
   private final Timeline<C, A> timeline;
@@ -13,20 +13,21 @@ final class Moves<S, C, A> {
     this.timeline = timeline;
   }
 
-  /** How many operations were tried so far. */
+  /** Returns how many operations were tried so far. */
   long tried() {
     return tried;
   }
 
-  /** Before anything took effect that changes something. */
+  /** Returns the search state before the first modifying operation. */
   Configuration<S> start() {
     return settled(Configuration.first(model.initial()));
   }
 
   /**
-   * An operation takes effect.
+   * Linearizes an operation.
    *
-   * @return empty if its answer would have been another, or if it has none and changes nothing
+   * @return empty if the model gives another response, or if the operation has no response and
+   *     changes nothing
    */
   Optional<Configuration<S>> take(Configuration<S> here, int number) {
     Optional<S> effect = effect(here.state(), number);
@@ -42,8 +43,8 @@ final class Moves<S, C, A> {
   }
 
   /**
-   * A read that is answered right takes effect at once: what other operations can do is the same
-   * before it and after it. This keeps reads from multiplying the ways.
+   * Linearizes all reads that match the current state. They do not affect other operations, so
+   * doing it eagerly keeps them from multiplying the search paths.
    */
   private Configuration<S> settled(Configuration<S> configuration) {
     Configuration<S> here = configuration;
@@ -67,7 +68,7 @@ final class Moves<S, C, A> {
         && effect(here.state(), number).isPresent();
   }
 
-  /** The state after the operation, unless its answer would have been another. */
+  /** Returns the state after the operation, or empty if the model gives another response. */
   private Optional<S> effect(S state, int number) {
     tried++;
     Operation<C, A> operation = timeline.operation(number);

@@ -2,7 +2,7 @@ package dev.swarmsim.raft.history;
 
 import java.util.Arrays;
 
-/** A small set of numbers that never changes. */
+/** Small immutable set of integers. */
 final class NumberSet {
   static final NumberSet EMPTY = new NumberSet(new int[0]);
 
@@ -20,7 +20,7 @@ final class NumberSet {
     return Arrays.binarySearch(ascending, number) >= 0;
   }
 
-  /** This and one more, which must not be in it. */
+  /** Returns a copy with the number added; it must not be present yet. */
   NumberSet with(int number) {
     int place = -1 - Arrays.binarySearch(ascending, number);
     int[] more = Arrays.copyOf(ascending, ascending.length + 1);
@@ -29,7 +29,7 @@ final class NumberSet {
     return new NumberSet(more);
   }
 
-  /** This without its smallest. */
+  /** Returns a copy without the smallest number. */
   NumberSet withoutFirst() {
     return ascending.length == 1
         ? EMPTY

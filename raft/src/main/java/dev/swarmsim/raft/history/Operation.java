@@ -3,23 +3,23 @@ package dev.swarmsim.raft.history;
 import java.util.Optional;
 
 /**
- * One thing that a client asked of an object, as the client saw it.
+ * One call and its response, as observed by a client.
  *
- * <p>It took effect at one moment between the two times, or, without an answer, at some moment
- * after the first, or never. Of two operations, one came before the other only if its answer is
- * earlier than the other's call; equal times overlap. An operation that is known to have had no
- * effect, and says nothing, does not belong into a history.
+ * <p>The operation took effect at one instant between the two times. Without a response, it took
+ * effect at any time after the call, or never. One operation precedes another only if its response
+ * is earlier than the other's call; equal times overlap. Omit operations that are known to have had
+ * no effect and returned no information.
  *
- * @param client who asked; told in reports only
- * @param key which object
- * @param call what was asked
- * @param answer what was answered; empty if the outcome is unknown
- * @param calledNanos when it was asked, on one clock for all operations
- * @param answeredNanos when the answer came; {@link #NEVER} if none did
+ * @param client the caller; used only in reports
+ * @param key identifies the object
+ * @param call the request
+ * @param answer the response; empty if the outcome is unknown
+ * @param calledNanos time of the call, on a clock shared by all operations
+ * @param answeredNanos time of the response, or {@link #NEVER}
  */
 public record Operation<C, A>(
     int client, String key, C call, Optional<A> answer, long calledNanos, long answeredNanos) {
-  /** When the answer comes that never does. */
+  /** Response time of an operation without a response. */
   public static final long NEVER = Long.MAX_VALUE;
 
   public Operation {
@@ -35,13 +35,13 @@ public record Operation<C, A>(
     }
   }
 
-  /** An operation with an answer. */
+  /** Creates a completed operation. */
   public static <C, A> Operation<C, A> answered(
       int client, String key, C call, A answer, long calledNanos, long answeredNanos) {
     return new Operation<>(client, key, call, Optional.of(answer), calledNanos, answeredNanos);
   }
 
-  /** An operation of which nobody knows whether and when it took effect. */
+  /** Creates an operation with an unknown outcome. */
   public static <C, A> Operation<C, A> unanswered(
       int client, String key, C call, long calledNanos) {
     return new Operation<>(client, key, call, Optional.empty(), calledNanos, NEVER);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Draws the operations around an answer that no order explains, each in a lane of its own. */
+/** Text diagram of the operations around a linearizability violation, one per line. */
 final class Picture<C, A> {
   private static final int MAX_BEFORE = 6;
   private static final int MAX_OVERLAPPING = 12;
@@ -19,10 +19,10 @@ final class Picture<C, A> {
   }
 
   /**
-   * A report in lines of text.
+   * Renders the diagram.
    *
-   * @param answer the first answer that nothing explains
-   * @param states what the object may have held
+   * @param answer the first response that cannot be linearized
+   * @param states possible states of the object
    */
   String of(String key, int answer, String states) {
     Operation<C, A> culprit = timeline.operation(answer);
@@ -58,7 +58,7 @@ final class Picture<C, A> {
     return before.subList(Math.max(0, before.size() - MAX_BEFORE), before.size());
   }
 
-  /** What may have taken effect while the culprit was under way: answered ones first. */
+  /** Returns the operations concurrent with the violating one, completed ones first. */
   private List<Operation<C, A>> overlapping(int answer) {
     Operation<C, A> culprit = timeline.operation(answer);
     List<Operation<C, A>> overlapping = new ArrayList<>();
@@ -73,7 +73,7 @@ final class Picture<C, A> {
     return overlapping;
   }
 
-  /** Every moment that matters gets a column; how long it was between them does not matter. */
+  /** Assigns a column to each timestamp; distances are not to scale. */
   private NavigableMap<Long, Integer> columns(List<Operation<C, A>> shown, long last) {
     NavigableMap<Long, Integer> columns = new TreeMap<>();
     for (Operation<C, A> operation : shown) {

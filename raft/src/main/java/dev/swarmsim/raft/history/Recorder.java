@@ -5,33 +5,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Writes down what clients ask and are answered. May be used by many threads. */
+/** Records the calls and responses of clients. Thread-safe. */
 public final class Recorder<C, A> {
   private final LongSupplier clock;
   private final List<Call> calls = new ArrayList<>();
 
   /**
-   * Nothing recorded yet.
+   * Creates an empty recorder.
    *
-   * @param clock nanoseconds that never go back, such as {@code System::nanoTime}
+   * @param clock monotonic nanoseconds, such as {@code System::nanoTime}
    */
   public Recorder(LongSupplier clock) {
     this.clock = clock;
   }
 
-  /** A client is about to ask; say so before the request can take effect. */
+  /** Records the start of a call. Invoke it before sending the request. */
   public synchronized Call calls(int client, String key, C what) {
     var call = new Call(client, key, what, clock.getAsLong());
     calls.add(call);
     return call;
   }
 
-  /** Everything so far; what has no answer yet counts as unknown. */
+  /** Returns the history so far; pending calls have an unknown outcome. */
   public synchronized List<Operation<C, A>> history() {
     return calls.stream().filter(call -> !call.withoutEffect).map(Call::operation).toList();
   }
 
-  /** A call that waits for its outcome; without one it stays unknown. */
+  /** A pending call. Its outcome is unknown until one is recorded. */
   public final class Call {
     private final int client;
     private final String key;
@@ -48,7 +48,7 @@ public final class Recorder<C, A> {
       this.calledNanos = calledNanos;
     }
 
-    /** This was answered, just now. */
+    /** Records the response at the current time. */
     public void answered(A what) {
       synchronized (Recorder.this) {
         answer = Optional.of(what);
@@ -56,7 +56,7 @@ public final class Recorder<C, A> {
       }
     }
 
-    /** It is certain that the call had no effect and never will: it is struck out. */
+    /** Removes the call from the history. Use it only if the call can never take effect. */
     public void hadNoEffect() {
       synchronized (Recorder.this) {
         withoutEffect = true;

@@ -1,16 +1,16 @@
 package dev.swarmsim.raft.history;
 
 /**
- * A register that is read, written, and written on condition.
+ * Model of a register with read, write and compare-and-set.
  *
- * @param initial what it holds at first; an {@code Optional} is a good {@code V} where it may hold
- *     nothing
+ * @param initial the initial value; use an {@code Optional} as {@code V} if the register can be
+ *     empty
  */
 public record Register<V>(V initial) implements Model<V, Register.Call<V>, Register.Answer<V>> {
-  /** What a register can be asked to do. */
+  /** Operation on a register. */
   public sealed interface Call<V> {}
 
-  /** What does it hold? */
+  /** Reads the value. */
   public record Read<V>() implements Call<V> {
     @Override
     public String toString() {
@@ -18,7 +18,7 @@ public record Register<V>(V initial) implements Model<V, Register.Call<V>, Regis
     }
   }
 
-  /** Hold this. */
+  /** Sets the value. */
   public record Write<V>(V value) implements Call<V> {
     @Override
     public String toString() {
@@ -26,7 +26,7 @@ public record Register<V>(V initial) implements Model<V, Register.Call<V>, Regis
     }
   }
 
-  /** Hold this, if you hold what is expected. */
+  /** Sets the value if the current one equals {@code expected}. */
   public record CompareAndSet<V>(V expected, V value) implements Call<V> {
     @Override
     public String toString() {
@@ -34,10 +34,10 @@ public record Register<V>(V initial) implements Model<V, Register.Call<V>, Regis
     }
   }
 
-  /** What a register answers. */
+  /** Response of a register. */
   public sealed interface Answer<V> {}
 
-  /** It holds this. */
+  /** Result of a read. */
   public record Holds<V>(V value) implements Answer<V> {
     @Override
     public String toString() {
@@ -45,7 +45,7 @@ public record Register<V>(V initial) implements Model<V, Register.Call<V>, Regis
     }
   }
 
-  /** Written. */
+  /** The write succeeded. */
   public record Written<V>() implements Answer<V> {
     @Override
     public String toString() {
@@ -53,7 +53,7 @@ public record Register<V>(V initial) implements Model<V, Register.Call<V>, Regis
     }
   }
 
-  /** Not written: it does not hold what was expected. */
+  /** The compare-and-set failed. */
   public record NotAsExpected<V>() implements Answer<V> {
     @Override
     public String toString() {

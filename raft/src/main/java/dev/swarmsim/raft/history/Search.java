@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Looks for an order of the operations of one key that explains every answer.
+ * Searches for a linearization of the operations on one key.
  *
- * <p>A step of work tries one operation in one configuration, or compares two configurations.
+ * <p>One step tries one operation in one search state, or compares two search states.
  */
 final class Search<S, C, A> {
-  /** What configurations have in common that differ only in what they have spent. */
+  /** Cache key: a search state without its {@code spent} set. */
   private record Place<S>(int answer, S state, NumberSet ahead) {}
 
   private final Timeline<C, A> timeline;
@@ -26,7 +26,9 @@ final class Search<S, C, A> {
   private final Furthest<S> furthest = new Furthest<>();
   private final Deque<Crossing> path = new ArrayDeque<>();
 
-  /** Where operations without an answer were not used yet: furthest first, sparing ones first. */
+  /**
+   * States in which operations without a response are untried: furthest first, then fewest spent.
+   */
   private final PriorityQueue<Configuration<S>> stuck =
       new PriorityQueue<>(
           Comparator.<Configuration<S>>comparingInt(Configuration::answer)
@@ -43,8 +45,8 @@ final class Search<S, C, A> {
   }
 
   /**
-   * Deepest first. Operations without an answer are used only where nothing else leads on, since
-   * they could explain away at first whatever was a wrong turn.
+   * Runs a depth-first search. Operations without a response are tried last, because they could
+   * mask a wrong choice for a long time.
    */
   Verdict verdict(String key) {
     visit(moves.start());
@@ -89,8 +91,8 @@ final class Search<S, C, A> {
   }
 
   /**
-   * Whoever has spent fewer operations without an answer can do all that others can: those may take
-   * effect later, or never.
+   * Records a state unless an earlier one dominates it. A state that has spent a subset of the
+   * operations without a response dominates, because the rest can take effect later or never.
    */
   private boolean isNew(Configuration<S> configuration) {
     var place = new Place<>(configuration.answer(), configuration.state(), configuration.ahead());
@@ -106,7 +108,7 @@ final class Search<S, C, A> {
     return true;
   }
 
-  /** The ways from one configuration past its answer, those with the fewest steps first. */
+  /** Enumerates the paths from a search state past its response, shortest first. */
   private final class Crossing {
     private final Deque<Configuration<S>> before = new ArrayDeque<>();
     private int candidate;
@@ -115,7 +117,7 @@ final class Search<S, C, A> {
       before.add(start);
     }
 
-    /** The next configuration behind the answer; empty once there is no other. */
+    /** Returns the next state past the response, or empty when exhausted. */
     Optional<Configuration<S>> next() {
       while (!before.isEmpty() && steps() <= budget) {
         Configuration<S> here = before.element();

@@ -10,23 +10,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The operations of one key, numbered: those with an answer in the order of their answers, from 0;
- * then those without, in the order of their calls. Answer {@code n} is that of operation {@code n}.
+ * Numbers the operations on one key from 0: first the completed ones in response order, then the
+ * rest in call order. Response {@code n} belongs to operation {@code n}.
  */
 final class Timeline<C, A> {
   private final List<Operation<C, A>> operations;
   private final int answers;
 
-  /** For each answer, which later ones belong to operations that were called before it came. */
+  /** For each response, the operations called before it and completed after it. */
   private final int[][] open;
 
   /**
-   * Those without an answer, by what they ask: of operations that ask the same, an earlier one can
-   * do all that a later one can, so they are used in their order.
+   * Operations without a response, grouped by equal calls. An earlier one can replace any later one
+   * of its group, so each group is used in order.
    */
   private final List<List<Integer>> kinds;
 
-  /** For each answer, how many kinds were first called before it came. */
+  /** For each response, the number of groups whose first call precedes it. */
   private final int[] kindsCalled;
 
   Timeline(List<Operation<C, A>> operations) {
@@ -78,25 +78,25 @@ final class Timeline<C, A> {
     return operations.size();
   }
 
-  /** How many operations have an answer. */
+  /** Returns the number of completed operations. */
   int answers() {
     return answers;
   }
 
-  /** Which operations with a later answer were called before this one came. */
+  /** Returns the operations called before this response and completed after it. */
   int[] open(int answer) {
     return open[answer];
   }
 
-  /** How many operations with an answer may take effect just before this one, at most. */
+  /** Returns how many completed operations can be linearized just before this response, at most. */
   int candidates(int answer) {
     return 1 + open[answer].length;
   }
 
   /**
-   * One of them: first the answer's own, then those with a later answer.
+   * Selects a candidate: first the response's own operation, then those with later responses.
    *
-   * @return its number; -1 if it took effect already
+   * @return its number, or -1 if it is already linearized
    */
   int candidate(Configuration<?> here, int which) {
     if (which == 0) {
@@ -106,7 +106,7 @@ final class Timeline<C, A> {
     return here.ahead().contains(other) ? -1 : other;
   }
 
-  /** The operations without an answer that may take effect there: the next of each kind. */
+  /** Returns the next usable operation without a response from each group. */
   List<Integer> unanswered(Configuration<?> here) {
     long nanos = operation(here.answer()).answeredNanos();
     List<Integer> next = new ArrayList<>();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The operations that took effect on the way to a configuration; ways share their beginnings. */
+/** Immutable list of the operations linearized so far; lists share their prefixes. */
 final class Trail {
   static final Trail EMPTY = new Trail(-1, null);
 
@@ -16,12 +16,12 @@ final class Trail {
     this.before = before;
   }
 
-  /** This, and one more. */
+  /** Returns this list with one operation appended. */
   Trail then(int next) {
     return new Trail(next, this);
   }
 
-  /** Their numbers, in the order in which they took effect. */
+  /** Returns the operation numbers in linearization order. */
   List<Integer> numbers() {
     var numbers = new ArrayList<Integer>();
     for (Trail here = this; here != EMPTY; here = here.before) {

@@ -2,23 +2,23 @@ package dev.swarmsim.raft.history;
 
 import java.util.List;
 
-/** What a search for an order of operations came to. */
+/** Result of a linearizability check. */
 public sealed interface Verdict {
   /**
-   * There is an order that explains every answer.
+   * The history is linearizable.
    *
    * @param steps how many steps the search took
    */
   record Linearizable(long steps) implements Verdict {}
 
   /**
-   * No order explains every answer of this key; all were tried.
+   * The history is not linearizable; all orders were tried.
    *
-   * @param key the first such key
-   * @param report the operations around the first answer that nothing explains, in lines of text
-   * @param order an order that explains all answers before that one, and leads nowhere from there
-   * @param culprit the operation whose answer nothing explains
-   * @param states what the object may have held then, in words
+   * @param key the first key with a violation
+   * @param report text diagram of the operations around the violation
+   * @param order the longest partial linearization, which ends before {@code culprit}
+   * @param culprit the first operation that cannot be linearized
+   * @param states possible states of the object at that point, as text
    */
   record Broken(
       String key,
@@ -38,10 +38,10 @@ public sealed interface Verdict {
   }
 
   /**
-   * Neither was found out within the budget. No key whose search came to its end is broken.
+   * The search exhausted its budget. No fully searched key has a violation.
    *
-   * @param key the first key whose search was given up
-   * @param steps after how many steps
+   * @param key the first undecided key
+   * @param steps number of steps taken
    */
   record GaveUp(String key, long steps) implements Verdict {
     @Override
@@ -51,7 +51,7 @@ public sealed interface Verdict {
     }
   }
 
-  /** Whether the history is known to be linearizable. */
+  /** Returns whether the history is known to be linearizable. */
   default boolean holds() {
     return this instanceof Linearizable;
   }

@@ -8,7 +8,7 @@ import dev.swarmsim.raft.Snapshot;
 import java.util.List;
 import java.util.Optional;
 
-/** Feeds a member's state machine, and now and then takes a snapshot of it. */
+/** Applies entries to a member's state machine and takes periodic snapshots. */
 final class Application {
   private final RaftSettings settings;
   private final StateMachine machine;
@@ -28,9 +28,9 @@ final class Application {
   }
 
   /**
-   * Takes committed entries in.
+   * Applies committed entries.
    *
-   * @return a snapshot, if it is time for one
+   * @return a snapshot, if one is due
    */
   Optional<Input> apply(List<Entry> entries) {
     for (Entry entry : entries) {

@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.host;
 
-/** A member cannot listen at its address. It was not started. */
+/** Thrown when a member fails to start because it cannot listen on its address. */
 public final class CannotListenException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -11,37 +11,37 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Steps a {@link RaftNode} and has its effects done in the right order, by {@link Hands} that may
- * be real or simulated. Knows no thread, clock, disk or socket itself.
+ * Steps a {@link RaftNode} and passes its effects to a handler in a safe order. It has no thread,
+ * clock, disk or socket, so real and simulated hosts share this ordering logic.
  *
- * <p>Writes go in batches, as a storage thread makes them: what comes while a batch is under way is
- * written and synced together afterwards. A write that need not be durable by itself waits for the
- * next that must. A message that depends on a write is held until the write is durable.
+ * <p>Writes are batched: those that arrive during a write are written and synced together
+ * afterwards. A write that needs no sync, such as a new commit index alone, is deferred until one
+ * that does. A message that depends on a write is held until the write is durable.
  *
- * <p>Not thread-safe; all methods are called by one thread at a time.
+ * <p>Not thread-safe.
  */
 public final class EffectPump {
-  /** What does the effects. */
+  /** Performs the I/O for an {@link EffectPump}. */
   public interface Hands {
-    /** The member's clock, which never goes back. */
+    /** Returns the member's monotonic time. */
     long nowNanos();
 
-    /** A step was taken; its effects are about to be done. */
+    /** Called after each step, before its effects are performed. */
     void stepped(Input input, List<Effect> effects);
 
     /**
-     * Writes a batch to the log, in order, and makes it durable. When that is done, at once or
-     * later, {@link EffectPump#written()} is to be called.
+     * Writes a batch to the log in order and syncs it. Must call {@link EffectPump#written()} when
+     * done, synchronously or later.
      */
     void write(List<Effect.Persist> batch);
 
-    /** Sends to another member. */
+    /** Sends a message to another member. */
     void send(MemberId to, Message message);
 
-    /** Does any effect that is neither a write nor a message. */
+    /** Performs any effect other than a write or a message. */
     void perform(Effect effect);
 
-    /** From now on the member wants {@link Input.Woken} at that time and no other. */
+    /** Schedules {@link Input.Woken}, replacing the previous deadline. */
     void wakeAt(long deadlineNanos);
   }
 
@@ -57,18 +57,18 @@ public final class EffectPump {
   private boolean stepping;
   private boolean stopped;
 
-  /** A pump for a member that has not taken its first step. */
+  /** Creates a pump for a member that has not taken its first step. */
   public EffectPump(RaftNode raft, Hands hands) {
     this.raft = raft;
     this.hands = hands;
   }
 
-  /** The member. */
+  /** Returns the member. */
   public RaftNode raft() {
     return raft;
   }
 
-  /** Hands the member an input, after those that are being worked on. */
+  /** Processes an input, or queues it if a step is in progress. */
   public void input(Input input) {
     if (stopped) {
       return;
@@ -98,7 +98,7 @@ public final class EffectPump {
     }
   }
 
-  /** The batch that was being written is done. */
+  /** Reports that the current batch is durable. */
   public void written() {
     if (stopped) {
       return;
@@ -110,7 +110,7 @@ public final class EffectPump {
     writeBatch();
   }
 
-  /** Ends the member's work for good; what is still under way no longer matters. */
+  /** Stops the member permanently and discards pending inputs, writes and messages. */
   public void stop() {
     stopped = true;
     inputs.clear();

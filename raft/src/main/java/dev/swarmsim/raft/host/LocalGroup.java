@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * A whole group in one process, its members connected by TCP on the loopback interface. For tests
- * and for benchmarks beside other libraries.
+ * A whole group in one process, connected by TCP on the loopback interface. For tests and
+ * benchmarks.
  *
  * <pre>{@code
  * try (var group = LocalGroup.start(3, Optional.empty(), CountingMachine::new)) {
@@ -39,20 +39,20 @@ public final class LocalGroup implements AutoCloseable {
   }
 
   /**
-   * Starts a group with {@link RaftConfig#local()}. One thread serves all members; each that has a
-   * directory has a second one, which writes.
+   * Starts a group with {@link RaftConfig#local()}. All members share one event loop; with a
+   * directory, each also has a storage thread.
    *
-   * @param size how many members, from 1
-   * @param directory where each member keeps a directory of its own and syncs every promise; empty
-   *     to keep everything in memory
-   * @param machines makes the application of each member
+   * @param size number of members, at least 1
+   * @param directory parent of the members' directories for synced logs; empty for in-memory
+   *     storage
+   * @param machines creates each member's state machine
    */
   public static LocalGroup start(
       int size, Optional<Path> directory, Supplier<? extends StateMachine> machines) {
     return start(size, directory, machines, RaftConfig.local());
   }
 
-  /** Starts a group with those knobs. */
+  /** Starts a group with the given protocol parameters. */
   public static LocalGroup start(
       int size,
       Optional<Path> directory,
@@ -62,7 +62,7 @@ public final class LocalGroup implements AutoCloseable {
       try {
         return start(founders(size), directory, machines, config);
       } catch (CannotListenException taken) {
-        // Between looking for free ports and using them somebody else may have taken one.
+        // Another process may have taken a port after it was found free.
         if (attempt == ATTEMPTS) {
           throw taken;
         }
@@ -95,12 +95,12 @@ public final class LocalGroup implements AutoCloseable {
     return new LocalGroup(wiring, List.copyOf(members));
   }
 
-  /** The members, by id. */
+  /** Returns the members, sorted by id. */
   public List<RaftServer> members() {
     return members;
   }
 
-  /** The member that leads, by its own account. */
+  /** Returns the member that reports itself as leader with the highest term. */
   public Optional<RaftServer> leader() {
     RaftServer latest = null;
     for (RaftServer member : members) {
@@ -113,9 +113,9 @@ public final class LocalGroup implements AutoCloseable {
   }
 
   /**
-   * Waits until a member leads.
+   * Waits for a leader.
    *
-   * @throws TimeoutException if none does in that time
+   * @throws TimeoutException if none is elected in time
    */
   public RaftServer awaitLeader(long timeout, TimeUnit unit)
       throws InterruptedException, TimeoutException {
@@ -132,22 +132,23 @@ public final class LocalGroup implements AutoCloseable {
   }
 
   /**
-   * Has a command replicated and applied by the member that leads.
+   * Proposes a command on the current leader.
    *
-   * @return the application's answer; failed with {@link RaftException.NotLeader} if nobody leads
+   * @return the state machine's result; fails with {@link RaftException.NotLeader} if there is no
+   *     leader
    */
   public CompletableFuture<ByteString> propose(ByteString command) {
     return leader().orElse(members.getFirst()).propose(command);
   }
 
-  /** Stops all members. Their directories stay. */
+  /** Stops all members and keeps their directories. */
   @Override
   public void close() {
     members.forEach(RaftServer::close);
     wiring.close();
   }
 
-  /** Members on free ports of the loopback interface. */
+  /** Creates members on free loopback ports. */
   private static Configuration founders(int size) {
     if (size < 1) {
       throw new IllegalArgumentException("a group has 1 member or more, not " + size);

@@ -15,28 +15,27 @@ import java.util.function.Consumer;
 
 /** A member's durable state, and the thread that writes it. */
 interface LogStore extends AutoCloseable {
-  /** Where on the member's disk its log is. */
+  /** Log directory, relative to the member's disk. */
   String DIRECTORY = "raft";
 
-  /** What was there at the start. */
+  /** Returns the state recovered at startup. */
   DurableState found();
 
   /**
-   * Writes a batch in order and makes it durable. One of the two is called when that is done, on
-   * any thread.
+   * Writes a batch in order and syncs it, then calls one of the callbacks on any thread.
    *
-   * @param failed told why it could not be done; nothing more is to be written then
+   * @param failed receives the error; no further writes are allowed after it
    */
   void write(List<Effect.Persist> batch, Runnable done, Consumer<Throwable> failed);
 
-  /** Waits for a write that is under way, and lets go of the files. */
+  /** Waits for the write in progress and closes the files. */
   @Override
   void close();
 
   /**
-   * Opens a member's storage; a new member of a new group begins with its founders.
+   * Opens a member's storage and, for a new group, writes the initial membership.
    *
-   * @throws IllegalArgumentException if it is another member's
+   * @throws IllegalArgumentException if the storage belongs to another member
    */
   static LogStore open(RaftSettings settings) {
     return switch (settings.storage()) {
@@ -50,7 +49,7 @@ interface LogStore extends AutoCloseable {
     return founders.voters().isEmpty() ? DurableState.EMPTY : DurableState.founding(founders);
   }
 
-  /** Forgets everything. */
+  /** Discards all writes. */
   record InMemory(DurableState found) implements LogStore {
     @Override
     public void write(List<Effect.Persist> batch, Runnable done, Consumer<Throwable> failed) {
@@ -61,7 +60,7 @@ interface LogStore extends AutoCloseable {
     public void close() {}
   }
 
-  /** Writes and syncs on a thread of its own, so that the member goes on meanwhile. */
+  /** Writes and syncs on a separate thread, so that the event loop is not blocked. */
   final class OnDisk implements LogStore {
     private final Disk disk;
     private final WriteAheadLog log;

@@ -6,28 +6,29 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Free ports of the loopback interface, for members whose addresses must be known before they
- * start: a whole group on one machine, as in {@link LocalGroup} and in tests.
+ * Finds free loopback ports for members whose addresses must be known before they start, as in
+ * {@link LocalGroup} and in tests.
  *
- * <p>A system asked for «any free port» (port 0) gives one out of the range that it also draws on
- * for outgoing connections, so that one of those may sit on it by the time somebody listens there.
- * These ports lie below that range (Linux begins at 32768, others at 49152), and no port is given
- * twice by one process until all 20,000 were.
+ * <p>Binding to port 0 would return an ephemeral port, which an outgoing connection can take before
+ * the member listens. These ports are below the ephemeral range (from 32768 on Linux, 49152
+ * elsewhere), and a process cycles through all 20,000 before it reuses one.
  */
 public final class LoopbackPorts {
   private static final int FIRST = 10_000;
   private static final int COUNT = 20_000;
 
-  /** Processes that run side by side begin at different places. */
+  /**
+   * Starts at an offset derived from the process id, so that concurrent processes rarely collide.
+   */
   private static final AtomicInteger NEXT =
       new AtomicInteger((int) (ProcessHandle.current().pid() * 211 % COUNT));
 
   private LoopbackPorts() {}
 
   /**
-   * A port on which nobody listens now.
+   * Returns a port that is currently free.
    *
-   * @throws IllegalStateException if each of them is taken
+   * @throws IllegalStateException if all ports are in use
    */
   public static int free() {
     for (int tried = 0; tried < COUNT; tried++) {
@@ -40,7 +41,7 @@ public final class LoopbackPorts {
         "no free port from %d to %d on the loopback interface".formatted(FIRST, FIRST + COUNT - 1));
   }
 
-  /** Such a port with its host, as members name it: {@code 127.0.0.1:12345}. */
+  /** Returns a free loopback address, such as {@code 127.0.0.1:12345}. */
   public static String freeAddress() {
     return "127.0.0.1:" + free();
   }

@@ -3,9 +3,8 @@ package dev.swarmsim.raft.host;
 import dev.swarmsim.raft.MemberId;
 
 /**
- * A member holds less than its leader knows it to have stored: its disk was replaced, emptied or
- * set back. What it promised is forgotten with it, votes too, so it stops rather than take part in
- * decisions. It can come back only as another member.
+ * Thrown when a member lacks entries that it has acknowledged, because its disk was replaced, wiped
+ * or rolled back. Its votes may be lost too, so it stops. It can rejoin only with a new id.
  */
 public final class LostLogException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Takes letters from any thread and hands them, many at a time, to one. However many come while the
- * reader is busy, it is woken once. When the reader is gone, letters are returned.
+ * Queue that delivers messages from any thread to one executor, in batches. The executor is woken
+ * once, however many messages arrive while it is busy. After it shuts down, messages are rejected.
  *
- * @param <T> what is sent
+ * @param <T> message type
  */
 final class Mailbox<T> {
   private final Queue<T> letters = new ConcurrentLinkedQueue<>();
@@ -24,11 +24,11 @@ final class Mailbox<T> {
   private final int most;
 
   /**
-   * An empty mailbox.
+   * Creates an empty mailbox.
    *
-   * @param reader runs the delivery, until it rejects it
-   * @param most how many letters make one delivery at most
-   * @param returns takes what the reader will never take; called by the sender
+   * @param reader executor that runs {@code delivery}
+   * @param most maximum batch size
+   * @param returns receives undeliverable messages, on the sender's thread
    */
   Mailbox(Executor reader, int most, Consumer<List<T>> delivery, Consumer<List<T>> returns) {
     this.reader = reader;

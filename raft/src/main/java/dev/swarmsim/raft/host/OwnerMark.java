@@ -6,8 +6,8 @@ import dev.swarmsim.raft.storage.DiskFile;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Says on a member's disk whose it is. A member that began with the log of another would remember
- * votes that it never gave, and not those that it did.
+ * File that records which member owns a disk. A member started on another member's log would
+ * recover the wrong votes.
  */
 final class OwnerMark {
   private static final String DIRECTORY = "owner";
@@ -18,9 +18,9 @@ final class OwnerMark {
   private OwnerMark() {}
 
   /**
-   * Marks a disk that nobody has marked yet; durable on return.
+   * Verifies the owner, or durably marks a disk that has none.
    *
-   * @throws IllegalArgumentException if it is another member's, or the mark is damaged
+   * @throws IllegalArgumentException if the disk belongs to another member or the file is damaged
    */
   static void claim(Disk disk, String cluster, MemberId member) {
     String owner = "member %s of cluster \"%s\"".formatted(member, cluster);

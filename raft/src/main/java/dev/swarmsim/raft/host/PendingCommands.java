@@ -7,10 +7,10 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Commands that got their places in the log and wait to be applied.
+ * Commands that were appended to the log and wait to be applied.
  *
- * <p>Each is known by index <em>and</em> term: an entry of another leader at that index completes
- * nothing, it says that the command is lost. What a snapshot covers may have been applied.
+ * <p>Each is identified by index <em>and</em> term: another leader's entry at the same index means
+ * that the command was lost. A command covered by a snapshot has an unknown outcome.
  */
 final class PendingCommands {
   private record Pending(long index, long term, CompletableFuture<ByteString> answer) {}
@@ -21,7 +21,7 @@ final class PendingCommands {
     waiting.addLast(new Pending(index, term, answer));
   }
 
-  /** An entry was applied, with that answer if it is a command. */
+  /** Completes the command at an applied entry's index, or fails it if the term differs. */
   void applied(Entry entry, ByteString answer) {
     coveredThrough(entry.index() - 1);
     if (waiting.isEmpty() || waiting.getFirst().index() > entry.index()) {
@@ -35,7 +35,7 @@ final class PendingCommands {
     }
   }
 
-  /** A snapshot took the place of the log up to that index: what is in it, nobody can tell. */
+  /** Fails the commands covered by a snapshot with an unknown outcome. */
   void coveredThrough(long index) {
     while (!waiting.isEmpty() && waiting.getFirst().index() <= index) {
       waiting
@@ -46,7 +46,7 @@ final class PendingCommands {
     }
   }
 
-  /** What is behind that index fails; what is not will be applied. */
+  /** Fails the commands after the index; earlier ones will still be applied. */
   void failBehind(long index, RaftException why) {
     while (!waiting.isEmpty() && waiting.getLast().index() > index) {
       waiting.removeLast().answer().completeExceptionally(why);

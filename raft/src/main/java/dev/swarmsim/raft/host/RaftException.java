@@ -4,7 +4,10 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Member;
 import java.util.Optional;
 
-/** Why a request to a {@link RaftServer} came to nothing, or may have. */
+/**
+ * Failure of a request to a {@link RaftServer}. The subclass shows whether it may have taken
+ * effect.
+ */
 public abstract sealed class RaftException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -12,7 +15,7 @@ public abstract sealed class RaftException extends RuntimeException {
     super(message, cause);
   }
 
-  /** This member does not lead; nothing was done. To be asked again, of the leader. */
+  /** This member is not the leader. The request had no effect; retry on the leader. */
   public static final class NotLeader extends RaftException {
     private static final long serialVersionUID = 1L;
 
@@ -27,13 +30,13 @@ public abstract sealed class RaftException extends RuntimeException {
       this.leader = leader;
     }
 
-    /** The leader that this member knows of. */
+    /** Returns the current leader, if known. */
     public Optional<Member> leader() {
       return leader == null ? Optional.empty() : leader;
     }
   }
 
-  /** The leader does not take the request; nothing was done. */
+  /** The leader rejected the request, which had no effect. */
   public static final class Refused extends RaftException {
     private static final long serialVersionUID = 1L;
 
@@ -44,7 +47,7 @@ public abstract sealed class RaftException extends RuntimeException {
       this.reason = reason;
     }
 
-    /** Why. */
+    /** Returns the reason for the rejection. */
     public Effect.Refusal reason() {
       return reason;
     }
@@ -70,9 +73,8 @@ public abstract sealed class RaftException extends RuntimeException {
   }
 
   /**
-   * The member lost its office, stopped or was closed before the outcome was known: the command may
-   * have been, or may yet be, applied. Whoever must not do it twice proposes it again within a
-   * session.
+   * The member lost leadership, stopped or was closed before the outcome was known. The command may
+   * have been applied or may be applied later. Use a client session to retry it safely.
    */
   public static final class OutcomeUnknown extends RaftException {
     private static final long serialVersionUID = 1L;
@@ -82,7 +84,7 @@ public abstract sealed class RaftException extends RuntimeException {
     }
   }
 
-  /** The leader has not handed its office over to whom it should. */
+  /** A leadership transfer failed. */
   public static final class NotHandedOver extends RaftException {
     private static final long serialVersionUID = 1L;
 
@@ -93,7 +95,7 @@ public abstract sealed class RaftException extends RuntimeException {
       this.outcome = outcome;
     }
 
-    /** How it ended. */
+    /** Returns how the transfer ended. */
     public Effect.TransferOutcome outcome() {
       return outcome;
     }
@@ -108,7 +110,7 @@ public abstract sealed class RaftException extends RuntimeException {
     }
   }
 
-  /** The member has stopped; nothing was done. */
+  /** The member has stopped; the request had no effect. */
   public static final class Stopped extends RaftException {
     private static final long serialVersionUID = 1L;
 

@@ -5,28 +5,28 @@ import dev.swarmsim.raft.MemberId;
 import java.util.Optional;
 
 /**
- * Told of what a member does, for whatever counts it. Every method does nothing unless overridden.
- * Called on the member's threads: what is done here delays the member.
+ * Callbacks for collecting a member's metrics; all default to no-ops. They run on the member's
+ * threads, so a slow callback delays the member.
  */
 public interface RaftMetrics {
-  /** Counts nothing. */
+  /** Ignores all events. */
   RaftMetrics NONE = new RaftMetrics() {};
 
-  /** The member's role, term or idea of its leader changed. */
+  /** Called when the role, term or known leader changes. */
   default void roleChanged(Effect.Role role, long term, Optional<MemberId> leader) {}
 
-  /** So many proposals were handed to the member together. */
+  /** Called for each batch of proposals. */
   default void proposed(int count) {}
 
-  /** So many entries were applied together, the last at that index. */
+  /** Called for each batch of applied entries. */
   default void applied(int count, long lastIndex) {}
 
-  /** A batch of so many writes reached the disk, which took so long. */
+  /** Called when a batch of writes is durable, with the time it took. */
   default void written(int writes, long nanos) {}
 
-  /** A snapshot was taken, or came from the leader, of so many bytes. */
+  /** Called when a snapshot is taken or restored. */
   default void snapshot(long index, int bytes) {}
 
-  /** The member has stopped for good because of that. */
+  /** Called when an error stops the member permanently. */
   default void failed(Throwable cause) {}
 }

@@ -13,17 +13,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * One member of a group in real time, over TCP.
+ * Runs one member of a group in real time, over TCP.
  *
- * <p>The member, its transport and its application share one thread, that of its event loop; a
- * second one writes the log. All methods may be called from any thread and none of them waits, but
- * for {@link #start} and {@link #close}. The futures are completed on the member's thread: whoever
- * goes on from one with something slow uses the {@code Async} methods of {@link CompletableFuture}.
+ * <p>The member, its transport and its state machine share one event loop; a second thread writes
+ * the log. All methods are thread-safe, and only {@link #start} and {@link #close} block. Futures
+ * complete on the event loop, so use the {@code Async} methods of {@link CompletableFuture} for
+ * slow callbacks.
  *
- * <p>Every request is answered: with its result, or with a {@link RaftException} that says whether
- * anything was done. A request that a leader without a quorum took is answered when the quorum is
- * back or the leader steps down, at the latest after two election timeouts with {@code
- * checkQuorum}.
+ * <p>Every future completes, with a result or with a {@link RaftException} that shows whether the
+ * request may have taken effect. On a leader without a quorum, it completes when the quorum returns
+ * or the leader steps down: within two election timeouts with {@code checkQuorum}.
  */
 public final class RaftServer implements AutoCloseable {
   private static final int MOST_REQUESTS_IN_A_TURN = 4096;
@@ -41,14 +40,13 @@ public final class RaftServer implements AutoCloseable {
   }
 
   /**
-   * Starts a member with threads of its own; returns when it listens.
+   * Starts a member on its own threads and returns once it is listening.
    *
-   * @throws dev.swarmsim.raft.storage.DiskException if its files cannot be read, or somebody else
-   *     has them open
-   * @throws dev.swarmsim.raft.storage.CorruptLogException if they hold what no crash explains
-   * @throws CannotListenException if its address is taken, or is none of this machine's
-   * @throws IllegalArgumentException if its address is not written as {@code host:port}, or its
-   *     storage is another member's
+   * @throws dev.swarmsim.raft.storage.DiskException if its files are unreadable or locked
+   * @throws dev.swarmsim.raft.storage.CorruptLogException if the log is corrupt
+   * @throws CannotListenException if the address is in use or not local
+   * @throws IllegalArgumentException if the address is not {@code host:port}, or the storage
+   *     belongs to another member
    */
   public static RaftServer start(RaftSettings settings, StateMachine machine) {
     var wiring = new TcpWiring();
@@ -61,8 +59,8 @@ public final class RaftServer implements AutoCloseable {
   }
 
   /**
-   * Starts a member on a wiring that others may share, and that outlives it. Not to be called on
-   * the wiring's own thread.
+   * Starts a member on a shared wiring, which stays open when the member closes. Must not be called
+   * on the wiring's event loop.
    */
   public static RaftServer start(RaftSettings settings, StateMachine machine, Wiring wiring) {
     return start(settings, machine, wiring, Optional.empty());
@@ -70,7 +68,7 @@ public final class RaftServer implements AutoCloseable {
 
   private static RaftServer start(
       RaftSettings settings, StateMachine machine, Wiring wiring, Optional<TcpWiring> own) {
-    // An address that is none is refused while there is nothing yet to be closed again.
+    // Validate the address before opening any resources.
     var unused = wiring.address().apply(settings.address());
     var store = LogStore.open(settings);
     MemberHost host;
@@ -89,9 +87,9 @@ public final class RaftServer implements AutoCloseable {
   }
 
   /**
-   * Has a command replicated and applied.
+   * Replicates and applies a command.
    *
-   * @return the application's answer, once the command is committed and applied here
+   * @return the state machine's result, once the command is committed and applied on this member
    */
   public CompletableFuture<ByteString> propose(ByteString command) {
     var answer = new CompletableFuture<ByteString>();
@@ -100,10 +98,10 @@ public final class RaftServer implements AutoCloseable {
   }
 
   /**
-   * Reads what the application holds: not older than anything that was answered before this call,
-   * by whatever member. Any member that knows a leader may be asked.
+   * Performs a linearizable read: it sees every command that completed on any member before this
+   * call. Works on any member that has a leader.
    *
-   * @param query is run on the member's thread, and should be short
+   * @param query runs on the event loop and should be fast
    */
   public <T> CompletableFuture<T> read(Supplier<T> query) {
     Objects.requireNonNull(query, "query");
@@ -122,8 +120,8 @@ public final class RaftServer implements AutoCloseable {
   }
 
   /**
-   * Changes the membership; done when the change is committed and applied here. Who is removed is
-   * needed until then, also where a joint membership comes in between.
+   * Changes the membership; completes when the change is committed and applied on this member. Keep
+   * removed members running until then, also during a joint change.
    */
   public CompletableFuture<Void> change(MembershipChange change) {
     Objects.requireNonNull(change, "change");
@@ -132,25 +130,25 @@ public final class RaftServer implements AutoCloseable {
     return answer.thenApply(nothing -> null);
   }
 
-  /** Hands the leader's office to that member; done when this member has left it. */
+  /** Transfers leadership; completes when this member is no longer the leader. */
   public CompletableFuture<Void> transferLeadership(MemberId to) {
     var answer = new CompletableFuture<Void>();
     requests.post(new Request.Transfer(Objects.requireNonNull(to, "to"), answer));
     return answer;
   }
 
-  /** How the member stands. */
+  /** Returns the member's current status. */
   public RaftStatus status() {
     return host.status();
   }
 
   /**
-   * Stops the member: fails what is not answered yet, closes its connections and files, and frees
-   * its port. Others notice when it falls silent; a leader may hand over first, with {@link
-   * #transferLeadership}.
+   * Stops the member: fails pending requests, closes connections and files, and frees the port.
+   * Peers notice only by timeout, so consider calling {@link #transferLeadership} on a leader
+   * first.
    *
-   * @throws IllegalStateException if called on the member's own thread, as by its application or by
-   *     what goes on from its futures
+   * @throws IllegalStateException if called on the event loop, for example from the state machine
+   *     or a future's callback
    */
   @Override
   public void close() {

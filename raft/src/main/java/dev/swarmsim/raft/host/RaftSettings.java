@@ -9,22 +9,21 @@ import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.raft.transport.NettyTransport;
 
 /**
- * What a {@link RaftServer} is to be.
+ * Settings of a {@link RaftServer}.
  *
- * @param id which member
- * @param address where it listens and where the others reach it, as {@code host:port}
- * @param cluster the name of the group; members of other clusters are refused
- * @param founders the first membership of a new group, the same on every founder; empty for a
- *     member that waits to be added. Once its storage holds a log this no longer matters
- * @param raft the knobs of the protocol
- * @param storage where it keeps its log
- * @param snapshotEveryEntries after how many applied entries a snapshot is taken and the log cut,
- *     from 1
- * @param links how patient it is with the others
- * @param maxFrameBytes the longest message it sends and takes; must hold {@code
+ * @param id this member's id
+ * @param address listen address, also used by peers, as {@code host:port}
+ * @param cluster name of the group; connections from other clusters are rejected
+ * @param founders initial membership of a new group, the same on all its members; empty for a
+ *     member that joins later. Ignored once the storage contains a log
+ * @param raft protocol parameters
+ * @param storage location of the log
+ * @param snapshotEveryEntries applied entries between snapshots, which compact the log; at least 1
+ * @param links connection timeouts and back-off
+ * @param maxFrameBytes maximum message size in both directions; must fit {@code
  *     raft.maxMessageBytes()}, a command of {@link dev.swarmsim.raft.RaftNode#MAX_COMMAND_BYTES}
- *     and a piece of a snapshot
- * @param metrics told of what it does
+ *     and a snapshot chunk
+ * @param metrics metrics callbacks
  */
 public record RaftSettings(
     MemberId id,
@@ -38,7 +37,7 @@ public record RaftSettings(
     int maxFrameBytes,
     RaftMetrics metrics) {
   /**
-   * Room for what a message holds beside entries or a piece of a snapshot: a membership, mostly.
+   * Space for the rest of a message besides entries or a snapshot chunk, mostly a configuration.
    */
   private static final int MESSAGE_OVERHEAD_BYTES = 64 << 10;
 
@@ -61,7 +60,9 @@ public record RaftSettings(
     }
   }
 
-  /** A founder of a group, with {@link RaftConfig#local()} and the usual patience. */
+  /**
+   * Returns settings for an initial member, with {@link RaftConfig#local()} and default timeouts.
+   */
   public static RaftSettings founder(
       MemberId id, String cluster, Configuration founders, Storage storage) {
     Member self =
@@ -75,7 +76,7 @@ public record RaftSettings(
     return of(id, self.address(), cluster, founders, storage);
   }
 
-  /** A member that waits to be added to a group that exists. */
+  /** Returns settings for a member that will be added to an existing group. */
   public static RaftSettings joiner(Member self, String cluster, Storage storage) {
     return of(self.id(), self.address(), cluster, Configuration.EMPTY, storage);
   }
@@ -95,7 +96,7 @@ public record RaftSettings(
         RaftMetrics.NONE);
   }
 
-  /** The same with other knobs of the protocol. */
+  /** Returns a copy with other protocol parameters. */
   public RaftSettings withRaft(RaftConfig other) {
     return new RaftSettings(
         id,
@@ -110,13 +111,13 @@ public record RaftSettings(
         metrics);
   }
 
-  /** The same with a snapshot after so many entries. */
+  /** Returns a copy with another snapshot interval. */
   public RaftSettings withSnapshotEveryEntries(int entries) {
     return new RaftSettings(
         id, address, cluster, founders, raft, storage, entries, links, maxFrameBytes, metrics);
   }
 
-  /** The same with somebody who counts. */
+  /** Returns a copy with the given metrics callbacks. */
   public RaftSettings withMetrics(RaftMetrics other) {
     return new RaftSettings(
         id,

@@ -6,17 +6,17 @@ import dev.swarmsim.raft.MemberId;
 import java.util.Optional;
 
 /**
- * How a member stands, as of its latest turn.
+ * Status of a member after its latest step.
  *
- * @param id which member
- * @param role its role; that of a follower once it has stopped
- * @param term the latest term it has seen
- * @param leader the leader it knows of in that term
- * @param commitIndex the highest index it knows to be committed
- * @param appliedIndex the highest index that its application has taken in
- * @param lastIndex the end of its log
- * @param configuration the latest membership in its log
- * @param failure why it stopped for good, if it did
+ * @param id the member's id
+ * @param role current role; follower once stopped
+ * @param term current term
+ * @param leader leader of the current term, if known
+ * @param commitIndex highest index known to be committed
+ * @param appliedIndex highest index applied to the state machine
+ * @param lastIndex last index in the log
+ * @param configuration latest membership in the log
+ * @param failure the error that stopped the member, if any
  */
 public record RaftStatus(
     MemberId id,
@@ -28,7 +28,7 @@ public record RaftStatus(
     long lastIndex,
     Configuration configuration,
     Optional<Throwable> failure) {
-  /** Whether this member leads. */
+  /** Returns whether this member is the leader. */
   public boolean leads() {
     return role == Effect.Role.LEADER;
   }

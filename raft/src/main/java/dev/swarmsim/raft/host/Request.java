@@ -7,26 +7,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** What is asked of a member. */
+/** Client request to a member. */
 sealed interface Request {
-  /** A command is to be replicated. */
+  /** Replicates a command. */
   record Propose(ByteString command, CompletableFuture<ByteString> answer) implements Request {}
 
   /**
-   * Something else is to get a place in the log.
+   * Appends an entry other than a command, such as a membership change.
    *
-   * @param input what the member is told, given the number of the request
+   * @param input creates the input from the request number
    */
   record Place(LongFunction<Input> input, CompletableFuture<ByteString> answer)
       implements Request {}
 
-  /** A query is to be run when the application knows enough. */
+  /** Runs a query once the read index is applied. */
   record Read(Runnable query, Consumer<Throwable> failed) implements Request {}
 
-  /** The office is to be handed over. */
+  /** Transfers leadership. */
   record Transfer(MemberId to, CompletableFuture<Void> answer) implements Request {}
 
-  /** It comes to nothing. */
+  /** Fails the request. */
   default void fail(RaftException why) {
     switch (this) {
       case Propose(var command, var answer) -> answer.completeExceptionally(why);

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What is asked of a member and not answered yet. Used by the member's thread only. */
+/** Pending client requests of a member. Confined to its event loop. */
 final class Requests {
   private final Consumer<Input> member;
   private final Supplier<Optional<Member>> leader;
@@ -26,17 +26,17 @@ final class Requests {
   private long lastNumber;
 
   /**
-   * Nothing asked yet.
+   * Creates an empty table of requests.
    *
-   * @param member takes inputs, and answers proposals before it returns
-   * @param leader whom to name to those who ask the wrong member
+   * @param member processes inputs; accepts or rejects proposals before it returns
+   * @param leader supplies the leader for redirects
    */
   Requests(Consumer<Input> member, Supplier<Optional<Member>> leader) {
     this.member = member;
     this.leader = leader;
   }
 
-  /** Passes requests on in their order; commands that follow one another go together. */
+  /** Submits requests in order, batching consecutive proposals. */
   void take(List<Request> requests) {
     List<Request.Propose> together = new ArrayList<>(requests.size());
     for (Request request : requests) {
@@ -123,28 +123,28 @@ final class Requests {
     placed.applied(entry, answer);
   }
 
-  /** The application took over a snapshot that ends there. */
+  /** Handles a restored snapshot that ends at the index. */
   void restored(long index) {
     placed.coveredThrough(index);
   }
 
   /**
-   * The office is gone. What is committed will still be applied and answered; of the rest nobody
-   * here will hear for certain.
+   * Fails uncommitted requests with an unknown outcome when leadership is lost. Committed ones are
+   * still applied and completed.
    */
   void officeLost(long commitIndex) {
     var unknown =
         new RaftException.OutcomeUnknown(
             "this member lost its office before a quorum agreed", null);
     placed.failBehind(commitIndex, unknown);
-    // Changes whose joint membership is not left yet.
+    // Membership changes that are still in their joint phase.
     List<Request> unfinished =
         asked.values().stream().filter(Request.Place.class::isInstance).toList();
     asked.values().removeAll(unfinished);
     unfinished.forEach(request -> request.fail(unknown));
   }
 
-  /** The member stops: nothing will be answered any more. */
+  /** Fails all pending requests when the member stops. */
   void stopped(String why, Throwable cause) {
     var unknown = new RaftException.OutcomeUnknown(why, cause);
     placed.failBehind(0, unknown);

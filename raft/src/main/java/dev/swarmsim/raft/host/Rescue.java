@@ -14,28 +14,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last resort when a quorum of a group is lost for good: makes a group of one of a survivor.
+ * Recovery from permanent quorum loss: turns a surviving member into a single-member group.
  *
- * <p>Raft cannot do this, and nothing here is safe by itself. Choose the survivor with the longest
- * log of the latest term (the {@code wal} command shows it): what was committed without it is lost.
- * Whatever it holds is kept, also what may never have been committed, because an acknowledged
- * command may be among it. The others must not be started with their data again: together they may
- * still be a quorum of the former group. Empty their storage, and add them under new ids.
+ * <p>This is an unsafe last resort outside the Raft protocol. Choose the survivor with the latest
+ * term and longest log (see the {@code wal} command): entries committed without it are lost. All of
+ * its entries are kept, even uncommitted ones, because some may have been acknowledged. Never
+ * restart the other members with their old data, since they could still form a quorum of the old
+ * group. Wipe their storage and add them with new ids.
  */
 public final class Rescue {
   private Rescue() {}
 
   /**
-   * Has a member that is stopped be the only one of its group from its next start on. Synced when
-   * this returns; done twice, it does no harm. A disk of the caller's stays open.
+   * Makes a stopped member the only member of its group from its next start. The change is durable
+   * on return and safe to repeat. A disk supplied by the caller stays open.
    *
-   * @param storage where the member keeps its log
-   * @param self the member, with the address that it will listen at
-   * @return the place of the entry that makes it the only one; all before it counts as committed
-   * @throws IllegalArgumentException if nothing is stored there, or in memory only
-   * @throws dev.swarmsim.raft.storage.DiskException if the storage cannot be read or written, or
-   *     the member runs
-   * @throws dev.swarmsim.raft.storage.CorruptLogException if it holds what no crash explains
+   * @param storage location of the member's log
+   * @param self the member, with the address that it will listen on
+   * @return position of the new membership entry; all earlier entries count as committed
+   * @throws IllegalArgumentException if the storage is empty or in memory
+   * @throws dev.swarmsim.raft.storage.DiskException on an I/O error, or if the member is running
+   * @throws dev.swarmsim.raft.storage.CorruptLogException if the log is corrupt
    */
   public static LogPosition alone(Storage storage, Member self) {
     return switch (storage) {

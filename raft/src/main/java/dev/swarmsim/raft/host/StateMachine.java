@@ -5,35 +5,34 @@ import com.google.protobuf.ByteString;
 /**
  * The application that a group replicates.
  *
- * <p>Called on the member's own thread only, one call at a time. Must be deterministic: equal
- * commands in equal order lead to equal states and answers on every member. An exception stops the
- * member for good, since nobody knows what its state is then; a command that cannot be done is an
- * answer, not an exception.
+ * <p>Called only on the member's event loop. Must be deterministic: the same commands in the same
+ * order produce the same state and results on every member. An exception stops the member
+ * permanently, because its state is then unknown; report an invalid command in the result instead.
  */
 public interface StateMachine {
   /**
-   * Takes a committed command in.
+   * Applies a committed command.
    *
-   * <p>The command is a view of the message that brought it, of up to {@code maxFrameBytes}:
-   * whatever part of it is kept for long is to be copied ({@code
-   * ByteString.copyFrom(part.toByteArray())}), or all of the message stays in memory with it.
+   * <p>The command is a view of a network message of up to {@code maxFrameBytes}. Copy any part
+   * that you retain ({@code ByteString.copyFrom(part.toByteArray())}), or the whole message stays
+   * in memory.
    *
-   * @param index the command's place in the log; grows from call to call
-   * @return the answer for whoever proposed it
+   * @param index the command's log index; increases with each call
+   * @return the result for the proposing client
    */
   ByteString apply(long index, ByteString command);
 
   /**
-   * Everything the commands so far add up to.
+   * Serializes the current state.
    *
    * <p>Must return well within an election timeout (300 ms with {@link
-   * dev.swarmsim.raft.RaftConfig#local()}): all members are asked at the same index, and none sends
-   * or answers anything meanwhile, so that a slow one costs the group its leader. Where the state
-   * is large, keep its parts as they are written, renew those that a command changes, and join them
-   * here with {@link ByteString#concat}, which does not copy them.
+   * dev.swarmsim.raft.RaftConfig#local()}): all members snapshot at the same index and process no
+   * messages meanwhile, so a slow snapshot causes an election. For a large state, keep its parts
+   * serialized, update those that a command changes, and join them here with {@link
+   * ByteString#concat}, which does not copy.
    */
   ByteString snapshot();
 
-  /** Replaces the state with one that {@link #snapshot} gave, here or on another member. */
+  /** Replaces the state with a {@link #snapshot} from this or another member. */
   void restore(ByteString snapshot);
 }

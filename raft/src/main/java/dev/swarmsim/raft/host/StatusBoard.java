@@ -6,7 +6,7 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import java.util.Optional;
 
-/** How a member stands: written by its own thread after each turn, read by any. */
+/** Publishes a member's status from its event loop to other threads. */
 final class StatusBoard {
   /** The part of a status that seldom changes. */
   private record Standing(
@@ -33,7 +33,7 @@ final class StatusBoard {
     tellProgress(raft, applied);
   }
 
-  /** The member has stopped: it leads no more, and knows of no leader. */
+  /** Publishes the status of a stopped member: a follower without a leader. */
   void tellEnd(Optional<Throwable> failure) {
     Standing last = standing;
     standing =
@@ -47,7 +47,7 @@ final class StatusBoard {
     lastIndex = raft.log().lastIndex();
   }
 
-  /** The latest status; the indexes may be a turn ahead of the rest. */
+  /** Returns the latest status; the indexes may be newer than the other fields. */
   RaftStatus read() {
     Standing now = standing;
     return new RaftStatus(

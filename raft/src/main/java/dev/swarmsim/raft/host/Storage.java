@@ -3,20 +3,20 @@ package dev.swarmsim.raft.host;
 import dev.swarmsim.raft.storage.Disk;
 import java.nio.file.Path;
 
-/** Where a member keeps what must outlive it: its term, its vote, its log and its snapshots. */
+/** Where a member stores its term, vote, log and snapshots. */
 public sealed interface Storage {
   /**
-   * Nowhere: a member that stops has forgotten its votes and its log and must not come back under
-   * its id. For tests and benchmarks.
+   * No persistence: a stopped member loses its vote and log and must not restart with the same id.
+   * For tests and benchmarks.
    */
   record Memory() implements Storage {}
 
   /**
-   * In files in a directory, which is made if there is none, for this process alone. Every promise
-   * is synced before it is given.
+   * Files in a directory, which is created if missing and locked by this process. Votes and entries
+   * are synced before they are acknowledged.
    */
   record Files(Path directory) implements Storage {}
 
-  /** On a disk of the caller's, which the member closes with itself. */
+  /** A disk supplied by the caller. Closing the member closes it. */
   record OnDisk(Disk disk) implements Storage {}
 }

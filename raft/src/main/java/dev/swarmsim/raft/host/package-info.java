@@ -1,12 +1,11 @@
 /**
- * A Raft member that runs in real time: the pure core ({@link dev.swarmsim.raft.RaftNode}), a
- * durable log, a transport over TCP, and the application.
+ * Runs a Raft member in real time: connects the core ({@link dev.swarmsim.raft.RaftNode}) to a
+ * durable log, a TCP transport and the application. It contains no protocol logic.
  *
- * <p>Start at {@link dev.swarmsim.raft.host.RaftServer}; give it a {@link
- * dev.swarmsim.raft.host.StateMachine}. {@link dev.swarmsim.raft.host.LocalGroup} is a whole group
- * in one process, for tests and benchmarks. {@link dev.swarmsim.raft.host.Rescue} is for a group
- * that has lost its quorum for good. {@link dev.swarmsim.raft.host.EffectPump} is the order in
- * which a host does a member's effects, without threads, clocks or sockets; the simulation uses the
- * same one.
+ * <p>Start at {@link dev.swarmsim.raft.host.RaftServer} and implement a {@link
+ * dev.swarmsim.raft.host.StateMachine}. {@link dev.swarmsim.raft.host.LocalGroup} runs a whole
+ * group in one process for tests and benchmarks. {@link dev.swarmsim.raft.host.Rescue} recovers
+ * from permanent quorum loss. {@link dev.swarmsim.raft.host.EffectPump} orders a member's effects;
+ * the simulator uses it too.
  */
 package dev.swarmsim.raft.host;

@@ -14,7 +14,7 @@ import io.netty.handler.codec.string.StringDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
-/** Listens to clients: a line asks, a line answers, in order. */
+/** Listener for the line-based client protocol: one response per request, in order. */
 final class ClientPort implements AutoCloseable {
   private static final int LONGEST_LINE_BYTES = 1 << 20;
   private static final int MOST_UNANSWERED = 1024;
@@ -57,7 +57,7 @@ final class ClientPort implements AutoCloseable {
     listening.close().awaitUninterruptibly();
   }
 
-  /** One client. Answers come in the order of the questions, whichever is ready first. */
+  /** Handles one client connection. Responses are sent in request order. */
   private static final class Conversation extends SimpleChannelInboundHandler<String> {
     private final ClientService service;
     private CompletableFuture<Void> answered = CompletableFuture.completedFuture(null);
@@ -97,7 +97,7 @@ final class ClientPort implements AutoCloseable {
             write(context, "error a line is longer than %d bytes".formatted(LONGEST_LINE_BYTES))
                 .addListener(ChannelFutureListener.CLOSE);
       } else {
-        // The client is gone: there is nobody to talk to.
+        // The connection is broken, so no error can be sent.
         var unused = context.close();
       }
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Answers the lines of clients. */
+/** Executes the requests of the client protocol. */
 final class ClientService {
   private final RaftServer server;
   private final KeyValueMachine store;
@@ -26,7 +26,7 @@ final class ClientService {
     this.store = store;
   }
 
-  /** The line that answers this one; never fails. */
+  /** Returns the response to a request line; errors become responses too. */
   CompletableFuture<String> answer(String line) {
     try {
       return ask(line).exceptionally(this::words);
@@ -64,7 +64,7 @@ final class ClientService {
         number(parts[1]), number(parts[2]), number(parts[3]), command(parts[4]));
   }
 
-  /** What cannot be understood does not get into the log. */
+  /** Validates a command, so that invalid ones never reach the log. */
   private static ByteString command(String line) {
     return ByteString.copyFromUtf8(KeyValueCommand.parse(line).line());
   }
@@ -121,7 +121,7 @@ final class ClientService {
     };
   }
 
-  /** Whether asking again would end no better. */
+  /** Returns whether a retry would fail in the same way. */
   private static boolean lasts(Effect.Refusal refusal) {
     return refusal == Effect.Refusal.TOO_LARGE || refusal == Effect.Refusal.INVALID_CHANGE;
   }

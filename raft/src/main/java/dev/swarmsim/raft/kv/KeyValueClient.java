@@ -11,13 +11,12 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 
 /**
- * Uses a key-value store: finds the leader, and asks again when it is gone. A write that is asked
- * again is applied once, since it keeps its number in the client's session.
+ * Client of the key-value store that finds the leader and retries on failover. A retried write is
+ * applied once, because it keeps its sequence number in the client session.
  *
- * <p>Asks one thing at a time; for one thread only. Every method throws {@link
- * UnavailableException} if nothing was done within the time allowed, and, if it writes, {@link
- * OutcomeUnknownException} if nobody knows. What the store does not understand or never takes, as a
- * value that is too long, is an {@link IllegalArgumentException}.
+ * <p>Blocking and not thread-safe. On timeout, methods throw {@link UnavailableException} if the
+ * request had no effect, or {@link OutcomeUnknownException} if a write may have been applied. An
+ * invalid request, such as an oversized value, causes an {@link IllegalArgumentException}.
  */
 public final class KeyValueClient implements AutoCloseable {
   private static final int LONGEST_ATTEMPT_MILLIS = 1000;
@@ -33,17 +32,17 @@ public final class KeyValueClient implements AutoCloseable {
   private long sequence;
 
   /**
-   * A client that has asked nothing yet.
+   * Creates a client, which connects on first use.
    *
-   * @param nodes client ports of some members, each as {@code host:port}
-   * @param timeout how long each call may take, from 1 ms
+   * @param nodes client addresses of one or more members, as {@code host:port}
+   * @param timeout time limit per call, at least 1 ms
    */
   public KeyValueClient(List<String> nodes, Duration timeout) {
     this(nodes, timeout, SocketFactory.getDefault());
   }
 
   /**
-   * The same over sockets of another kind.
+   * Creates a client with a custom socket factory.
    *
    * @param sockets makes unconnected sockets, e.g. those of {@link
    *     dev.swarmsim.raft.transport.TlsFiles#sockets}
@@ -58,52 +57,51 @@ public final class KeyValueClient implements AutoCloseable {
     this.node = nodes.getFirst();
   }
 
-  /** What the key holds: not older than any write that was answered before this call. */
+  /** Returns the value of a key. The read sees every write that completed before this call. */
   public Optional<String> get(String key) {
     String answer = new Asking(false).until(Words.join(List.of("get", key)));
     return answer.equals("none") ? Optional.empty() : Optional.of(Words.split(answer).get(1));
   }
 
-  /** Has the key hold a value. */
+  /** Sets the value of a key. */
   public void put(String key, String value) {
     write(new KeyValueCommand.Put(key, value));
   }
 
-  /** Adds to the end of what the key holds. */
+  /** Appends to the value of a key. */
   public void append(String key, String value) {
     write(new KeyValueCommand.Append(key, value));
   }
 
-  /** Takes a key away; says whether it was there. */
+  /** Deletes a key and returns whether it existed. */
   public boolean delete(String key) {
     return write(new KeyValueCommand.Delete(key)).equals("ok");
   }
 
   /**
-   * Has the key hold a value, if it holds what is expected; says whether it does now.
+   * Sets a key if it has the expected value, and returns whether it was set.
    *
-   * @param expected empty if the key must not be there
+   * @param expected empty if the key must not exist
    */
   public boolean compareAndSet(String key, Optional<String> expected, String value) {
     return write(new KeyValueCommand.CompareAndSet(key, expected, value)).equals("ok");
   }
 
   /**
-   * Takes a member into the group, which waits for that.
+   * Adds a member that is waiting to join the group.
    *
-   * @param member as {@code ID=HOST:PORT/HOST:PORT}: where the others reach it, and where clients
-   *     do
+   * @param member {@code ID=HOST:PORT/HOST:PORT}: the peer address, then the client address
    */
   public void addMember(String member) {
     new Asking(true).until(Words.join(List.of("add", member)));
   }
 
-  /** Takes a member out of the group for good; its id is not to be used again. */
+  /** Removes a member permanently; its id must not be reused. */
   public void removeMember(String id) {
     new Asking(true).until(Words.join(List.of("remove", id)));
   }
 
-  /** How one node says that it stands; empty if it does not answer. */
+  /** Returns the status line of one node, or empty if it does not respond. */
   public static Optional<String> status(String node, Duration timeout, SocketFactory sockets) {
     int timeoutMillis = Math.toIntExact(timeout.toMillis());
     try (var line = Line.open(node, timeoutMillis, sockets)) {
@@ -134,7 +132,7 @@ public final class KeyValueClient implements AutoCloseable {
     sequence = 0;
   }
 
-  /** Whatever came of earlier writes: nobody waits for their answers any more. */
+  /** Assigns the next sequence number and releases the cached results of all earlier writes. */
   private String numbered(KeyValueCommand command) {
     sequence++;
     return "in %d %d %d %s".formatted(session, sequence, sequence, command.line());
@@ -163,7 +161,7 @@ public final class KeyValueClient implements AutoCloseable {
     node = nodes.get(next);
   }
 
-  /** One question, asked until it is answered or the time is up. */
+  /** One request, retried until it gets a response or times out. */
   private final class Asking {
     private final boolean writes;
     private final long end = System.nanoTime() + timeoutNanos;
@@ -208,7 +206,7 @@ public final class KeyValueClient implements AutoCloseable {
       return understood(answer);
     }
 
-    /** A refused certificate often shows as a broken connection only; the reason is worth more. */
+    /** Records an error, preferring TLS errors: a rejected certificate often looks like a reset. */
     private void note(IOException lost) {
       if (lost instanceof SSLException failure) {
         refused = true;

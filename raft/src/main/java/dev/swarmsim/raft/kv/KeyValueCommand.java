@@ -3,29 +3,29 @@ package dev.swarmsim.raft.kv;
 import java.util.List;
 import java.util.Optional;
 
-/** What changes a {@link KeyValueMachine}. */
+/** Write operation on a {@link KeyValueMachine}. */
 public sealed interface KeyValueCommand {
-  /** Which key it is about. */
+  /** Returns the affected key. */
   String key();
 
-  /** Has the key hold a value. */
+  /** Sets the value of a key. */
   record Put(String key, String value) implements KeyValueCommand {}
 
-  /** Adds to the end of the key's value; of none, it makes one. */
+  /** Appends to the value of a key, creating the key if necessary. */
   record Append(String key, String value) implements KeyValueCommand {}
 
-  /** Takes the key away. */
+  /** Deletes a key. */
   record Delete(String key) implements KeyValueCommand {}
 
   /**
-   * Has the key hold a value, if it holds what is expected.
+   * Sets a key if it has the expected value.
    *
-   * @param expected empty if the key must not be there
+   * @param expected empty if the key must not exist
    */
   record CompareAndSet(String key, Optional<String> expected, String value)
       implements KeyValueCommand {}
 
-  /** As one line. */
+  /** Encodes the command as a protocol line. */
   default String line() {
     return Words.join(
         switch (this) {
@@ -40,9 +40,9 @@ public sealed interface KeyValueCommand {
   }
 
   /**
-   * Reads what {@link #line} wrote.
+   * Parses the output of {@link #line}.
    *
-   * @throws IllegalArgumentException if it is no command, saying which there are
+   * @throws IllegalArgumentException if the line is invalid; the message lists the valid commands
    */
   static KeyValueCommand parse(String line) {
     List<String> words = Words.split(line);

@@ -8,9 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Values by key. Takes {@link KeyValueCommand} lines and answers {@code ok}, {@code none} (there
- * was nothing to delete), {@code differs} (the key does not hold what was expected) or {@code error
- * WHY}.
+ * State machine of the key-value store. Applies {@link KeyValueCommand} lines and returns {@code
+ * ok}, {@code none} (no key to delete), {@code differs} (unexpected value) or {@code error REASON}.
  */
 public final class KeyValueMachine implements StateMachine {
   private final SortedMap<String, String> values = new TreeMap<>();
@@ -42,12 +41,12 @@ public final class KeyValueMachine implements StateMachine {
     return "ok";
   }
 
-  /** What the key holds, as far as this member has applied the log. */
+  /** Returns the value of a key in this member's applied state. */
   public Optional<String> get(String key) {
     return Optional.ofNullable(values.get(key));
   }
 
-  /** One line a key: the key, the value. */
+  /** Serializes the store, one key and value per line. */
   @Override
   public ByteString snapshot() {
     var lines = new StringBuilder();

@@ -10,16 +10,16 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Members as people write them: {@code ID=HOST:PORT/HOST:PORT}, for members and for clients. */
+/** Parses members written as {@code ID=HOST:PORT/HOST:PORT} (peer address, client address). */
 public final class KeyValueMembers {
   private static final Pattern MEMBER = Pattern.compile("([0-9]{1,18})=([^/]+)/([^/]+)");
 
   private KeyValueMembers() {}
 
   /**
-   * Reads a group.
+   * Parses a group.
    *
-   * @throws IllegalArgumentException if it is none, naming the member that is wrong
+   * @throws IllegalArgumentException if a member is invalid or listed twice
    */
   public static Configuration parse(List<String> texts) {
     SortedMap<MemberId, Member> members = new TreeMap<>();
@@ -33,9 +33,9 @@ public final class KeyValueMembers {
   }
 
   /**
-   * Reads one member.
+   * Parses one member.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the text is invalid
    */
   static Member member(String text) {
     Matcher parts = MEMBER.matcher(text);

@@ -8,10 +8,10 @@ import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.transport.TcpWiring;
 
 /**
- * One member of a group that serves a key-value store, and a port for its clients.
+ * Server of the key-value store: one Raft member and its client port.
  *
- * <p>The {@linkplain Member#name name} of each member is the address of its client port, so that
- * every member can say where the leader's clients go.
+ * <p>Each member's {@linkplain Member#name name} is its client address, so any member can redirect
+ * clients to the leader.
  */
 public final class KeyValueNode implements AutoCloseable {
   private final TcpWiring wiring;
@@ -25,22 +25,21 @@ public final class KeyValueNode implements AutoCloseable {
   }
 
   /**
-   * Starts a member; returns when it listens to the others and to clients.
+   * Starts a member and returns once it listens for peers and clients.
    *
-   * @param clientAddress where clients reach it, as {@code host:port}
-   * @throws dev.swarmsim.raft.storage.DiskException if its files cannot be read, or somebody else
-   *     has them open
-   * @throws dev.swarmsim.raft.storage.CorruptLogException if they hold what no crash explains
-   * @throws dev.swarmsim.raft.host.CannotListenException if its address is taken
-   * @throws IllegalArgumentException if the client address is taken or none of this machine's
+   * @param clientAddress listen address for clients, as {@code host:port}
+   * @throws dev.swarmsim.raft.storage.DiskException if its files are unreadable or locked
+   * @throws dev.swarmsim.raft.storage.CorruptLogException if the log is corrupt
+   * @throws dev.swarmsim.raft.host.CannotListenException if the peer address is in use
+   * @throws IllegalArgumentException if the client address is in use or not local
    */
   public static KeyValueNode start(RaftSettings settings, String clientAddress) {
     return start(settings, clientAddress, new TcpWiring());
   }
 
   /**
-   * The same over a wiring that serves members and clients alike and ends with the node; with
-   * certificates both have to show one.
+   * Starts a member on the given wiring, which is closed with the node. With TLS, both peers and
+   * clients need a certificate.
    */
   public static KeyValueNode start(RaftSettings settings, String clientAddress, TcpWiring wiring) {
     try {
@@ -60,7 +59,7 @@ public final class KeyValueNode implements AutoCloseable {
     }
   }
 
-  /** How the member stands. */
+  /** Returns the member's current status. */
   public RaftStatus status() {
     return server.status();
   }

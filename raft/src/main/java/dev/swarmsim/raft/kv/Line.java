@@ -53,7 +53,7 @@ final class Line implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException ignored) {
-      // It is gone either way.
+      // The socket is unusable either way.
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.kv;
 
-/** Nobody answered in time: the write may be done, may yet be done, or may never be. */
+/** Thrown when a write got no response: it may have been applied, or be applied later, or never. */
 public final class OutcomeUnknownException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

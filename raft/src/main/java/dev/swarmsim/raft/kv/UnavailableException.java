@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.kv;
 
-/** Nobody took the request in time; nothing was done. */
+/** Thrown when no member accepted a request in time. The request had no effect. */
 public final class UnavailableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -5,10 +5,10 @@ import dev.swarmsim.raft.storage.DiskFile;
 import java.util.List;
 
 /**
- * A disk that is never waited for. What was written outlives the process, but not the machine:
- * after a power cut a member may have forgotten what it promised. For trying things out.
+ * Disk wrapper that skips syncs, for experiments. Data survives a process crash, but a power
+ * failure can lose votes and acknowledged entries.
  *
- * @param disk does all but the waiting
+ * @param disk performs all other operations
  */
 public record UnsyncedDisk(Disk disk) implements Disk {
   @Override

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines made of words, whatever characters the words hold. */
+/** Joins and splits protocol lines of percent-escaped words. */
 final class Words {
   private static final String EMPTY = "%";
 
@@ -39,9 +39,9 @@ final class Words {
   }
 
   /**
-   * Takes a line apart.
+   * Splits a line into unescaped words.
    *
-   * @throws IllegalArgumentException if a per cent sign stands for nothing
+   * @throws IllegalArgumentException on an invalid escape sequence
    */
   static List<String> split(String line) {
     List<String> words = new ArrayList<>();

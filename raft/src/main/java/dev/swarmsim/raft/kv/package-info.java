@@ -1,16 +1,15 @@
 /**
  * A replicated key-value store: the worked example of embedding this library.
  *
- * <p>{@link dev.swarmsim.raft.kv.KeyValueMachine} is the application, {@link
- * dev.swarmsim.raft.kv.KeyValueNode} one member of the group that serves it, {@link
- * dev.swarmsim.raft.kv.KeyValueClient} whoever uses it. Reads are linearizable; a write that a
- * client repeats within its session is applied once.
+ * <p>{@link dev.swarmsim.raft.kv.KeyValueMachine} is the state machine, {@link
+ * dev.swarmsim.raft.kv.KeyValueNode} the server and {@link dev.swarmsim.raft.kv.KeyValueClient} the
+ * client. Reads are linearizable; a write retried within a client session is applied once.
  *
- * <h2>The protocol</h2>
+ * <h2>Protocol</h2>
  *
- * <p>One line asks, one line answers, in order; a person can speak it with {@code nc}. Words stand
- * apart by one blank; a blank, a per cent sign or anything below the blank is written {@code %20}
- * and the like, and an empty word {@code %}. Lines are UTF-8 of at most 1 MiB.
+ * <p>Each request line gets one response line, in order, so {@code nc} works as a client. Words are
+ * separated by a space. Spaces, percent signs and characters below the space are percent-escaped
+ * ({@code %20}); an empty word is {@code %}. Lines are UTF-8, at most 1 MiB.
  *
  * <pre>
  * get KEY                value VALUE | none
@@ -26,9 +25,9 @@
  * status                 status ID ROLE term T leader L commit C applied A
  * </pre>
  *
- * <p>Instead of these, any line may be answered by {@code moved HOST:PORT} (nothing was done; ask
- * there), {@code unavailable WHY} (nothing was done; ask again a little later), {@code unknown WHY}
- * (it may be done or not; within a session: ask again), {@code expired} or {@code settled} (not
- * done now; perhaps before), {@code error WHY} (not understood; nothing was done).
+ * <p>Any request can instead get {@code moved HOST:PORT} (no effect; retry there), {@code
+ * unavailable REASON} (no effect; retry later), {@code unknown REASON} (may have been applied; safe
+ * to retry within a session), {@code expired} or {@code settled} (not applied now, but possibly
+ * earlier) or {@code error REASON} (invalid; no effect).
  */
 package dev.swarmsim.raft.kv;

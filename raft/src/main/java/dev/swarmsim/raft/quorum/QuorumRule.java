@@ -1,11 +1,11 @@
 package dev.swarmsim.raft.quorum;
 
 /**
- * How many of N voters decide.
+ * Quorum size for N voters.
  *
- * <p>{@link #MAJORITY} is Raft's rule. {@link #HALF} is the course-note formula {@code (N+1)/2} in
- * integers, which equals the majority for odd N and is one short for even N; it is here so that a
- * simulation can show what that one vote is for.
+ * <p>{@link #MAJORITY} is Raft's rule. {@link #HALF} is the course-note formula {@code (N+1)/2}
+ * with integer division, which equals the majority for odd N and is one short for even N. It exists
+ * so that a simulation can show the resulting split brain.
  */
 public enum QuorumRule {
   /** More than half: {@code N / 2 + 1}. Any two such sets share a voter. */
@@ -15,7 +15,9 @@ public enum QuorumRule {
       return voters / 2 + 1;
     }
   },
-  /** {@code (N + 1) / 2} in integers. For even N two disjoint halves both decide. */
+  /**
+   * {@code (N + 1) / 2} with integer division. For even N, two disjoint halves are both quorums.
+   */
   HALF {
     @Override
     public int quorum(int voters) {
@@ -24,13 +26,13 @@ public enum QuorumRule {
   };
 
   /**
-   * How many voters decide.
+   * Returns the quorum size.
    *
-   * @param voters N, from 1
+   * @param voters N, at least 1
    */
   public abstract int quorum(int voters);
 
-  /** How many of N voters may fail: what is left must still make a quorum. */
+  /** Returns how many of N voters can fail without losing the quorum. */
   public int tolerance(int voters) {
     return voters - quorum(voters);
   }

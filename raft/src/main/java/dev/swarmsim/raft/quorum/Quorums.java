@@ -3,18 +3,18 @@ package dev.swarmsim.raft.quorum;
 import java.util.Arrays;
 
 /**
- * What a group of voters has decided, as functions of numbers alone.
+ * Computes commit indexes and election results.
  *
- * <p>An empty group decides nothing and hinders nobody; so a plain configuration is the joint one
- * whose outgoing half is empty.
+ * <p>An empty set of voters never blocks a decision, so a plain configuration can be treated as a
+ * joint one with an empty outgoing half.
  */
 public final class Quorums {
   private Quorums() {}
 
   /**
-   * The highest index that a quorum of the voters has.
+   * Returns the highest index stored on a quorum of the voters.
    *
-   * @param matches for each voter the last index it is known to have; left as it is
+   * @param matches match index of each voter; not modified
    * @return the index, or {@link Long#MAX_VALUE} if there are no voters
    */
   public static long committedIndex(QuorumRule rule, long[] matches) {
@@ -26,17 +26,17 @@ public final class Quorums {
     return ascending[ascending.length - rule.quorum(ascending.length)];
   }
 
-  /** The highest index that a quorum of each half of a joint configuration has (§6). */
+  /** Returns the highest index stored on a quorum in each half of a joint configuration (§6). */
   public static long committedIndex(QuorumRule rule, long[] incoming, long[] outgoing) {
     return Math.min(committedIndex(rule, incoming), committedIndex(rule, outgoing));
   }
 
   /**
-   * Where an election stands.
+   * Returns the result of an election so far.
    *
-   * @param voters how many may vote, 0 or more
-   * @param granted how many of them said yes
-   * @param refused how many of them said no
+   * @param voters number of voters, at least 0
+   * @param granted number of granted votes
+   * @param refused number of denied votes
    */
   public static VoteResult votes(QuorumRule rule, int voters, int granted, int refused) {
     if (voters == 0 || granted >= rule.quorum(voters)) {

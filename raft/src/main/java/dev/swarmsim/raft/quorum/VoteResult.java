@@ -1,15 +1,15 @@
 package dev.swarmsim.raft.quorum;
 
-/** Where an election stands. */
+/** Result of an election so far. */
 public enum VoteResult {
-  /** A quorum said yes. */
+  /** A quorum granted its votes. */
   WON,
-  /** So many said no that no quorum can say yes any more. */
+  /** Too many votes were denied to reach a quorum. */
   LOST,
-  /** Both are still possible. */
+  /** Not decided yet. */
   PENDING;
 
-  /** The result when two groups of voters must both agree, as in a joint configuration (§6). */
+  /** Combines the results of the two halves of a joint configuration (§6). */
   public VoteResult and(VoteResult other) {
     if (this == LOST || other == LOST) {
       return LOST;

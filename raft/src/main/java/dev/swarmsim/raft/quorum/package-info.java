@@ -1,6 +1,6 @@
 /**
- * The arithmetic of quorums: how many voters decide ({@link dev.swarmsim.raft.quorum.QuorumRule}),
- * and what they have decided ({@link dev.swarmsim.raft.quorum.Quorums}). Functions of numbers;
- * nobody's name is known here.
+ * Quorum arithmetic: quorum sizes ({@link dev.swarmsim.raft.quorum.QuorumRule}), commit indexes and
+ * election results ({@link dev.swarmsim.raft.quorum.Quorums}). It works on numbers only and does
+ * not track members.
  */
 package dev.swarmsim.raft.quorum;

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What is remembered of one client. */
+/** Deduplication state of one client: cached results by sequence number. */
 final class Session {
   private final long id;
   private final SortedMap<Long, ByteString> answers = new TreeMap<>();
@@ -19,12 +19,12 @@ final class Session {
     this.lastUsed = id;
   }
 
-  /** The index of the entry that began it. */
+  /** Returns the index of the entry that opened the session. */
   long id() {
     return id;
   }
 
-  /** The index of the latest entry of this session; no two sessions have the same. */
+  /** Returns the index of the session's latest entry, which is unique among sessions. */
   long lastUsed() {
     return lastUsed;
   }
@@ -48,7 +48,9 @@ final class Session {
     return new SessionAnswer.Done(answer);
   }
 
-  /** Never goes back: what is settled once is not known any more, and must not be applied again. */
+  /**
+   * Drops results below the sequence. The bound only rises, or a command could be applied twice.
+   */
   private void settleBelow(long sequence) {
     lowestUnanswered = Math.max(lowestUnanswered, sequence);
     answers.headMap(lowestUnanswered).clear();

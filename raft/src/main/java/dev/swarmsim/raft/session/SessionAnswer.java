@@ -4,29 +4,27 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.swarmsim.raft.session.wire.WireSessionAnswer;
 
-/** What a {@link SessionMachine} answers. */
+/** Result of a command to a {@link SessionMachine}. */
 public sealed interface SessionAnswer {
-  /** The session has begun. */
+  /** The session was opened. */
   record Opened(long session) implements SessionAnswer {}
 
-  /** The command was applied, now or before; this is what the application answered then. */
+  /** The command was applied, now or earlier, with this result. */
   record Done(ByteString answer) implements SessionAnswer {}
 
-  /**
-   * There is no such session any more: the command was not applied now, and may have been before.
-   */
+  /** The session no longer exists. The command was not applied now, but may have been earlier. */
   record Expired(long session) implements SessionAnswer {}
 
   /**
-   * The client has said that it no longer waits for this number, or has let too many answers pile
-   * up: the command was not applied now, and may have been before.
+   * The result is no longer cached: the client released it or exceeded the cache limit. The command
+   * was not applied now, but may have been earlier.
    */
   record Settled(long sequence) implements SessionAnswer {}
 
-  /** What was proposed is no {@link SessionCommand}; nothing was applied. */
+  /** The proposal is not a valid {@link SessionCommand}; nothing was applied. */
   record Malformed(String why) implements SessionAnswer {}
 
-  /** As it is given to whoever proposed. */
+  /** Encodes the result for the client. */
   default ByteString encode() {
     var wire = WireSessionAnswer.newBuilder();
     switch (this) {
@@ -40,9 +38,9 @@ public sealed interface SessionAnswer {
   }
 
   /**
-   * Reads what {@link #encode} wrote.
+   * Decodes the output of {@link #encode}.
    *
-   * @throws IllegalArgumentException if it is nothing of the kind
+   * @throws IllegalArgumentException if the bytes are invalid
    */
   static SessionAnswer decode(ByteString bytes) {
     WireSessionAnswer wire;

@@ -6,20 +6,19 @@ import dev.swarmsim.raft.session.wire.WireInSession;
 import dev.swarmsim.raft.session.wire.WireOpen;
 import dev.swarmsim.raft.session.wire.WireSessionCommand;
 
-/** What clients have a {@link SessionMachine} do. */
+/** Command for a {@link SessionMachine}. */
 public sealed interface SessionCommand {
-  /** Begins a session; the answer is {@link SessionAnswer.Opened}. */
+  /** Opens a session; the result is {@link SessionAnswer.Opened}. */
   record Open() implements SessionCommand {}
 
   /**
    * A command that is applied once, however often it is committed.
    *
-   * @param session as {@link SessionAnswer.Opened} named it
-   * @param sequence the command's number in its session, from 1; each command has its own, and
-   *     takes it along when it is proposed again
-   * @param lowestUnanswered the lowest number to which an answer is still wanted, at most {@code
-   *     sequence}; a command below it will not be applied any more
-   * @param command for the application
+   * @param session id from {@link SessionAnswer.Opened}
+   * @param sequence unique number within the session, starting at 1; a retry uses the same number
+   * @param lowestUnanswered lowest sequence number whose result the client still needs, at most
+   *     {@code sequence}; commands below it are no longer applied
+   * @param command the application's command
    */
   record InSession(long session, long sequence, long lowestUnanswered, ByteString command)
       implements SessionCommand {
@@ -35,7 +34,7 @@ public sealed interface SessionCommand {
   /** A command outside any session: applied as often as it is committed. */
   record Alone(ByteString command) implements SessionCommand {}
 
-  /** As it stands in the log. */
+  /** Encodes the command for the log. */
   default ByteString encode() {
     var wire = WireSessionCommand.newBuilder();
     switch (this) {
@@ -53,9 +52,9 @@ public sealed interface SessionCommand {
   }
 
   /**
-   * Reads what {@link #encode} wrote.
+   * Decodes the output of {@link #encode}.
    *
-   * @throws IllegalArgumentException if it is nothing of the kind
+   * @throws IllegalArgumentException if the bytes are invalid
    */
   static SessionCommand decode(ByteString bytes) {
     WireSessionCommand wire;

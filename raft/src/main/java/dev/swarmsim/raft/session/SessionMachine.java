@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the sessions of clients around an application. Takes {@link SessionCommand}s, answers
- * {@link SessionAnswer}s.
+ * Wraps a state machine with client sessions that deduplicate retried commands. Takes {@link
+ * SessionCommand}s and returns {@link SessionAnswer}s.
  */
 public final class SessionMachine implements StateMachine {
-  /** How many sessions exist at once, unless said otherwise. */
+  /** Default limit on open sessions. */
   public static final int DEFAULT_MOST_SESSIONS = 10_000;
 
-  /** How many answers a session keeps for a client that acknowledges none. */
+  /** Maximum number of unacknowledged results cached per session. */
   public static final int MOST_ANSWERS = 1024;
 
   private final StateMachine application;
@@ -23,16 +23,15 @@ public final class SessionMachine implements StateMachine {
   private final SortedMap<Long, Session> sessions = new TreeMap<>();
   private final SortedMap<Long, Session> byLastUse = new TreeMap<>();
 
-  /** With room for {@link #DEFAULT_MOST_SESSIONS}. */
+  /** Creates a wrapper with a limit of {@link #DEFAULT_MOST_SESSIONS}. */
   public SessionMachine(StateMachine application) {
     this(application, DEFAULT_MOST_SESSIONS);
   }
 
   /**
-   * No sessions yet.
+   * Creates a wrapper with the given session limit.
    *
-   * @param mostSessions how many sessions exist at once, from 1; the same on every member for as
-   *     long as the group lives
+   * @param mostSessions at least 1; must be the same on all members and never change
    */
   public SessionMachine(StateMachine application, int mostSessions) {
     if (mostSessions < 1) {
@@ -48,7 +47,7 @@ public final class SessionMachine implements StateMachine {
     try {
       decoded = SessionCommand.decode(command);
     } catch (IllegalArgumentException e) {
-      // Whoever proposed it made a mistake; that must not stop the members.
+      // A client's invalid command must not stop the members.
       return new SessionAnswer.Malformed(e.getMessage()).encode();
     }
     SessionAnswer answer =
@@ -61,7 +60,9 @@ public final class SessionMachine implements StateMachine {
     return answer.encode();
   }
 
-  /** An index is never given twice, and so it names the session that it began. */
+  /**
+   * Opens a session whose id is the log index, evicting the least recently used one if necessary.
+   */
   private SessionAnswer open(long index) {
     while (sessions.size() >= mostSessions) {
       sessions.remove(byLastUse.remove(byLastUse.firstKey()).id());

@@ -1,18 +1,15 @@
 /**
- * Client sessions: a command that is proposed again, because nobody knows what became of it, is
- * applied once.
+ * Client sessions: a command that is retried after an unknown outcome is applied only once.
  *
- * <p>{@link dev.swarmsim.raft.session.SessionMachine} stands around an application's state machine
- * on every member. A client opens a session ({@link
- * dev.swarmsim.raft.session.SessionCommand.Open}), numbers its commands ({@link
- * dev.swarmsim.raft.session.SessionCommand.InSession}), and proposes one again, with the same
- * number, until it has an answer. Answers are kept until the client no longer wants them; a
- * repeated command gets the answer of the first time.
+ * <p>{@link dev.swarmsim.raft.session.SessionMachine} wraps the application's state machine on
+ * every member. A client opens a session ({@link dev.swarmsim.raft.session.SessionCommand.Open}),
+ * numbers its commands ({@link dev.swarmsim.raft.session.SessionCommand.InSession}) and retries
+ * each with the same number until it gets a result. Results are cached until the client releases
+ * them, so a retry returns the original result.
  *
- * <p>Sessions end by the log alone, so that all members end the same ones: only so many exist, and
- * a new one takes the place of that which was used least recently in the order of the log. A
- * command of a session that has ended is refused rather than applied, since nobody can tell whether
- * it was applied before. Sessions and answers are part of the snapshot. Source: Ongaro, «Consensus:
- * Bridging Theory and Practice», §6.3.
+ * <p>Expiry depends only on the log, not on clocks, so all members expire the same sessions: at the
+ * limit, a new session evicts the least recently used one. A command in an expired session is
+ * rejected, because it may have been applied already. Snapshots include sessions and cached
+ * results. Source: Ongaro, "Consensus: Bridging Theory and Practice", §6.3.
  */
 package dev.swarmsim.raft.session;

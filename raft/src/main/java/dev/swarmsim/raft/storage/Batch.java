@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes that have not gone to the disk yet and will go there together, as one record. */
+/** Buffered writes that will be written as one record. */
 final class Batch {
   private Optional<HardState> hardState = Optional.empty();
   private final List<Entry> entries = new ArrayList<>();
   private boolean checkpoint;
 
-  /** Nothing was added, or nothing that says something. */
+  /** Returns whether there is nothing to write. */
   boolean isEmpty() {
     return !checkpoint && hardState.isEmpty() && entries.isEmpty();
   }
 
-  /** Adds a write that continues the log with those before it. */
+  /** Merges the next write into the batch. */
   void add(Effect.Persist write) {
     if (checkpoint) {
       return;
@@ -32,7 +32,7 @@ final class Batch {
     }
   }
 
-  /** From now on, until it is taken, the batch is all that the log holds. */
+  /** Turns the batch into a checkpoint of the whole log until it is cleared. */
   void becomeCheckpoint() {
     checkpoint = true;
   }
@@ -41,7 +41,7 @@ final class Batch {
     return checkpoint;
   }
 
-  /** What the batch says; {@code image} is the log with all of it. */
+  /** Returns the record to write; {@code image} must already include the batch. */
   RecordBody body(LogImage image) {
     return checkpoint ? image.checkpoint() : new RecordBody(hardState, entries, Optional.empty());
   }

@@ -3,21 +3,20 @@ package dev.swarmsim.raft.storage;
 import java.nio.ByteBuffer;
 
 /**
- * The last record of a log, whose checksum is wrong: tells damage from a write that a crash cut
- * off.
+ * Classifies a last record with a wrong checksum as either corruption or a torn write.
  *
- * <p>A record is written over zeros in one write. A crash leaves zeros where 512-byte sectors of it
- * were not written, or from some byte to its end, or it leaves a file that ends too early. So a
- * record without such zeros is damaged. A record with a few zeros may have been written with them;
- * it is damaged if one other byte makes its checksum right.
+ * <p>A record is written over zeros in one write. A crash leaves zeros in unwritten 512-byte
+ * sectors or from some byte to the end, or leaves a short file. A record without such zeros is
+ * therefore corrupt. A few zeros may be part of the data; such a record is corrupt if changing one
+ * other byte fixes its checksum.
  */
 final class BrokenRecord {
   private static final int SECTOR_BYTES = 512;
 
   /**
-   * How many zeros a record may have been written with, at its end or as a sector's share. Looking
-   * for one wrong byte among n takes a cut record for a damaged one with a chance of n / 2^24, so
-   * it is not done where more is missing, as after most crashes.
+   * Maximum number of zeros, at the end or within a sector, that may be part of the data. Searching
+   * n bytes for a single wrong one misclassifies a torn record with probability n / 2^24, so the
+   * search is skipped if more is missing, as after most crashes.
    */
   private static final int MAX_OWN_ZEROS = 16;
 
@@ -31,12 +30,12 @@ final class BrokenRecord {
   private final int offset;
 
   /**
-   * A record that nothing valid follows.
+   * Examines a broken record that no valid record follows.
    *
    * @param segment all bytes of the segment
-   * @param firstSequence the sequence of the segment's first record
-   * @param sequence the sequence that the record must have
-   * @param offset where it begins
+   * @param firstSequence sequence of the segment's first record
+   * @param sequence expected sequence of the record
+   * @param offset start of the record
    */
   BrokenRecord(ByteBuffer segment, long firstSequence, long sequence, int offset) {
     this.segment = segment;
@@ -45,7 +44,7 @@ final class BrokenRecord {
     this.offset = offset;
   }
 
-  /** Whether no crash can have left the record like this. */
+  /** Returns whether the record is corrupt, that is, no crash can explain it. */
   boolean damaged() {
     if (segment.limit() - offset < SegmentFormat.RECORD_HEADER_BYTES) {
       return false;
@@ -67,7 +66,7 @@ final class BrokenRecord {
     return isOneByte(difference) || (zeros <= MAX_OWN_ZEROS && hasWrongByte(difference, end));
   }
 
-  /** Whether the record is whole but for one byte of its length. */
+  /** Returns whether the record is intact except for one byte of its length. */
   private boolean hasWrongLength(int length) {
     if (segment.getLong(offset + SEQUENCE_AT) != sequence) {
       return false;
@@ -85,7 +84,7 @@ final class BrokenRecord {
     return false;
   }
 
-  /** Whether the body is whole but for one byte. */
+  /** Returns whether the body is intact except for one byte. */
   private boolean hasWrongByte(int difference, int end) {
     int state = difference;
     for (int at = end - 1; at >= offset + SegmentFormat.RECORD_HEADER_BYTES; at--) {
@@ -106,7 +105,7 @@ final class BrokenRecord {
     return isLowestByte(difference >>> (zeroBytes * Byte.SIZE));
   }
 
-  /** How many bytes a crash may have lost, if this is a record that ends there. */
+  /** Counts the bytes that a crash may have lost, assuming the record ends at {@code end}. */
   private int zerosOfCrash(int end) {
     int kept = endWithoutZeros(offset, end);
     int zeros = end - kept;
@@ -117,7 +116,7 @@ final class BrokenRecord {
     return zeros;
   }
 
-  /** Whether that byte may be zero because a crash lost it. */
+  /** Returns whether that byte may be zero because a crash lost it. */
   private boolean isZeroOfCrash(int at, int end) {
     int sector = Math.max(offset, endOfSector(at) - SECTOR_BYTES);
     return onlyZeros(at, end) || onlyZeros(sector, Math.min(end, endOfSector(at)));

@@ -1,8 +1,8 @@
 package dev.swarmsim.raft.storage;
 
 /**
- * A log holds something that no crash explains. A member must not start from it: what it promised
- * (votes, acknowledged entries) may be missing, and guessing could break the group's safety.
+ * Thrown when a log has damage that a crash cannot explain. The member must not start: votes or
+ * acknowledged entries may be missing, and guessing could violate safety.
  */
 public final class CorruptLogException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -23,12 +23,12 @@ public final class CorruptLogException extends RuntimeException {
     this.offset = offset;
   }
 
-  /** The file that is wrong or missing. */
+  /** Returns the corrupt or missing file. */
   public String path() {
     return path;
   }
 
-  /** The first byte of what is wrong in it. */
+  /** Returns the byte offset of the damage. */
   public long offset() {
     return offset;
   }

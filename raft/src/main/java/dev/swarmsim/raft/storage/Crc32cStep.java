@@ -1,18 +1,18 @@
 package dev.swarmsim.raft.storage;
 
 /**
- * CRC-32C backwards, to find a changed byte. The difference between two checksums depends on where
- * the bytes differ and how, not on the others; taken back over the bytes behind the changed one, it
- * is the change itself.
+ * Runs CRC-32C backwards to locate a changed byte. The XOR of two checksums depends only on the
+ * position and XOR of the differing bytes. Rewinding it over the bytes after a single change yields
+ * that change.
  */
 final class Crc32cStep {
   private static final int POLYNOMIAL = 0x82F63B78;
   private static final int BYTES = 256;
 
-  /** What a byte in the lowest place adds when it is shifted out. */
+  /** Standard CRC table: the value XORed in when the low byte is shifted out. */
   private static final int[] ADDED = new int[BYTES];
 
-  /** The byte that adds a number, by that number's highest byte. */
+  /** Inverse table: the shifted-out byte, indexed by the high byte of its table value. */
   private static final int[] SHIFTED_OUT = new int[BYTES];
 
   static {
@@ -28,7 +28,7 @@ final class Crc32cStep {
 
   private Crc32cStep() {}
 
-  /** The difference before one more byte, the same on both sides, was added. */
+  /** Rewinds a checksum difference over one byte that is equal in both inputs. */
   static int before(int difference) {
     int shiftedOut = SHIFTED_OUT[difference >>> 24];
     return ((difference ^ ADDED[shiftedOut]) << Byte.SIZE) | shiftedOut;

@@ -3,40 +3,39 @@ package dev.swarmsim.raft.storage;
 import java.util.List;
 
 /**
- * What the log needs of a disk.
+ * File system operations that the log needs.
  *
- * <p>Paths are relative, with {@code /} between their parts. A name (created, renamed, deleted)
- * lasts only once {@link #syncDirectory} of its directory has returned, and bytes only once {@link
- * DiskFile#sync} has. Every call is done when it returns and throws a {@link DiskException} when it
- * could not be done; after a failed sync nothing may be assumed of what was not durable before.
- * Used by one thread at a time.
+ * <p>Paths are relative and separated by {@code /}. Creating, renaming or deleting a file is
+ * durable only after {@link #syncDirectory}, and file content only after {@link DiskFile#sync}.
+ * Calls are synchronous and throw {@link DiskException} on failure. After a failed sync, the state
+ * of all unsynced data is undefined. Used by one thread at a time.
  */
 public interface Disk extends AutoCloseable {
-  /** Makes a directory and its parents, all durable on return; one that is there stays. */
+  /** Creates a directory and its parents if missing; durable on return. */
   void createDirectory(String directory);
 
-  /** Names of the files in a directory, without its path, sorted; none if there is no directory. */
+  /** Returns the sorted file names in a directory, without paths; empty if it does not exist. */
   List<String> list(String directory);
 
-  /** Whole content of a file. */
+  /** Reads a whole file. */
   byte[] read(String path);
 
-  /** Length of a file in bytes. */
+  /** Returns the length of a file in bytes. */
   long length(String path);
 
-  /** Opens a file for writing; an empty one is created if there is none. */
+  /** Opens a file for writing, creating it if missing. */
   DiskFile open(String path);
 
-  /** Gives a file another name, atomically; a file that had that name before is gone. */
+  /** Renames a file atomically, replacing an existing target. */
   void rename(String from, String to);
 
-  /** Removes a file, which must be there. */
+  /** Deletes a file, which must exist. */
   void delete(String path);
 
   /** Makes the names in a directory durable. */
   void syncDirectory(String directory);
 
-  /** Lets go of the disk; never fails. */
+  /** Releases the disk; never fails. */
   @Override
   void close();
 }

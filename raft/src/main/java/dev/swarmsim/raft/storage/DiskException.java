@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.storage;
 
-/** A disk did not do what it was asked. The message says operation, path and cause. */
+/** Thrown when a disk operation fails. The message has the operation, path and cause. */
 public final class DiskException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,8 +8,10 @@ public final class DiskException extends RuntimeException {
   private final String path;
 
   /**
-   * @param operation what was asked, e.g. {@code sync}
-   * @param path of what
+   * Creates an exception with a textual reason.
+   *
+   * @param operation the failed operation, such as {@code sync}
+   * @param path the affected file or directory
    * @param reason why it failed
    */
   public DiskException(String operation, String path, String reason) {
@@ -18,19 +20,19 @@ public final class DiskException extends RuntimeException {
     this.path = path;
   }
 
-  /** The same, with the error of the platform as the reason. */
+  /** Creates an exception caused by a platform error. */
   public DiskException(String operation, String path, Throwable cause) {
     super("disk: " + operation + " " + path + ": " + cause, cause);
     this.operation = operation;
     this.path = path;
   }
 
-  /** What was asked. */
+  /** Returns the failed operation. */
   public String operation() {
     return operation;
   }
 
-  /** Of what. */
+  /** Returns the affected path. */
   public String path() {
     return path;
   }

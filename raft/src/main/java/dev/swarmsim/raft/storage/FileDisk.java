@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A directory of the real file system.
+ * {@link Disk} backed by a directory of the real file system.
  *
- * <p>A lock file in it keeps a second process, or a second disk in this one, from opening it too.
- * Relies on a platform where a directory can be opened and synced, as Linux and macOS allow.
+ * <p>A lock file keeps other processes, and other instances in this process, from opening it.
+ * Requires a platform that can sync directories, such as Linux or macOS.
  */
 public final class FileDisk implements Disk {
   static final String LOCK = "LOCK";
 
   /**
-   * What this process has open, by real path. To be asked before the lock file is touched: on Linux
-   * the lock is the process's, and closing any channel to the file gives it up.
+   * Real paths open in this process. Checked before the lock file is touched: on Linux the lock
+   * belongs to the process, and closing any channel to the file releases it.
    */
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -43,9 +43,9 @@ public final class FileDisk implements Disk {
   }
 
   /**
-   * Opens a directory, which is made if there is none, for this process alone.
+   * Opens and locks a directory, creating it if missing.
    *
-   * @throws DiskException if it cannot be made, or somebody else has it open
+   * @throws DiskException if it cannot be created or is already locked
    */
   public static FileDisk open(Path root) {
     makeDirectories(root.toAbsolutePath());
@@ -174,7 +174,7 @@ public final class FileDisk implements Disk {
     try {
       channel.close();
     } catch (IOException e) {
-      // Nothing that was to last depended on it: that is what sync is for.
+      // Durability depends on sync, not on close.
     }
   }
 
@@ -221,7 +221,7 @@ public final class FileDisk implements Disk {
           "sync",
           path,
           () -> {
-            // fdatasync: the length goes to the platter if it changed, the time of change never.
+            // fdatasync: syncs a changed length, but not the modification time.
             channel.force(false);
             return path;
           });

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Shows a log directory as text, for people. Changes nothing, and goes on behind broken places.
- * Whether recovery would take it, {@link Verdict} says.
+ * Dumps a log directory as text. Read-only, and continues after damage. {@link Verdict} reports
+ * whether recovery would accept the log.
  */
 public final class LogDump {
   private LogDump() {}
 
   /**
-   * One line for each record and snapshot: file, offset, length of the body in bytes, checksum,
-   * content. A place that makes no sense gets a line that says so.
+   * Returns one line per record and snapshot: file, offset, body length in bytes, checksum status
+   * and content. Damage gets its own line.
    */
   public static String render(Disk disk, String directory) {
     var text = new StringBuilder();
@@ -31,10 +31,9 @@ public final class LogDump {
   }
 
   /**
-   * Where the last whole record of a segment begins, in bytes; empty if there is none before the
-   * first broken place.
+   * Returns the byte offset of a segment's last intact record before any damage, if there is one.
    *
-   * @param path the segment, a file of a log directory
+   * @param path the segment file
    */
   public static OptionalLong lastRecord(Disk disk, String path) {
     String name = path.substring(path.lastIndexOf('/') + 1);

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the records so far add up to. Writing and recovery apply the same rules here, so that what
- * comes back is what was meant.
+ * In-memory state that results from the records so far. Writing and recovery share this class, so
+ * they interpret records identically.
  */
 final class LogImage {
   private HardState hardState = HardState.INITIAL;
   private LogPosition snapshot = LogPosition.ORIGIN;
   private final List<Entry> tail = new ArrayList<>();
 
-  /** The snapshot the tail goes on from; the origin if there is none. */
+  /** Returns the position of the snapshot before the entries, or the origin if there is none. */
   LogPosition snapshot() {
     return snapshot;
   }
@@ -31,15 +31,15 @@ final class LogImage {
     return hardState;
   }
 
-  /** The index of the last entry, or the snapshot's if there is none. */
+  /** Returns the index of the last entry, or the snapshot's if there is none. */
   long lastIndex() {
     return snapshot.index() + tail.size();
   }
 
   /**
-   * Takes a write in.
+   * Applies a write.
    *
-   * @throws IllegalArgumentException if it does not fit what is there; nothing is changed then
+   * @throws IllegalArgumentException if it does not continue the log; the state is then unchanged
    */
   void apply(Effect.Persist persist) {
     var position = persist.snapshot().map(Snapshot::last);
@@ -48,9 +48,9 @@ final class LogImage {
   }
 
   /**
-   * Takes a record in.
+   * Applies a recovered record.
    *
-   * @throws IllegalArgumentException if it does not fit what is there, or is malformed
+   * @throws IllegalArgumentException if it is malformed or does not continue the log
    */
   void apply(WireRecord record) {
     Optional<LogPosition> position =
@@ -62,7 +62,7 @@ final class LogImage {
     apply(hardState(record), position, entries);
   }
 
-  /** One record that says everything, with which a segment can begin on its own. */
+  /** Returns a record with the full state, which makes earlier segments unnecessary. */
   RecordBody checkpoint() {
     return new RecordBody(Optional.of(hardState), tail, Optional.of(snapshot));
   }
@@ -96,8 +96,8 @@ final class LogImage {
   }
 
   private void startFrom(LogPosition last) {
-    // Entries behind the snapshot continue it only if the log agrees with it at its last entry
-    // (§7); otherwise they belong to another history.
+    // Keep the entries after the snapshot only if the log matches its last entry (§7); otherwise
+    // they belong to a diverged history.
     if (holds(last)) {
       tail.subList(0, (int) (last.index() - snapshot.index())).clear();
     } else {

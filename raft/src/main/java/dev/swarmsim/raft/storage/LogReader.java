@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads a log directory and judges it, without changing anything.
+ * Reads and validates a log directory without changing it.
  *
- * <p>The state begins at the latest segment whose first record is a checkpoint; segments before it
- * are leftovers of a compaction that a crash interrupted. Only the very last segment may end in
- * something broken, and only if nothing valid follows and a crash can have left it so ({@link
- * BrokenRecord}). Everything else that does not fit is corruption.
+ * <p>Replay starts at the latest segment that begins with a checkpoint; earlier segments are left
+ * over from an interrupted compaction. Only the last segment may end in a broken record, and only
+ * if no valid record follows and it looks like a torn write ({@link BrokenRecord}). Any other
+ * inconsistency is corruption.
  */
 final class LogReader {
   private final Disk disk;
@@ -20,7 +20,7 @@ final class LogReader {
   private final LogImage image = new LogImage();
   private final List<Segment> segments = new ArrayList<>();
 
-  /** A segment that counts. */
+  /** A segment to replay. */
   record Segment(String name, long firstSequence, long fileBytes, SegmentFormat.Content content) {
     long nextSequence() {
       return firstSequence + content.records().size();
@@ -36,7 +36,7 @@ final class LogReader {
     this.directory = directory;
   }
 
-  /** The segments that count, in order; none in a new directory. */
+  /** Returns the replayed segments in order; empty for a new directory. */
   List<Segment> segments() {
     return segments;
   }
@@ -46,10 +46,10 @@ final class LogReader {
   }
 
   /**
-   * Reads everything.
+   * Reads the log.
    *
-   * @return the snapshot the log goes on from, if there is one
-   * @throws CorruptLogException if something is there, or missing, that no crash explains
+   * @return the snapshot that precedes the entries, if any
+   * @throws CorruptLogException if data is damaged or missing in a way that no crash explains
    */
   Optional<Snapshot> read() {
     collect(disk.list(directory).stream().filter(SegmentFormat::isName).toList());

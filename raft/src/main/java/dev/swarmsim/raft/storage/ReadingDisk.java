@@ -7,16 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A directory of the real file system for somebody who only looks: takes no lock, and refuses
- * everything that would change something. What it shows of a member that runs may be of different
- * moments.
+ * Read-only {@link Disk} backed by a real directory. It takes no lock, so its view of a running
+ * member may be inconsistent.
  */
 public final class ReadingDisk implements Disk {
   private final Path root;
 
-  /**
-   * @param root need not be there; then nothing is listed
-   */
+  /** Opens a directory; one that does not exist appears empty. */
   public ReadingDisk(Path root) {
     this.root = root;
   }

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one record says, and its bytes: those of a {@code WireRecord}, written straight from the
- * values, because this is what every acknowledged command has to pass.
+ * Content of one record. Encoded as a {@code WireRecord} without protobuf objects, because every
+ * command passes through here.
  *
- * @param hardState term, vote and commit hint, if the record tells them
- * @param entries entries from the first on; they are not copied
- * @param snapshot what the log goes on from, if the record is a checkpoint
+ * @param hardState term, vote and commit hint, if present
+ * @param entries consecutive entries; not copied
+ * @param snapshot position of the snapshot, if the record is a checkpoint
  */
 record RecordBody(
     Optional<HardState> hardState, List<Entry> entries, Optional<LogPosition> snapshot) {
 
-  /** How many bytes {@link #write} will write. */
+  /** Returns how many bytes {@link #write} will write. */
   int size() {
     long size = 0;
     if (hardState.isPresent()) {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What opening a log found and did.
+ * Summary of a log recovery.
  *
- * @param segments how many segments were replayed
- * @param records how many records were replayed
- * @param cutBytes how many bytes of a torn tail were cut off; 0 if the log ended cleanly
- * @param cutFile the file they were cut from
- * @param removed files that a crash had left behind and nothing needs, by name
+ * @param segments number of replayed segments
+ * @param records number of replayed records
+ * @param cutBytes bytes truncated from a torn tail; 0 if the log ended cleanly
+ * @param cutFile the truncated file
+ * @param removed names of the deleted files that a crash had left behind
  */
 public record Recovery(
     int segments, long records, long cutBytes, Optional<String> cutFile, List<String> removed) {

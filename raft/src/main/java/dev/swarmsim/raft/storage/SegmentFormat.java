@@ -10,18 +10,17 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a segment, big-endian.
+ * Binary format of a segment, big-endian.
  *
  * <pre>
  * header   magic "SWL1" (4)   CRC-32C (4)   sequence of the first record (8)
  * record   length of the body (4)   CRC-32C (4)   sequence (8)   body: a WireRecord
  * </pre>
  *
- * <p>Zeros may follow the last record of the newest segment: room that was taken in advance.
+ * <p>In the newest segment, preallocated zeros may follow the last record.
  *
- * <p>The checksum of a record covers the segment's first sequence, the record's offset, length,
- * sequence and body, so that a record at a wrong place, or from another segment, is seen as well as
- * a changed one.
+ * <p>A record's checksum covers the segment's first sequence and the record's offset, length,
+ * sequence and body. It therefore detects misplaced records as well as changed ones.
  */
 final class SegmentFormat {
   static final int HEADER_BYTES = 16;
@@ -31,29 +30,29 @@ final class SegmentFormat {
   private static final String SUFFIX = ".wal";
 
   /**
-   * How often the search behind a break may read the whole segment: a payload that holds a copy of
-   * another segment needs one reading, and only bytes made for it need more than a few.
+   * Limit on the search for valid records after a break, in passes over the segment. A payload that
+   * contains a copy of another segment costs one pass; only crafted data costs more than a few.
    */
   private static final long LOOKALIKES = 16;
 
   private SegmentFormat() {}
 
-  /** A whole record, and where it stands. */
+  /** An intact record and its location. */
   record Stored(long offset, long sequence, int lengthBytes, WireRecord body) {}
 
   /**
-   * Where a segment stops to make sense.
+   * The first invalid data in a segment.
    *
-   * @param validAfter the offset of a valid record behind it, if there is one
-   * @param damaged whether no crash leaves the end of a log like this
+   * @param validAfter offset of a later valid record, if any
+   * @param damaged whether a torn write is ruled out
    */
   record Break(long offset, String problem, Optional<Long> validAfter, boolean damaged) {}
 
   /**
-   * What a segment holds: its records, up to the end or the first break.
+   * The records of a segment, up to its end or the first break.
    *
-   * @param validBytes where its last whole record ends
-   * @param usedBytes where it ends, without the zeros behind
+   * @param validBytes end of the last intact record
+   * @param usedBytes length without trailing zeros
    */
   record Content(List<Stored> records, long validBytes, long usedBytes, Optional<Break> broken) {}
 
@@ -78,9 +77,9 @@ final class SegmentFormat {
   }
 
   /**
-   * Puts the header of a record in front of its body.
+   * Writes a record's header in front of its body.
    *
-   * @param record room for the header, and behind it, up to the limit, the body
+   * @param record space for the header, followed by the body up to the limit
    */
   static void putRecordHeader(ByteBuffer record, long firstSequence, long offset, long sequence) {
     int bodyBytes = record.limit() - RECORD_HEADER_BYTES;
@@ -95,8 +94,8 @@ final class SegmentFormat {
   /**
    * Reads a segment.
    *
-   * @throws CorruptLogException if a record has the right checksum and is no record of ours, or if
-   *     something stands behind a broken header
+   * @throws CorruptLogException if a record has a valid checksum but cannot be parsed, or data
+   *     follows a broken header
    */
   static Content read(String path, long firstSequence, byte[] bytes) {
     int used = usedBytes(bytes);
@@ -120,7 +119,9 @@ final class SegmentFormat {
     return new Content(records, offset, Math.max(offset, used), Optional.empty());
   }
 
-  /** A header is durable before anything is written behind it; alone it may be torn. */
+  /**
+   * Handles an invalid header. It is synced before any record, so it is torn only if none follows.
+   */
   private static Content withoutHeader(String path, int used) {
     if (used > HEADER_BYTES) {
       throw new CorruptLogException(
@@ -137,7 +138,7 @@ final class SegmentFormat {
         Optional.of(new Break(0, "the header is incomplete", Optional.empty(), false)));
   }
 
-  /** How long the segment is without the zeros at its end. */
+  /** Returns the length of the segment without trailing zeros. */
   private static int usedBytes(byte[] bytes) {
     int used = bytes.length;
     while (used > 0 && bytes[used - 1] == 0) {
@@ -162,7 +163,7 @@ final class SegmentFormat {
     String problem = "record " + sequence + " is incomplete or its checksum is wrong";
     long budget = LOOKALIKES * segment.limit();
     for (int at = offset + 1; at <= segment.limit() - RECORD_HEADER_BYTES; at++) {
-      // Cheap tests first: almost no other bytes look like a near successor's sequence.
+      // Cheap test first: random bytes almost never look like a slightly higher sequence.
       long found = segment.getLong(at + 8);
       if (found <= sequence || found - sequence > segment.limit()) {
         continue;

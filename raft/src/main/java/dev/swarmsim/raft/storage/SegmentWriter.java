@@ -7,14 +7,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The end of the log: the newest segment, open for writing.
+ * Appends records to the newest segment.
  *
- * <p>At most one record is written and not yet durable. Whatever sectors of it a power cut keeps,
- * no valid record stands behind a broken one, and so the two are told apart from rot.
+ * <p>At most one record is unsynced at any time. A power failure therefore never leaves a valid
+ * record after a broken one, which distinguishes torn writes from corruption.
  *
- * <p>The file is longer than what it holds: a write that would make it longer fills it with zeros
- * beyond itself, as far again as it holds already, so that most syncs find its length unchanged.
- * The zeros are cut off when the segment is full.
+ * <p>A write that extends the file also preallocates zeros, doubling its size by up to 1 MiB, so
+ * that most syncs need no length update. The zeros are truncated when the segment is full.
  */
 final class SegmentWriter {
   private static final int PAGE_BYTES = 4096;
@@ -38,7 +37,7 @@ final class SegmentWriter {
     this.segmentBytes = segmentBytes;
   }
 
-  /** Begins a segment whose first record will have that sequence. */
+  /** Creates a segment whose first record will have the given sequence. */
   void begin(long sequence) {
     firstSequence = sequence;
     nextSequence = sequence;
@@ -46,7 +45,7 @@ final class SegmentWriter {
     writeHeader();
   }
 
-  /** Goes on in a segment that was read; a torn tail is cut. All is durable on return. */
+  /** Reopens a recovered segment and truncates a torn tail. Everything is durable on return. */
   void resume(LogReader.Segment last) {
     firstSequence = last.firstSequence();
     nextSequence = last.nextSequence();
@@ -65,8 +64,9 @@ final class SegmentWriter {
   }
 
   /**
-   * The member will act on what was read as on a promise kept, but the last record may be in the
-   * page cache only; and if a sync of it has failed, a sync alone would leave it there.
+   * Rewrites and syncs the last record. The member treats recovered data as durable, but this
+   * record may be only in the page cache, and after a failed sync another sync alone would not
+   * write it.
    */
   private void writeAgain(SegmentFormat.Stored record) {
     byte[] bytes = disk.read(directory + "/" + name());
@@ -74,17 +74,17 @@ final class SegmentWriter {
     file.sync();
   }
 
-  /** The name of the segment. */
+  /** Returns the name of the segment. */
   String name() {
     return SegmentFormat.name(firstSequence);
   }
 
-  /** Whether there is a record that is not known to be durable. */
+  /** Returns whether there is a record that is not known to be durable. */
   boolean unsynced() {
     return unsynced;
   }
 
-  /** Whether the next record belongs into another segment. */
+  /** Returns whether the next record needs a new segment. */
   boolean full() {
     return offset >= segmentBytes;
   }
@@ -114,7 +114,7 @@ final class SegmentWriter {
     }
   }
 
-  /** Ends this segment, whole and durable, and begins another; an empty one is kept. */
+  /** Syncs and closes this segment and starts a new one, unless this one is empty. */
   void roll() {
     if (nextSequence == firstSequence) {
       return;
@@ -127,7 +127,7 @@ final class SegmentWriter {
     begin(nextSequence);
   }
 
-  /** Cuts off the zeros beyond the last record, for the sake of whoever looks at the file. */
+  /** Truncates the file after the last record. */
   void cutTail() {
     if (fileBytes > offset) {
       file.truncate(offset);
@@ -135,7 +135,7 @@ final class SegmentWriter {
     }
   }
 
-  /** Lets go of the file; never fails. */
+  /** Closes the file; never fails. */
   void close() {
     file.close();
   }

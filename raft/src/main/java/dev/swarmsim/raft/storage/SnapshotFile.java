@@ -11,15 +11,15 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot in a file of its own, big-endian.
+ * Binary format of a snapshot file, big-endian.
  *
  * <pre>
  * magic "SSN1" (4)   CRC-32C (4)   length of the head (4)   length of the data (4)
  * head: a WireSnapshotHead   data
  * </pre>
  *
- * <p>The checksum covers everything behind it. The file gets its name only when all of it is
- * durable, so that a file of that name is whole or rotten, never torn.
+ * <p>The checksum covers everything after it. The file gets its final name only when it is durable,
+ * so it can be corrupt but never torn.
  */
 final class SnapshotFile {
   static final String TEMPORARY_SUFFIX = ".tmp";
@@ -36,13 +36,13 @@ final class SnapshotFile {
     return name.matches("snapshot-0[0-9]{19}-0[0-9]{19}\\.snap");
   }
 
-  /** The position that a name tells. */
+  /** Parses the position from a file name. */
   static LogPosition position(String name) {
     String[] parts = name.substring(0, name.indexOf('.')).split("-", -1);
     return new LogPosition(Long.parseLong(parts[1]), Long.parseLong(parts[2]));
   }
 
-  /** Makes the snapshot durable under its name. */
+  /** Writes a snapshot atomically and durably. */
   static void write(Disk disk, String directory, Snapshot snapshot) {
     String path = directory + "/" + name(snapshot.last());
     String temporary = path + TEMPORARY_SUFFIX;
@@ -56,9 +56,9 @@ final class SnapshotFile {
   }
 
   /**
-   * Reads the snapshot of that position.
+   * Reads the snapshot at a position.
    *
-   * @throws CorruptLogException if it is not there or not what was written
+   * @throws CorruptLogException if it is missing or corrupt
    */
   static Snapshot read(Disk disk, String directory, LogPosition last) {
     String path = directory + "/" + name(last);

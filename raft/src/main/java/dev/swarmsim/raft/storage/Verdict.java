@@ -4,12 +4,12 @@ import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.MemberId;
 
-/** What recovery would do with a log, found out without doing it. */
+/** Result of a dry run of log recovery. */
 public sealed interface Verdict {
-  /** One line for people. */
+  /** Returns a one-line summary for users. */
   String text();
 
-  /** There is no segment: a member would begin with nothing. */
+  /** There is no segment: a member would start with an empty log. */
   record Absent() implements Verdict {
     @Override
     public String text() {
@@ -20,14 +20,14 @@ public sealed interface Verdict {
   /**
    * Recovery would accept the log.
    *
-   * @param segments how many segments it would replay
-   * @param records how many records
-   * @param hardState term, vote and commit hint it would find
-   * @param snapshot what the log goes on from; the origin if there is no snapshot
-   * @param lastIndex the index of the last entry, or of the snapshot if there is none behind it
-   * @param cutFile the newest segment, whose torn end it would cut if there is one
-   * @param cutOffset where it would cut
-   * @param cutBytes how much; 0 if the log ends cleanly
+   * @param segments number of segments to replay
+   * @param records number of records to replay
+   * @param hardState recovered term, vote and commit hint
+   * @param snapshot position of the snapshot, or the origin if there is none
+   * @param lastIndex index of the last entry, or of the snapshot if no entry follows it
+   * @param cutFile the newest segment, which is truncated if its tail is torn
+   * @param cutOffset offset of the truncation
+   * @param cutBytes bytes to truncate; 0 if the log ends cleanly
    */
   record Accepted(
       int segments,
@@ -59,11 +59,11 @@ public sealed interface Verdict {
   }
 
   /**
-   * Recovery would refuse the log.
+   * Recovery would reject the log.
    *
-   * @param path the file that is wrong or missing
-   * @param offset the first byte of what is wrong in it
-   * @param reason what is wrong, and what to do
+   * @param path the corrupt or missing file
+   * @param offset byte offset of the damage
+   * @param reason the problem and what to do about it
    */
   record Refused(String path, long offset, String reason) implements Verdict {
     @Override
@@ -73,14 +73,14 @@ public sealed interface Verdict {
   }
 
   /**
-   * Judges the log in a directory.
+   * Checks the log in a directory.
    *
-   * @throws DiskException if the disk fails, or a running member removes what is being read
+   * @throws DiskException if the disk fails or a running member deletes a file during the check
    */
   static Verdict of(Disk disk, String directory) {
     var reader = new LogReader(disk, directory);
     try {
-      // The snapshot is read for whether it can be; what it holds is the dump's affair.
+      // The snapshot is read only to validate it.
       var unused = reader.read();
     } catch (CorruptLogException e) {
       return new Refused(e.path(), e.offset(), e.getMessage());

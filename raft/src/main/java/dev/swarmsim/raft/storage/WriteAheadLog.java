@@ -10,26 +10,25 @@ import java.util.Optional;
 /**
  * The durable log of one member.
  *
- * <p>{@link #write} adds to a batch in memory, {@link #flush} gives the batch to the disk as one
- * record in one write, term and vote in the same record as the entries, and {@link #sync} makes
- * everything written durable. Group commit is the caller's: write, write, sync. A cut of the log's
- * end is an entries record that begins inside it; in replay the later record wins.
+ * <p>{@link #write} adds to an in-memory batch. {@link #flush} writes the batch as a single record
+ * that holds term, vote and entries. {@link #sync} makes all writes durable. The caller controls
+ * group commit: write, write, sync. A truncation is a record whose entries overlap the log; on
+ * replay the later record wins.
  *
- * <p>A record is not written before the one in front of it is durable. So a crash can break the
- * last record only, whichever of its sectors reached the platter, and takes it whole.
+ * <p>A record is written only after the previous one is durable. A crash can therefore tear only
+ * the last record, which recovery discards as a whole.
  *
- * <p>A snapshot goes into a file of its own, which is durable under its name before the record that
- * refers to it is written. That record is a checkpoint: it begins a new segment and holds term,
- * vote, the snapshot's position and all entries behind it. Once it is durable the older segments
- * and snapshots are removed, not earlier.
+ * <p>A snapshot is a separate file that is durable before a record refers to it. That record is a
+ * checkpoint: it starts a new segment and holds term, vote, the snapshot's position and all later
+ * entries. Older segments and snapshots are deleted only once it is durable.
  *
- * <p>After a {@link DiskException} nobody knows what the platter holds, so the log takes nothing
- * more: the member must stop and recover. A failed write or sync is never retried.
+ * <p>After a {@link DiskException} the state of the disk is unknown, so the log rejects further
+ * writes and the member must stop and recover. A failed write or sync is never retried.
  *
- * <p>Limits of recovery: damage that leaves the very last record as a torn write would is cut with
- * it ({@link BrokenRecord}), and a newest segment that somebody removed is not missed.
+ * <p>Limits of recovery: damage to the last record that looks like a torn write is truncated as one
+ * ({@link BrokenRecord}), and deletion of the newest segment is not detected.
  *
- * <p>Not thread-safe. Keeps the entries behind the snapshot in memory.
+ * <p>Not thread-safe. Keeps the entries after the snapshot in memory.
  */
 public final class WriteAheadLog implements AutoCloseable {
   private final Disk disk;
@@ -41,9 +40,9 @@ public final class WriteAheadLog implements AutoCloseable {
   private Throwable failure;
 
   /**
-   * How a log is kept.
+   * Options of a log.
    *
-   * @param segmentBytes a segment that has reached this size gets no more records; at least 1
+   * @param segmentBytes size at which a new segment is started, at least 1
    */
   public record Options(long segmentBytes) {
     /** Segments of 4 MiB. */
@@ -57,11 +56,11 @@ public final class WriteAheadLog implements AutoCloseable {
   }
 
   /**
-   * A log that is ready, with what it held.
+   * Result of opening a log.
    *
-   * @param log takes further writes
-   * @param state what the member knew
-   * @param recovery what opening found and did
+   * @param log the log, ready for writes
+   * @param state the recovered state
+   * @param recovery summary of the recovery
    */
   public record Opened(WriteAheadLog log, DurableState state, Recovery recovery) {}
 
@@ -73,10 +72,10 @@ public final class WriteAheadLog implements AutoCloseable {
   }
 
   /**
-   * Opens the log in a directory, which is made if there is none. A torn tail is cut, and
-   * everything that is then found is durable before this returns.
+   * Opens and recovers the log in a directory, creating it if missing. Truncates a torn tail; the
+   * recovered state is durable on return.
    *
-   * @throws CorruptLogException if the log holds something that no crash explains
+   * @throws CorruptLogException if the log has damage that no crash explains
    * @throws DiskException if the disk fails
    */
   public static Opened open(Disk disk, String directory, Options options) {
@@ -106,17 +105,17 @@ public final class WriteAheadLog implements AutoCloseable {
   }
 
   /**
-   * Writes without making durable; what is written may be in memory only. (A write that brings a
-   * snapshot syncs what came before it; do not rely on that.)
+   * Buffers a write without making it durable. (A write with a snapshot syncs earlier records; do
+   * not rely on that.)
    *
    * @throws IllegalArgumentException if the write does not continue the log; nothing is written
-   * @throws DiskException if the disk fails; the log takes nothing more
-   * @throws IllegalStateException if the log failed or was closed before
+   * @throws DiskException if the disk fails; the log is then unusable
+   * @throws IllegalStateException if the log has failed or is closed
    */
   public void write(Effect.Persist persist) {
     refuseIfFailed();
     if (persist.snapshot().isPresent()) {
-      // While the image still names the snapshot that an earlier checkpoint needs.
+      // Sync first, while the image still names the snapshot that an earlier checkpoint needs.
       guarded(this::syncRecord);
       image.apply(persist);
       guarded(() -> beginAnewFrom(persist.snapshot().get()));
@@ -127,11 +126,11 @@ public final class WriteAheadLog implements AutoCloseable {
   }
 
   /**
-   * Gives everything written so far to the disk, which need not make it durable. For hosts that
-   * have something to do before they {@link #sync}.
+   * Writes the buffered batch without syncing it, for hosts that have other work before {@link
+   * #sync}.
    *
-   * @throws DiskException if the disk fails; the log takes nothing more
-   * @throws IllegalStateException if the log failed or was closed before
+   * @throws DiskException if the disk fails; the log is then unusable
+   * @throws IllegalStateException if the log has failed or is closed
    */
   public void flush() {
     refuseIfFailed();
@@ -139,11 +138,10 @@ public final class WriteAheadLog implements AutoCloseable {
   }
 
   /**
-   * Makes everything written so far durable.
+   * Makes all writes durable.
    *
-   * @throws DiskException if the disk fails; nothing may be assumed durable that was not before,
-   *     and the log takes nothing more
-   * @throws IllegalStateException if the log failed or was closed before
+   * @throws DiskException if the disk fails; unsynced data may be lost and the log is unusable
+   * @throws IllegalStateException if the log has failed or is closed
    */
   public void sync() {
     refuseIfFailed();
@@ -154,9 +152,7 @@ public final class WriteAheadLog implements AutoCloseable {
         });
   }
 
-  /**
-   * Gives what was written to the disk and lets go of the file; what was not synced may be lost.
-   */
+  /** Flushes and closes the log. Unsynced data may be lost. */
   @Override
   public void close() {
     if (failure == null) {
@@ -164,7 +160,7 @@ public final class WriteAheadLog implements AutoCloseable {
         writeBatch();
         segments.cutTail();
       } catch (DiskException e) {
-        // Nobody was promised that this would last: that is what sync is for.
+        // Only sync guarantees durability.
       }
       failure = new IllegalStateException("it was closed");
     }
@@ -192,7 +188,7 @@ public final class WriteAheadLog implements AutoCloseable {
     }
   }
 
-  /** The checkpoint that the batch becomes says all that the batch would have said. */
+  /** Writes the snapshot and starts a new segment with a checkpoint, which subsumes the batch. */
   private void beginAnewFrom(Snapshot snapshot) {
     SnapshotFile.write(disk, directory, snapshot);
     segments.roll();
@@ -220,7 +216,7 @@ public final class WriteAheadLog implements AutoCloseable {
     undurableCheckpoint = Optional.empty();
   }
 
-  /** Removes what no recovery needs that begins with that segment, which must be durable. */
+  /** Deletes the files that recovery from the given segment does not need. It must be durable. */
   private List<String> removeUnneeded(String firstSegment) {
     String snapshot = SnapshotFile.name(image.snapshot());
     var removed = new ArrayList<String>();

@@ -1,14 +1,14 @@
 /**
- * The durable log, written against a small port for disks.
+ * Write-ahead log and snapshot files.
  *
- * <p>Start at {@link dev.swarmsim.raft.storage.WriteAheadLog}: it takes {@link
- * dev.swarmsim.raft.Effect.Persist} and gives a {@link dev.swarmsim.raft.DurableState} back after a
- * crash. It sees the world only through {@link dev.swarmsim.raft.storage.Disk}; {@link
- * dev.swarmsim.raft.storage.FileDisk} is the real one. There is no thread and no clock here: every
- * call is done when it returns.
+ * <p>Start at {@link dev.swarmsim.raft.storage.WriteAheadLog}: it stores {@link
+ * dev.swarmsim.raft.Effect.Persist} effects and recovers a {@link dev.swarmsim.raft.DurableState}
+ * after a crash. All I/O goes through {@link dev.swarmsim.raft.storage.Disk}, implemented for real
+ * files by {@link dev.swarmsim.raft.storage.FileDisk}. Calls are synchronous; the package has no
+ * thread or clock.
  *
- * <p>On the disk there are segments ({@code log-SEQUENCE.wal}) and at most one snapshot in use
- * ({@code snapshot-INDEX-TERM.snap}). What a byte of a segment means is said in {@link
- * dev.swarmsim.raft.storage.SegmentFormat}.
+ * <p>A log consists of segments ({@code log-SEQUENCE.wal}) and at most one current snapshot ({@code
+ * snapshot-INDEX-TERM.snap}). See {@link dev.swarmsim.raft.storage.SegmentFormat} and
+ * docs/reference/raft-storage.md for the formats.
  */
 package dev.swarmsim.raft.storage;

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The body of an append request: a place in the log, and the entries after it. */
+/** Encodes and decodes an append request: a log position and the entries after it. */
 record AppendBody(Message.AppendRequest request) implements WireBody {
   private static final int PREVIOUS = WireMessage.AppendRequest.PREVIOUS_FIELD_NUMBER;
   private static final int ENTRIES = WireMessage.AppendRequest.ENTRIES_FIELD_NUMBER;
@@ -33,7 +33,7 @@ record AppendBody(Message.AppendRequest request) implements WireBody {
     return WireMessage.APPEND_REQUEST_FIELD_NUMBER;
   }
 
-  /** Looks at every entry. */
+  /** Returns the encoded size, in time linear in the number of entries. */
   @Override
   public int size() {
     int size = EnvelopeBytes.nestedSize(PREVIOUS, positionSize(request.previous()));
@@ -61,7 +61,7 @@ record AppendBody(Message.AppendRequest request) implements WireBody {
     EntryBytes.writeNumber(COMMIT, request.commit(), out);
   }
 
-  /** Empty if the bytes are others than {@link #write} makes. */
+  /** Decodes a body, or returns empty if it is not in the form that {@link #write} produces. */
   static Optional<Message> read(long term, CodedInputStream in) throws IOException {
     LogPosition previous = LogPosition.ORIGIN;
     long commit = 0;

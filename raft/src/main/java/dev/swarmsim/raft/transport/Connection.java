@@ -1,51 +1,51 @@
 package dev.swarmsim.raft.transport;
 
 /**
- * One connection to a peer, as the {@link Switchboard} sees it. A transport implements the methods
- * and tells the switchboard what happens to the connection.
+ * One connection to a peer, as seen by the {@link Switchboard}. A transport implements the methods
+ * and reports connection events to the switchboard.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 public abstract class Connection<M> {
-  /** Whose it is; null for one that was accepted and has not said hello yet. */
+  /** The owning link; null for an accepted connection before its hello. */
   PeerLink<M> link;
 
-  /** Both sides have said hello. */
+  /** Whether the handshake is complete. */
   boolean established;
 
-  /** The switchboard has done with it: what it still reports is ignored. */
+  /** Whether the switchboard has dropped the connection and ignores its events. */
   boolean abandoned;
 
-  /** Until when an accepted connection has to say hello. */
+  /** Deadline for the hello of an accepted connection. */
   long helloDueNanos;
 
   /** For transports to extend. */
   protected Connection() {}
 
-  /** Begins to connect. Called once, and only on a connection that a {@link Dialer} made. */
+  /** Starts connecting. Called once, and only on a connection created by a {@link Dialer}. */
   protected abstract void dial();
 
   /**
-   * Sends a frame at once.
+   * Sends a frame immediately.
    *
-   * @return false if the peer does not take bytes fast enough; the frame is dropped then
+   * @return false if the frame was dropped because the peer reads too slowly
    */
   protected abstract boolean write(Frame<M> frame);
 
   /** Sends a last frame, if that is possible without waiting, and closes. */
   protected abstract void finish(Frame<M> last);
 
-  /** Closes. Frames on their way may still arrive. */
+  /** Closes the connection. Frames in flight may still arrive. */
   protected abstract void close();
 
   /**
-   * Makes connections.
+   * Factory for outgoing connections.
    *
-   * @param <M> what is carried
+   * @param <M> message type
    */
   @FunctionalInterface
   public interface Dialer<M> {
-    /** A connection to the peer, not dialled yet. */
+    /** Creates a connection to the peer without connecting yet. */
     Connection<M> to(String peer);
   }
 }

@@ -3,7 +3,7 @@ package dev.swarmsim.raft.transport;
 import io.netty.handler.codec.DecoderException;
 import javax.net.ssl.SSLException;
 
-/** What went wrong with a connection, without what Netty wraps around it. */
+/** Unwraps and describes Netty's connection errors. */
 final class ConnectionFailures {
   private ConnectionFailures() {}
 
@@ -13,7 +13,7 @@ final class ConnectionFailures {
         : thrown;
   }
 
-  /** The reason in words. */
+  /** Returns a readable reason. */
   static String reason(Throwable cause) {
     if (cause instanceof SSLException failure) {
       return TlsFailures.reason(failure);

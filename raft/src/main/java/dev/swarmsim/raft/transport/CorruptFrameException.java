@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.transport;
 
-/** A frame from the network is not one of ours. Its connection is closed; nothing of it is used. */
+/** Thrown for an invalid incoming frame. The frame is discarded and its connection closed. */
 public final class CorruptFrameException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

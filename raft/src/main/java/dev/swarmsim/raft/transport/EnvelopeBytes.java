@@ -11,9 +11,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Frequent messages, which are nearly all of the traffic, between records and protobuf bytes
- * without the objects in between. The bytes are those of {@code WireMessage}; whatever is unusual
- * about a message is left to the generated classes.
+ * Fast path that encodes and decodes the most frequent messages without protobuf objects. The bytes
+ * are those of {@code WireMessage}; anything unusual falls back to the generated classes.
  */
 final class EnvelopeBytes {
   private static final int FROM = WireMessage.FROM_FIELD_NUMBER;
@@ -23,9 +22,9 @@ final class EnvelopeBytes {
   private EnvelopeBytes() {}
 
   /**
-   * How many bytes the message takes.
+   * Returns the encoded size of a message.
    *
-   * @param bodySize what the body says of itself
+   * @param bodySize the result of {@code body.size()}
    */
   static int size(RaftEnvelope envelope, WireBody body, int bodySize) {
     return EntryBytes.sizeOfNumber(FROM, envelope.from().value())
@@ -44,10 +43,10 @@ final class EnvelopeBytes {
   }
 
   /**
-   * Reads a message if it is a frequent one as {@link #write} makes them.
+   * Decodes a frequent message in the form that {@link #write} produces.
    *
-   * @return empty if it is anything else, which the generated classes then judge
-   * @throws IllegalArgumentException if a part of it makes no sense
+   * @return empty for anything else, which the generated classes must parse
+   * @throws IllegalArgumentException if a field is invalid
    */
   static Optional<RaftEnvelope> read(CodedInputStream in) throws IOException {
     long from = 0;
@@ -86,7 +85,7 @@ final class EnvelopeBytes {
     return message;
   }
 
-  /** How many bytes a message takes in another one's field. */
+  /** Returns the size of a nested message, including tag and length. */
   static int nestedSize(int field, int size) {
     return CodedOutputStream.computeTagSize(field)
         + CodedOutputStream.computeUInt32SizeNoTag(size)

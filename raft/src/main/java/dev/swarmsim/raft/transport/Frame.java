@@ -1,25 +1,24 @@
 package dev.swarmsim.raft.transport;
 
 /**
- * What travels on a connection. Each side's first frame is a {@link Hello}, or a {@link Refusal} in
- * place of one.
+ * Unit of data on a connection. Each side first sends a {@link Hello} or a {@link Refusal}.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 public sealed interface Frame<M> {
   /**
-   * Introduces a node. The dialler speaks first.
+   * Handshake frame. The connecting side sends it first.
    *
-   * @param version the version of the protocol it speaks
-   * @param cluster which cluster it belongs to; nodes of different clusters do not talk
-   * @param address where it listens, as its peers name it
+   * @param version the sender's protocol version
+   * @param cluster the sender's cluster, which must match the receiver's
+   * @param address the sender's listen address, as known to its peers
    */
   record Hello<M>(int version, String cluster, String address) implements Frame<M> {
-    /** The version of the protocol that this code speaks. */
+    /** The current protocol version. */
     public static final int VERSION = 1;
   }
 
-  /** The last frame on a connection that is refused, with the reason in words. */
+  /** Last frame of a rejected connection, with a readable reason. */
   record Refusal<M>(String reason) implements Frame<M> {}
 
   /** A message. */

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/** Cuts the stream of bytes into frames. After the first bad one nothing is read any more. */
+/** Splits the byte stream into frames. Discards all input after an invalid frame. */
 final class FrameDecoder<M> extends ByteToMessageDecoder {
   private final FrameFormat<M> format;
   private final int maxBytes;

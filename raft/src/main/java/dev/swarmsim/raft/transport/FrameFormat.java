@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Frames as bytes: one byte for the kind, then the body. Numbers are big-endian; a text is its
- * length in bytes (2) and UTF-8. A hello is a magic number (4), the version (2), and, in this
- * version, the cluster and the address.
+ * Binary format of frames: one type byte, then the body. Numbers are big-endian; a string is a
+ * 2-byte length followed by UTF-8. A hello has a magic number (4 bytes), the version (2 bytes) and,
+ * in this version, the cluster and the address.
  */
 final class FrameFormat<M> {
   private static final int MAGIC = 0x53574D52;
@@ -55,7 +55,7 @@ final class FrameFormat<M> {
     }
     int version = in.readUnsignedShort();
     if (version != Frame.Hello.VERSION) {
-      // How another version goes on is its own affair; the number is enough to part politely.
+      // The rest may have another format. The version is enough to reject the peer with a reason.
       return new Frame.Hello<>(version, "", "");
     }
     return new Frame.Hello<>(version, readText(in), readText(in));

@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.transport;
 
-/** A message is longer than a frame may be. It is not sent. */
+/** Thrown when a message exceeds the frame size limit. The message is not sent. */
 public final class FrameTooLargeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

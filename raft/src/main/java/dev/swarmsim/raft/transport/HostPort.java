@@ -1,16 +1,16 @@
 package dev.swarmsim.raft.transport;
 
 /**
- * An address as people write it: {@code host:port}, or {@code [host]:port} for a host with colons.
+ * Network address: {@code host:port}, or {@code [host]:port} for a host with colons.
  *
- * @param host a name or number, without brackets
- * @param port from 1 to 65535
+ * @param host a name or IP address, without brackets
+ * @param port 1 to 65535
  */
 public record HostPort(String host, int port) {
   /**
-   * Reads an address.
+   * Parses an address.
    *
-   * @throws IllegalArgumentException if it is none, saying what is wrong
+   * @throws IllegalArgumentException if it is invalid
    */
   public static HostPort parse(String text) {
     int colon = text.lastIndexOf(':');

@@ -20,22 +20,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether a key belongs to its certificate. Nobody asks that when the files are read, and every
- * handshake would fail without telling why: so it is tried out.
+ * Verifies with a test signature that a private key matches its certificate. Loading the files does
+ * not check this, and every handshake would then fail without a useful error.
  */
 final class KeyPairs {
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN PRIVATE KEY-----(.+?)-----END PRIVATE KEY-----", Pattern.DOTALL);
 
-  /** How a key of that kind signs. Of others nothing is claimed. */
+  /** Signature algorithm by key type. Other key types are not checked. */
   private static final Map<String, String> SIGNATURES =
       Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
   private KeyPairs() {}
 
   /**
-   * @throws IllegalArgumentException if the key is that of another certificate, as after one of two
-   *     files was replaced
+   * Checks the key against the certificate.
+   *
+   * @throws IllegalArgumentException if they do not match, for example after only one was replaced
    */
   static void requirePair(TlsFiles files) {
     PublicKey certified = certificate(files.certificateChain()).getPublicKey();
@@ -47,7 +48,7 @@ final class KeyPairs {
     }
   }
 
-  /** The first certificate of a file, which is the member's own. */
+  /** Returns the first certificate of a file, which is the member's own. */
   static X509Certificate certificate(Path chain) {
     try (InputStream in = Files.newInputStream(chain)) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);

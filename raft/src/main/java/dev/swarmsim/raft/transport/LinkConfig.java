@@ -3,14 +3,14 @@ package dev.swarmsim.raft.transport;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How patient a node is with its peers.
+ * Timeouts, back-off and queue limit for peer connections.
  *
- * @param connectNanos how long a connection may take to be made and answered by a hello
- * @param answerNanos how long a peer may be silent after a message that it is bound to answer; the
- *     default is SwarmKit's send timeout
- * @param backOffMinNanos the first wait after a failure; doubles with each further one
- * @param backOffMaxNanos the longest wait after a failure
- * @param queueLimit how many messages wait for a connection that is being made; the oldest go first
+ * @param connectNanos timeout for connecting, including the handshake
+ * @param answerNanos timeout after a message that requires a reply; the default is SwarmKit's send
+ *     timeout
+ * @param backOffMinNanos delay after the first failure; doubles with each further failure
+ * @param backOffMaxNanos maximum delay after a failure
+ * @param queueLimit maximum messages queued while connecting; the oldest are dropped first
  */
 public record LinkConfig(
     long connectNanos,
@@ -18,7 +18,9 @@ public record LinkConfig(
     long backOffMinNanos,
     long backOffMaxNanos,
     int queueLimit) {
-  /** Connect and answer 2 s, back-off 100 ms to 3 s, 4096 messages as SwarmKit's queue per peer. */
+  /**
+   * Timeouts of 2 s, back-off from 100 ms to 3 s, and SwarmKit's queue of 4096 messages per peer.
+   */
   public static final LinkConfig DEFAULT =
       new LinkConfig(
           TimeUnit.SECONDS.toNanos(2),

@@ -5,11 +5,11 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rings once on an event loop, at the earliest moment that was asked for since it last rang. One
- * that rings too early, because the moment was put off, only has to be asked again: that is cheaper
- * than moving it each time.
+ * One-shot timer that fires on an event loop at the earliest deadline set since it last fired. If a
+ * deadline is postponed, the timer fires early and the callback sets it again, which is cheaper
+ * than rescheduling every time.
  *
- * <p>To be used on the loop only.
+ * <p>Use only on the event loop.
  */
 public final class LoopAlarm {
   private final EventLoop loop;
@@ -17,16 +17,16 @@ public final class LoopAlarm {
   private ScheduledFuture<?> scheduled;
   private long atNanos = Long.MAX_VALUE;
 
-  /** An alarm that is not set. */
+  /** Creates a timer that is not set. */
   public LoopAlarm(EventLoop loop, Runnable ring) {
     this.loop = loop;
     this.ring = ring;
   }
 
   /**
-   * Rings at that moment or before it.
+   * Makes the timer fire at or before the deadline.
    *
-   * @param deadlineNanos by the loop's ticker; {@link Long#MAX_VALUE} for never
+   * @param deadlineNanos time on the loop's ticker; {@link Long#MAX_VALUE} for never
    */
   public void setNoLaterThan(long deadlineNanos) {
     if (deadlineNanos < atNanos) {
@@ -37,7 +37,7 @@ public final class LoopAlarm {
     }
   }
 
-  /** Rings no more until it is set again. */
+  /** Cancels the timer until it is set again. */
   public void cancel() {
     if (scheduled != null) {
       scheduled.cancel(false);

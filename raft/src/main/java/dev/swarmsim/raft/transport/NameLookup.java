@@ -8,17 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.Executor;
 
-/**
- * Looks up the host that a channel is to listen on or connect to. A name server may take seconds to
- * answer, and the event loop serves everybody meanwhile.
- */
+/** Resolves host names for bind and connect off the event loop, because DNS can take seconds. */
 @Sharable
 final class NameLookup extends ChannelOutboundHandlerAdapter {
   private final Executor elsewhere;
 
-  /**
-   * @param elsewhere where it is done, off the event loop
-   */
+  /** Creates a handler that runs lookups on the given executor. */
   NameLookup(Executor elsewhere) {
     this.elsewhere = elsewhere;
   }
@@ -40,14 +35,14 @@ final class NameLookup extends ChannelOutboundHandlerAdapter {
     elsewhere.execute(
         () -> {
           SocketAddress found = lookedUp(remote);
-          // Whoever has closed the channel meanwhile waits for nothing, and its loop may be gone.
+          // If the channel was closed meanwhile, its event loop may have shut down.
           if (context.channel().isOpen()) {
             var unused = context.connect(found, local, promise);
           }
         });
   }
 
-  /** Unresolved still if nobody knows the name; the channel says so then. */
+  /** Resolves an address. An unknown host stays unresolved, and the channel reports the error. */
   private static SocketAddress lookedUp(SocketAddress address) {
     var name = (InetSocketAddress) address;
     return new InetSocketAddress(name.getHostString(), name.getPort());

@@ -3,13 +3,13 @@ package dev.swarmsim.raft.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 
-/** A connection that is a Netty channel. */
+/** {@link Connection} backed by a Netty channel. */
 final class NettyConnection<M> extends Connection<M> {
   private final Channel channel;
   private final Runnable dial;
 
   /**
-   * A connection over a channel.
+   * Wraps a channel.
    *
    * @param dial begins to connect the channel; does nothing for an accepted one
    */

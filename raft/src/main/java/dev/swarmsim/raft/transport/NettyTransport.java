@@ -16,27 +16,27 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
- * Carries messages over Netty: over TCP or over the simulated network, as its {@link Wiring} says.
+ * {@link Transport} on Netty, over TCP or the simulated network depending on its {@link Wiring}.
  *
- * <p>Everything happens on the wiring's one event loop. {@link #send} and {@link #close} may be
- * called from anywhere; from the loop itself they take effect at once.
+ * <p>All work runs on the wiring's event loop. {@link #send} and {@link #close} may be called from
+ * any thread; on the event loop they take effect immediately.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 public final class NettyTransport<M> implements Transport<M> {
   /**
-   * Who a node is on the network.
+   * Network identity and limits of a node.
    *
-   * @param address where it listens, as its peers name it
-   * @param cluster which cluster it belongs to; others are refused
-   * @param links how patient it is
-   * @param maxFrameBytes the longest frame it sends and takes
+   * @param address listen address, as known to peers
+   * @param cluster cluster name; connections from other clusters are rejected
+   * @param links connection timeouts and back-off
+   * @param maxFrameBytes maximum frame size in both directions
    */
   public record Settings(String address, String cluster, LinkConfig links, int maxFrameBytes) {
     /** 4 MiB, the limit of SwarmKit's gRPC. */
     public static final int DEFAULT_MAX_FRAME_BYTES = 4 << 20;
 
-    /** Usual patience and frame limit. */
+    /** Returns settings with the default timeouts and frame limit. */
     public static Settings of(String address, String cluster) {
       return new Settings(address, cluster, LinkConfig.DEFAULT, DEFAULT_MAX_FRAME_BYTES);
     }
@@ -52,10 +52,10 @@ public final class NettyTransport<M> implements Transport<M> {
   private boolean closed;
 
   /**
-   * A transport that does not listen yet.
+   * Creates a transport that is not listening yet.
    *
-   * @param failures told of what should not happen: a listener that throws, a message that is too
-   *     long. In a simulation this stops the run.
+   * @param failures receives unexpected errors, such as an exception from the listener or an
+   *     oversized message; in a simulation they stop the run
    */
   public NettyTransport(
       Wiring wiring,
@@ -74,9 +74,9 @@ public final class NettyTransport<M> implements Transport<M> {
   }
 
   /**
-   * Begins to listen on the wiring's address of {@link Settings#address}.
+   * Starts listening on {@link Settings#address}.
    *
-   * @return done when it listens; failed, with the reason, if it cannot
+   * @return completes when the port is bound, or fails with the cause
    */
   public ChannelFuture listen() {
     server.config().setAllocator(wiring.allocator());
@@ -113,17 +113,17 @@ public final class NettyTransport<M> implements Transport<M> {
     }
   }
 
-  /** What became of messages and connections so far; exact on the event loop only. */
+  /** Returns message and connection counters, which are exact only on the event loop. */
   public TransportCounters counters() {
     return switchboard.counters();
   }
 
-  /** Why that peer was last given up; to be asked on the event loop. */
+  /** Returns the peer's last connection error. Call on the event loop. */
   public Optional<String> trouble(String peer) {
     return switchboard.trouble(peer);
   }
 
-  /** Why the last stranger was refused; to be asked on the event loop. */
+  /** Returns why a connection was last rejected. Call on the event loop. */
   public Optional<String> lastRefusal() {
     return switchboard.lastRefusal();
   }
@@ -146,7 +146,7 @@ public final class NettyTransport<M> implements Transport<M> {
     }
   }
 
-  /** Done when it listens no more and its address is free. */
+  /** Returns a future that completes when the listening port is closed. */
   public ChannelFuture closed() {
     return server.closeFuture();
   }
@@ -162,7 +162,7 @@ public final class NettyTransport<M> implements Transport<M> {
   }
 
   private void onAlarm() {
-    // A scheduled task would keep an exception to itself.
+    // A scheduled task would swallow the exception.
     guarded(() -> switchboard.tick(nowNanos()));
   }
 
@@ -190,7 +190,7 @@ public final class NettyTransport<M> implements Transport<M> {
     try {
       address = wiring.address().apply(peer);
     } catch (IllegalArgumentException unusable) {
-      // Its end is heard as that of every other connection.
+      // Close the channel, so that this is reported like any other failed connection.
       wiring.loop().register(channel).addListener(ChannelFutureListener.CLOSE);
       return;
     }
@@ -229,7 +229,7 @@ public final class NettyTransport<M> implements Transport<M> {
     Runnable end =
         () ->
             guarded(() -> switchboard.closed(nowNanos(), connection, "the connection was closed"));
-    // TLS says why only after it has closed.
+    // TLS reports its error only after the channel has closed.
     boolean secured = channel.pipeline().get(SslHandler.class) != null;
     channel
         .closeFuture()
@@ -243,7 +243,7 @@ public final class NettyTransport<M> implements Transport<M> {
             });
   }
 
-  /** Takes in those who dial this node. */
+  /** Accepts incoming connections. */
   private final class Acceptor extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object child) {
@@ -265,7 +265,7 @@ public final class NettyTransport<M> implements Transport<M> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The decoder before this handler makes nothing else.
+    @SuppressWarnings("unchecked") // The decoder produces only frames.
     public void channelRead(ChannelHandlerContext context, Object frame) {
       if (!closed) {
         switchboard.received(nowNanos(), connection, (Frame<M>) frame);

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A body of two numbers at most, in the fields 1 and 2: heartbeats and most answers.
+ * Message body with up to two numbers, in fields 1 and 2: heartbeats and most replies.
  *
  * @param first as an unsigned varint; 0 is not written
  * @param second likewise
@@ -34,7 +34,7 @@ record NumbersBody(int field, long first, long second) implements WireBody {
         });
   }
 
-  /** Empty if the field or the bytes are others than {@link #write} makes. */
+  /** Decodes a body, or returns empty if it is not in the form that {@link #write} produces. */
   static Optional<Message> read(int field, long term, CodedInputStream in) throws IOException {
     long first = 0;
     long second = 0;

@@ -4,14 +4,14 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 
 /**
- * What a node knows of one peer, and how it reaches it: idle, connecting, connected, backing off.
- * Knows no clock and no socket: time is an argument.
+ * Connection state machine for one peer: idle, connecting, connected or backing off. It has no
+ * clock or socket; time is an argument.
  *
- * <p>A message goes on the connection this node dialled, else on one the peer dialled. If there is
- * neither, it dials and the message waits; after a failure messages are dropped until the back-off
- * is over, because Raft repeats what matters.
+ * <p>A message uses the outgoing connection, or else an incoming one. Without either, the link
+ * connects and queues the message. During back-off messages are dropped, because Raft retransmits
+ * what it needs.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 final class PeerLink<M> {
   private enum Phase {
@@ -45,7 +45,7 @@ final class PeerLink<M> {
 
   private Connection<M> accepted;
 
-  /** The end of connecting, or of backing off. */
+  /** Connect deadline, or end of the back-off. */
   private long phaseEndsNanos;
 
   private long backOffNanos;
@@ -72,12 +72,12 @@ final class PeerLink<M> {
     return peer;
   }
 
-  /** Why the peer was last given up. */
+  /** Returns the last connection error. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
 
-  /** When {@link #tick} has something to do; {@link Long#MAX_VALUE} for never. */
+  /** Returns when {@link #tick} is next due; {@link Long#MAX_VALUE} for never. */
   long deadlineNanos() {
     return phase == Phase.CONNECTING ? Math.min(phaseEndsNanos, answerDueNanos) : answerDueNanos;
   }
@@ -119,7 +119,7 @@ final class PeerLink<M> {
   private void write(long nowNanos, Connection<M> connection, M message) {
     long dueBefore = answerDueNanos;
     if (dueBefore == NEVER && codec.awaitsReply(message)) {
-      // Before the write, because a write that fails may end the connection, and the wait with it.
+      // Set before writing: a failed write may close the connection and clear the deadline.
       answerDueNanos = nowNanos + config.answerNanos();
     }
     if (connection.write(new Frame.Payload<>(message))) {
@@ -130,14 +130,16 @@ final class PeerLink<M> {
     }
   }
 
-  /** The peer answered the hello on the connection this node dialled. */
+  /** Handles the completed handshake of the outgoing connection. */
   void established(long nowNanos) {
     phase = Phase.CONNECTED;
     heard();
     flush(nowNanos);
   }
 
-  /** The peer dialled and said hello. The newest such connection counts: the peer may be reborn. */
+  /**
+   * Adopts an incoming connection and drops the previous one, since the peer may have restarted.
+   */
   void adopt(long nowNanos, Connection<M> connection) {
     if (accepted != null) {
       abandon(accepted);
@@ -147,7 +149,7 @@ final class PeerLink<M> {
     flush(nowNanos);
   }
 
-  /** Anything arrived from the peer. */
+  /** Records traffic from the peer: resets the reply timeout and the back-off. */
   void heard() {
     answerDueNanos = NEVER;
     backOffNanos = config.backOffMinNanos();
@@ -163,7 +165,7 @@ final class PeerLink<M> {
     }
   }
 
-  /** A connection of this link ended, or was not made. */
+  /** Handles a closed connection or a failed attempt to connect. */
   void lost(long nowNanos, Connection<M> connection, String why) {
     if (connection.equals(dialled)) {
       if (phase == Phase.CONNECTED) {
@@ -204,7 +206,7 @@ final class PeerLink<M> {
     }
   }
 
-  /** Gives up what took too long. */
+  /** Drops connections that have timed out. */
   void tick(long nowNanos) {
     if (phase == Phase.CONNECTING && nowNanos >= phaseEndsNanos) {
       drop(nowNanos, dialled, "did not answer the connection attempt in time");
@@ -224,7 +226,7 @@ final class PeerLink<M> {
     }
   }
 
-  /** Closes everything without telling anybody. */
+  /** Closes all connections without notifying the listener. */
   void close() {
     waiting.clear();
     answerDueNanos = NEVER;

@@ -5,7 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.WriteBufferWaterMark;
 
-/** Furnishes channels, the same way in every world. */
+/** Sets up channel pipelines, identically for real and simulated networks. */
 final class Pipelines {
   /** Above 8 MiB of unsent bytes a peer's messages are dropped, until it has read half of them. */
   private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(4 << 20, 8 << 20);
@@ -13,9 +13,9 @@ final class Pipelines {
   private Pipelines() {}
 
   /**
-   * Installs framing, codec and, last, the handler that meets messages and failures.
+   * Installs framing, the codec and a final handler for messages and errors.
    *
-   * @param maxFrameBytes the longest frame, without its length
+   * @param maxFrameBytes maximum frame size, excluding the length prefix
    */
   static <M> void install(
       Channel channel,
@@ -27,7 +27,7 @@ final class Pipelines {
         .config()
         .setAllocator(allocator)
         .setWriteBufferWaterMark(WATER_MARK)
-        // The switchboard itself gives up attempts that take too long, hello included.
+        // The switchboard enforces the connect timeout, including the handshake.
         .setConnectTimeoutMillis(0);
     var format = new FrameFormat<>(codec);
     channel

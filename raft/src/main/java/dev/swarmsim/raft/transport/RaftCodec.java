@@ -59,7 +59,7 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
   @Override
   public RaftEnvelope decode(ByteBuf in) {
     try {
-      // One copy for all of the frame: its commands are views of it.
+      // Copy the frame once; its commands are views of the copy.
       ByteString bytes = ByteString.copyFrom(in.nioBuffer());
       in.skipBytes(in.readableBytes());
       CodedInputStream stream = bytes.newCodedInput();
@@ -80,10 +80,11 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
   }
 
   /**
-   * Requests are answered, also by those who refuse; answers and TimeoutNow are not. The exception
-   * are candidates, whom members that hear a leader ignore (dissertation §4.2.3): they open another
-   * connection every few seconds. To expect no answer would be worse, for members that were cut off
-   * and only ask for votes would not notice that their connections are dead.
+   * Returns whether a missing reply indicates a dead connection.
+   *
+   * <p>Vote requests count although members with an active leader ignore them (dissertation
+   * §4.2.3), so an ignored candidate reconnects every few seconds. The alternative is worse: a
+   * partitioned member that sends only vote requests would never detect its dead connections.
    */
   @Override
   public boolean awaitsReply(RaftEnvelope envelope) {

@@ -4,9 +4,9 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 
 /**
- * A Raft message with its sender and its receiver.
+ * A Raft message with its sender and recipient.
  *
- * @param from the member that sends it
- * @param to the member it is for; whoever else receives it drops it
+ * @param from the sender
+ * @param to the recipient; any other member drops the message
  */
 public record RaftEnvelope(MemberId from, MemberId to, Message message) {}

@@ -9,7 +9,7 @@ import dev.swarmsim.raft.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The bodies of Raft's messages, as records and as protobuf. */
+/** Converts the bodies of Raft messages to and from protobuf. */
 final class RaftMessages {
   private RaftMessages() {}
 
@@ -80,10 +80,10 @@ final class RaftMessages {
   }
 
   /**
-   * The message that the protobuf holds.
+   * Decodes a message.
    *
-   * @throws CorruptFrameException if it holds none
-   * @throws IllegalArgumentException if a part of it makes no sense
+   * @throws CorruptFrameException if it has no known body
+   * @throws IllegalArgumentException if a field is invalid
    */
   static Message fromWire(WireMessage wire) {
     long term = wire.getTerm();

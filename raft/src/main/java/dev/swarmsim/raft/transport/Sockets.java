@@ -14,26 +14,26 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.Errors;
 import java.util.List;
 
-/** A way to drive real sockets. */
+/** Netty socket implementation: epoll or NIO. */
 record Sockets(
     String name,
     IoHandlerFactory ioHandler,
     ChannelFactory<? extends Channel> clientChannel,
     ChannelFactory<? extends ServerChannel> serverChannel) {
 
-  /** As the native library is named, for Netty's three architectures of Linux. */
+  /** Native library names for the three Linux architectures that Netty supports. */
   private static final List<String> EPOLL_LIBRARIES =
       List.of(
           "META-INF/native/libnetty_transport_native_epoll_x86_64.so",
           "META-INF/native/libnetty_transport_native_epoll_aarch_64.so",
           "META-INF/native/libnetty_transport_native_epoll_riscv64.so");
 
-  /** Epoll if its native library is there and works, else what the JDK has. */
+  /** Returns epoll if its native library is present and works, otherwise NIO. */
   static Sockets best() {
     return all().getFirst();
   }
 
-  /** Every way that there is on this machine, the best one first. */
+  /** Returns the implementations available on this machine, best first. */
   static List<Sockets> all() {
     return epollIsOnTheClassPath() && epollWorks() ? List.of(epoll(), jdk()) : List.of(jdk());
   }
@@ -51,15 +51,15 @@ record Sockets(
         "nio", NioIoHandler.newFactory(), NioSocketChannel::new, NioServerSocketChannel::new);
   }
 
-  /** Asking Epoll itself makes newer JDKs warn of native code, even where there is none. */
+  /** Looks for the library directly: loading Epoll makes newer JDKs warn even if it is absent. */
   private static boolean epollIsOnTheClassPath() {
     ClassLoader loader = Sockets.class.getClassLoader();
     return EPOLL_LIBRARIES.stream().anyMatch(name -> loader.getResource(name) != null);
   }
 
   /**
-   * A library of another release than Netty's own counts as available, and then no connection is
-   * ever made: what it lacks shows when its error numbers are asked for.
+   * Detects a native library from another Netty release, which reports itself available but never
+   * connects. Reading an errno constant exposes the mismatch.
    */
   private static boolean epollWorks() {
     try {

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All connections of one node: who is dialled when, who is let in, who is given up. Knows no clock,
- * no socket and no byte: a transport tells it what happens and when, and does what it says.
+ * Connection manager of one node: connects, accepts and times out its peers. It has no clock,
+ * socket or encoding; a transport reports events with their time and performs the I/O. Netty and
+ * the simulator's direct wire therefore share all connection logic and produce the same trace.
  *
- * <p>A dialler's first frame is a hello; the acceptor answers with its own or refuses. Messages
- * wait until then, so nothing is ever said to a stranger.
+ * <p>The connecting side sends a hello; the other side replies with its own or rejects the
+ * connection. Messages are queued until then, so none reaches an unidentified peer.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 public final class Switchboard<M> {
   private final Frame.Hello<M> self;
@@ -23,20 +24,20 @@ public final class Switchboard<M> {
   private final Connection.Dialer<M> dialer;
   private final TransportCounters counters = new TransportCounters();
 
-  /** By address, in the order in which they became known. */
+  /** Links by address, in insertion order. */
   private final Map<String, PeerLink<M>> links = new LinkedHashMap<>();
 
-  /** Accepted, and not introduced yet. */
+  /** Accepted connections that have not sent a hello yet. */
   private final List<Connection<M>> lobby = new ArrayList<>();
 
   private String lastRefusal;
   private long earliestNanos = Long.MAX_VALUE;
 
   /**
-   * A node without connections.
+   * Creates a switchboard without connections.
    *
-   * @param self how this node introduces itself
-   * @param codec asked only whether a message awaits a reply
+   * @param self this node's hello
+   * @param codec used only to check whether a message awaits a reply
    */
   public Switchboard(
       Frame.Hello<M> self,
@@ -51,51 +52,51 @@ public final class Switchboard<M> {
     this.dialer = dialer;
   }
 
-  /** What became of messages and connections so far. */
+  /** Returns message and connection counters. */
   public TransportCounters counters() {
     return counters;
   }
 
-  /** Why that peer was last given up or refused this node; empty if it never happened. */
+  /** Returns the peer's last connection error or rejection, if any. */
   public Optional<String> trouble(String peer) {
     return Optional.ofNullable(links.get(peer)).flatMap(PeerLink::trouble);
   }
 
-  /** Why this node last refused a connection of somebody else's; empty if it never did. */
+  /** Returns why this node last rejected a connection, if it ever did. */
   public Optional<String> lastRefusal() {
     return Optional.ofNullable(lastRefusal);
   }
 
   /**
-   * Until when {@link #tick} may wait: at or before the moment at which something takes too long;
-   * {@link Long#MAX_VALUE} for ever.
+   * Returns when {@link #tick} is next due, at or before the earliest timeout; {@link
+   * Long#MAX_VALUE} for never.
    */
   public long deadlineNanos() {
     return earliestNanos;
   }
 
-  /** Sends a message, or lets it wait for a connection, or drops it. */
+  /** Sends, queues or drops a message, depending on the state of the link. */
   public void send(long nowNanos, String to, M message) {
     PeerLink<M> link = link(to);
     link.send(nowNanos, message);
     watch(link);
   }
 
-  /** A dialled connection reaches its peer: introduces this node. */
+  /** Sends the hello once an outgoing connection is open. */
   public void dialled(Connection<M> connection) {
     if (!connection.abandoned) {
       connection.write(self);
     }
   }
 
-  /** Somebody has dialled this node. It has as long to say hello as a dialler waits for one. */
+  /** Registers an incoming connection, which must send its hello within the connect timeout. */
   public void accepted(long nowNanos, Connection<M> connection) {
     connection.helloDueNanos = nowNanos + config.connectNanos();
     earliestNanos = Math.min(earliestNanos, connection.helloDueNanos);
     lobby.add(connection);
   }
 
-  /** A frame arrived. */
+  /** Handles an incoming frame. */
   public void received(long nowNanos, Connection<M> connection, Frame<M> frame) {
     if (connection.abandoned) {
       return;
@@ -176,7 +177,7 @@ public final class Switchboard<M> {
     return Optional.empty();
   }
 
-  /** Refuses a connection whose other side breaks the protocol or is not of this cluster. */
+  /** Rejects a connection that violates the protocol or comes from another cluster. */
   public void refuse(long nowNanos, Connection<M> connection, String reason) {
     if (!connection.abandoned) {
       counters.refused++;
@@ -187,12 +188,12 @@ public final class Switchboard<M> {
   }
 
   private void part(long nowNanos, Connection<M> connection, String why) {
-    // First the reason, because closing may report an end without one.
+    // Record the reason first, because close() may report the event without one.
     closed(nowNanos, connection, why);
     connection.close();
   }
 
-  /** A connection ended, or was not made. May be told twice. */
+  /** Handles a closed connection or a failed attempt to connect. Idempotent. */
   public void closed(long nowNanos, Connection<M> connection, String why) {
     if (connection.abandoned) {
       return;
@@ -207,9 +208,9 @@ public final class Switchboard<M> {
     }
   }
 
-  /** Gives up what takes too long by now. */
+  /** Drops connections that have timed out. */
   public void tick(long nowNanos) {
-    // Copies, because a listener may send, and thereby meet new peers.
+    // Iterate over copies: a listener may send messages and so add links.
     for (Connection<M> stranger : List.copyOf(lobby)) {
       if (stranger.helloDueNanos <= nowNanos) {
         part(nowNanos, stranger, "said no hello in time");
@@ -223,7 +224,7 @@ public final class Switchboard<M> {
     links.values().forEach(this::watch);
   }
 
-  /** Closes everything. Nobody is told. */
+  /** Closes all connections without notifying the listener. */
   public void close() {
     for (Connection<M> stranger : List.copyOf(lobby)) {
       stranger.abandoned = true;

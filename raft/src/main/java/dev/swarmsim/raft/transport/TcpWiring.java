@@ -16,11 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Real sockets. One thread serves all transports that are wired with it.
+ * Provides a {@link Wiring} for real sockets. All transports that use it share one thread.
  *
- * <p>By epoll where Netty's native library ({@code netty-transport-native-epoll} with the
- * classifier of the platform, e.g. {@code linux-x86_64}) is on the class path and works; else by
- * the JDK's selector.
+ * <p>Uses epoll if Netty's native library ({@code netty-transport-native-epoll} with a platform
+ * classifier such as {@code linux-x86_64}) is on the class path and works, otherwise NIO.
  */
 public final class TcpWiring implements AutoCloseable {
   private static final int FLUSHES_AT_MOST = 256;
@@ -31,26 +30,26 @@ public final class TcpWiring implements AutoCloseable {
   private final ChannelGroup open;
   private final Keeper keeper = new Keeper();
 
-  // A lookup would hold a virtual thread's carrier, and others may need it.
+  // Platform threads, because a lookup would pin a virtual thread's carrier.
   private final NameLookup lookup =
       new NameLookup(task -> Thread.ofPlatform().daemon().name("raft-lookup").start(task));
 
-  /** Connections in the clear. */
+  /** Creates a wiring without TLS. */
   public TcpWiring() {
     this(Sockets.best(), Optional.empty());
   }
 
   /**
-   * Connections over TLS 1.3 with certificates on both sides; whoever has none of that authority is
-   * refused, and does not get as far as saying hello.
+   * Creates a wiring with mutual TLS 1.3. A peer without a certificate from a trusted authority is
+   * rejected before its hello.
    *
-   * @throws IllegalArgumentException if the files do not hold what they should
+   * @throws IllegalArgumentException if the files are invalid
    */
   public TcpWiring(TlsFiles files) {
     this(Sockets.best(), Optional.of(new Tls(files)));
   }
 
-  /** With sockets that a test chooses. */
+  /** Creates a wiring with a given socket implementation, for tests. */
   TcpWiring(Sockets sockets, Optional<Tls> tls) {
     this.sockets = sockets;
     this.tls = tls;
@@ -58,25 +57,24 @@ public final class TcpWiring implements AutoCloseable {
     this.open = new DefaultChannelGroup(group.next(), true);
   }
 
-  /** By what the sockets are driven: {@code epoll} or {@code nio}. */
+  /** Returns the socket implementation: {@code epoll} or {@code nio}. */
   public String sockets() {
     return sockets.name();
   }
 
   /**
-   * Looks whether the certificates in the files are others than before, and has connections that
-   * are made from now on use them; those that exist go on. Touches three files, so every few
-   * seconds is often enough.
+   * Reloads the certificates if their files changed. Existing connections are not affected. Each
+   * call checks three files, so call it every few seconds at most.
    *
-   * @return whether they were others; always false without TLS
-   * @throws IllegalArgumentException if they do not hold what they should, as while they are being
-   *     replaced; the former ones stay in use then
+   * @return whether the files changed; always false without TLS
+   * @throws IllegalArgumentException if the files are invalid, for example partly replaced; the
+   *     previous certificates stay in use
    */
   public boolean renewCertificates() {
     return tls.isPresent() && tls.get().renew();
   }
 
-  /** The wiring of a transport whose addresses are {@code host:port}. */
+  /** Returns the wiring of a transport whose addresses are {@code host:port}. */
   public Wiring wiring() {
     EventLoop loop = group.next();
     return new Wiring(
@@ -108,28 +106,28 @@ public final class TcpWiring implements AutoCloseable {
     return channel;
   }
 
-  /** Its addresses are names, which are looked up when it listens or connects. */
+  /** Adds name resolution for bind and connect. */
   private <C extends Channel> C named(C channel) {
     channel.pipeline().addFirst(lookup);
     return channel;
   }
 
-  /** What a turn of the loop writes to one peer goes out as one: system calls cost the most. */
+  /** Merges the flushes of one event loop iteration, because system calls dominate the cost. */
   private <C extends Channel> C gathering(C channel) {
     channel.pipeline().addFirst(new FlushConsolidationHandler(FLUSHES_AT_MOST, true));
     return channel;
   }
 
-  /** Ends the thread, and every transport with it. Waits up to 10 s for it. */
+  /** Stops the thread and all its transports, waiting up to 10 s. */
   @Override
   public void close() {
-    // A loop that is told to end just after it looked for that ends without closing its channels,
-    // and their ports stay taken for as long as the process lives.
+    // Close the channels first: a race in event loop shutdown can leave them open, and their ports
+    // bound until the process exits.
     open.close().awaitUninterruptibly(5, TimeUnit.SECONDS);
     group.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
   }
 
-  /** Knows every channel that lives, those that were accepted too. */
+  /** Tracks all open channels, including accepted ones. */
   @Sharable
   private final class Keeper extends ChannelInboundHandlerAdapter {
     @Override

@@ -9,14 +9,14 @@ import io.netty.handler.ssl.SslProvider;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 
-/** TLS 1.3 with certificates on both sides, by the JDK's own implementation. */
+/** Mutual TLS 1.3, using the JDK's implementation. */
 final class Tls {
   private static final String PROTOCOL = "TLSv1.3";
 
   /**
-   * What new connections use.
+   * TLS contexts for new connections.
    *
-   * @param version which files these were made of
+   * @param version version of the files that they were loaded from
    */
   private record Contexts(SslContext dialling, SslContext listening, TlsFiles.Version version) {}
 
@@ -24,7 +24,9 @@ final class Tls {
   private volatile Contexts contexts;
 
   /**
-   * @throws IllegalArgumentException if the files do not hold what they should
+   * Loads the files.
+   *
+   * @throws IllegalArgumentException if they are invalid
    */
   Tls(TlsFiles files) {
     this.files = files;
@@ -32,11 +34,10 @@ final class Tls {
   }
 
   /**
-   * Reads the files again if they are others than at the last time; connections that are made from
-   * then on use them.
+   * Reloads the files for new connections if they changed.
    *
-   * @return whether they were others
-   * @throws IllegalArgumentException if they do not hold what they should; then nothing changes
+   * @return whether they changed
+   * @throws IllegalArgumentException if they are invalid; the previous contexts stay in use
    */
   boolean renew() {
     if (files.version().equals(contexts.version())) {
@@ -54,7 +55,7 @@ final class Tls {
     channel.pipeline().addLast("tls", contexts.listening().newHandler(channel.alloc()));
   }
 
-  /** Makes sockets that dial with what the files hold at this moment. */
+  /** Returns a client socket factory for the current content of the files. */
   static SocketFactory sockets(TlsFiles files) {
     try {
       return ((JdkSslContext) dialling(files)).context().getSocketFactory();
@@ -64,7 +65,7 @@ final class Tls {
   }
 
   private static Contexts read(TlsFiles files) {
-    // First the version: what changes while it is read is read again at the next look.
+    // Get the version first, so that a concurrent change triggers another reload.
     TlsFiles.Version version = files.version();
     try {
       var contexts = new Contexts(dialling(files), listening(files), version);
@@ -80,7 +81,7 @@ final class Tls {
             SslContextBuilder.forClient()
                 .keyManager(files.certificateChain().toFile(), files.privateKey().toFile()),
             files)
-        // Members move; what counts is who issued the certificate.
+        // Addresses change, so only the issuer is verified, not the host name.
         .endpointIdentificationAlgorithm(null)
         .build();
   }

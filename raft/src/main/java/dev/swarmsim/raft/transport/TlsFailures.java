@@ -6,7 +6,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 
-/** Why a connection with TLS failed, for people. */
+/** Translates TLS exceptions into messages for users. */
 public final class TlsFailures {
   private static final String ALERT = "Received fatal alert: ";
   private static final String IN_THE_CLEAR =
@@ -14,7 +14,7 @@ public final class TlsFailures {
 
   private TlsFailures() {}
 
-  /** One sentence, beginning with {@code TLS:}, about whose certificate is wrong, and how. */
+  /** Returns a sentence starting with {@code TLS:} that names the invalid certificate and why. */
   public static String reason(SSLException failure) {
     String message = String.valueOf(failure.getMessage());
     if (failure instanceof NotSslRecordException
@@ -38,7 +38,7 @@ public final class TlsFailures {
           return "TLS: the other side's certificate is not of a trusted authority";
         }
         default -> {
-          // What is wrong is said further down, or nowhere.
+          // Try the next cause.
         }
       }
     }

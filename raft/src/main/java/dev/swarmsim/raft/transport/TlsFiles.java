@@ -10,25 +10,25 @@ import java.util.List;
 import javax.net.SocketFactory;
 
 /**
- * With what a member proves who it is, and by what it knows the others: three PEM files.
+ * The three PEM files for mutual TLS.
  *
- * <p>Both sides of a connection show a certificate, and each demands that the trusted authority has
- * issued the other's and that it is valid now. Names in it are not compared with addresses: who has
- * a certificate of that authority is a member, so it should be one of the group's own. The files
- * are read when the wiring is made, and again when {@link TcpWiring#renewCertificates} finds them
- * changed.
+ * <p>Each side requires a currently valid certificate from a trusted authority. Host names are not
+ * verified: any certificate from that authority grants access, so use a dedicated authority for the
+ * group. The files are read when the wiring is created, and again when {@link
+ * TcpWiring#renewCertificates} detects a change.
  *
- * @param certificateChain this member's certificate, followed by those that lead to the authority,
- *     if there are any between
- * @param privateKey the key of the certificate, in PKCS #8, without a password
- * @param trustedAuthorities the certificates of those who may issue certificates of members
+ * @param certificateChain this member's certificate, followed by any intermediate certificates
+ * @param privateKey the certificate's key in PKCS #8, without a password
+ * @param trustedAuthorities certificates of the authorities that issue member certificates
  */
 public record TlsFiles(Path certificateChain, Path privateKey, Path trustedAuthorities) {
-  /** What tells one state of the files from another without reading them. */
+  /** Modification times and sizes, to detect changes without reading the files. */
   record Version(List<FileTime> times, List<Long> sizesBytes) {}
 
   /**
-   * @throws IllegalArgumentException if one of the files is not there or cannot be read
+   * Checks that the files are readable.
+   *
+   * @throws IllegalArgumentException if one is missing or unreadable
    */
   public TlsFiles {
     requireReadable("certificate chain", certificateChain);
@@ -45,19 +45,19 @@ public record TlsFiles(Path certificateChain, Path privateKey, Path trustedAutho
   }
 
   /**
-   * Until when this member's certificate is valid.
+   * Returns when this member's certificate expires.
    *
-   * @throws IllegalArgumentException if the file holds none
+   * @throws IllegalArgumentException if the file contains no certificate
    */
   public Instant expires() {
     return KeyPairs.certificate(certificateChain).getNotAfter().toInstant();
   }
 
   /**
-   * Makes blocking sockets for a client that shows this certificate, not connected yet. What the
-   * files hold now counts for all of them.
+   * Returns a factory for unconnected, blocking client sockets with this certificate. Later changes
+   * to the files do not affect it.
    *
-   * @throws IllegalArgumentException if the files do not hold what they should
+   * @throws IllegalArgumentException if the files are invalid
    */
   public SocketFactory sockets() {
     return Tls.sockets(this);

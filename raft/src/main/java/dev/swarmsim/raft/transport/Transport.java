@@ -1,15 +1,14 @@
 package dev.swarmsim.raft.transport;
 
 /**
- * Carries messages between nodes. Losing one is allowed; delivering it to somebody else, or
- * changed, is not.
+ * Delivers messages between nodes. It may lose a message, but never alters or misdelivers one.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 public interface Transport<M> extends AutoCloseable {
   /**
-   * Sends and forgets. Never blocks and never throws for a peer that is lost, slow or unknown: Raft
-   * repeats what matters.
+   * Sends a message with best effort. Never blocks or throws for an unreachable, slow or unknown
+   * peer, because Raft retransmits what it needs.
    *
    * @param to the peer's address
    */
@@ -19,15 +18,15 @@ public interface Transport<M> extends AutoCloseable {
   @Override
   void close();
 
-  /** Hears what arrives. Called on the transport's own event loop. */
+  /** Receives messages and reachability changes on the transport's event loop. */
   interface Listener<M> {
-    /** A message from the node that listens on {@code from}. */
+    /** Called for a message from the node that listens on {@code from}. */
     void received(String from, M message);
 
-    /** The peer answered, after it had been unknown or unreachable. */
+    /** Called when a new or unreachable peer responds. */
     void reachable(String peer);
 
-    /** The peer cannot be connected to, or a message to it was not answered in time. */
+    /** Called when connecting to the peer fails or a reply times out. */
     void unreachable(String peer);
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.transport;
 
-/** What became of the messages and connections of one transport, counted since it was made. */
+/** Message and connection counters of one transport since its creation. */
 public final class TransportCounters {
   long sent;
   long received;
@@ -14,22 +14,22 @@ public final class TransportCounters {
 
   TransportCounters() {}
 
-  /** Messages given to a connection. */
+  /** Messages written to a connection. */
   public long sent() {
     return sent;
   }
 
-  /** Messages heard. */
+  /** Messages received. */
   public long received() {
     return received;
   }
 
-  /** Messages dropped because their peer had just failed. */
+  /** Messages dropped during the back-off after a failure. */
   public long droppedWhileBackingOff() {
     return droppedWhileBackingOff;
   }
 
-  /** Messages dropped because they waited for a connection that failed, or too many of them did. */
+  /** Queued messages dropped because connecting failed or the queue overflowed. */
   public long droppedFromQueue() {
     return droppedFromQueue;
   }
@@ -39,22 +39,22 @@ public final class TransportCounters {
     return droppedBySlowPeer;
   }
 
-  /** Connections that were not made: refused, unanswered, or to a stranger. */
+  /** Connection attempts that were rejected, timed out or reached the wrong peer. */
   public long connectionsFailed() {
     return connectionsFailed;
   }
 
-  /** Connections that had been made and ended without this node wanting it. */
+  /** Established connections that closed unexpectedly. */
   public long connectionsLost() {
     return connectionsLost;
   }
 
-  /** How often a peer was given up because it did not answer in time. */
+  /** Reply timeouts. */
   public long answersMissed() {
     return answersMissed;
   }
 
-  /** Connections of others that this node refused. */
+  /** Connections that this node rejected. */
   public long refused() {
     return refused;
   }

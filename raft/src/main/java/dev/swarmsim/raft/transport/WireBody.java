@@ -6,19 +6,18 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The body of a frequent message, which writes itself: the bytes are those of its field in {@code
- * WireMessage}, without the generated objects in between.
+ * Body of a frequent message, encoded as its {@code WireMessage} field without protobuf objects.
  */
 sealed interface WireBody permits AppendBody, NumbersBody {
-  /** Its field in {@code WireMessage}. */
+  /** Returns the field number in {@code WireMessage}. */
   int field();
 
-  /** How many bytes {@link #write} will write. */
+  /** Returns how many bytes {@link #write} will write. */
   int size();
 
   void write(CodedOutputStream out) throws IOException;
 
-  /** Empty for what is rare, and left to the generated classes. */
+  /** Returns the body, or empty for a rare message that uses the generated classes. */
   static Optional<WireBody> of(Message message) {
     return message instanceof Message.AppendRequest request
         ? Optional.of(new AppendBody(request))

@@ -3,21 +3,21 @@ package dev.swarmsim.raft.transport;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Turns messages into bytes and back.
+ * Encodes and decodes messages.
  *
- * @param <M> what is carried
+ * @param <M> message type
  */
 public interface WireCodec<M> {
   /** Appends the message to the buffer. */
   void encode(M message, ByteBuf out);
 
   /**
-   * Reads one message that fills the buffer.
+   * Decodes one message that fills the buffer.
    *
-   * @throws CorruptFrameException if the bytes are no message
+   * @throws CorruptFrameException if the bytes are invalid
    */
   M decode(ByteBuf in);
 
-  /** Whether the receiver is bound to answer, so that silence means that the peer is lost. */
+  /** Returns whether the message requires a reply, so that a timeout means an unreachable peer. */
   boolean awaitsReply(M message);
 }

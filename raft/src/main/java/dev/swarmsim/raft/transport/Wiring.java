@@ -9,15 +9,14 @@ import java.net.SocketAddress;
 import java.util.function.Function;
 
 /**
- * What makes a world for {@link NettyTransport}: TCP and the simulated network differ in this and
- * in nothing else.
+ * Network environment of a {@link NettyTransport}: the only difference between TCP and the
+ * simulated network.
  *
- * @param loop where all of a transport happens
- * @param clientChannel makes channels that dial
- * @param serverChannel makes channels that listen
- * @param address turns a peer's name into an address; an {@link IllegalArgumentException} says that
- *     it cannot
- * @param allocator where buffers come from
+ * @param loop event loop that runs the transport
+ * @param clientChannel creates outgoing channels
+ * @param serverChannel creates listening channels
+ * @param address converts a peer's name to an address, or throws {@link IllegalArgumentException}
+ * @param allocator buffer allocator
  */
 public record Wiring(
     EventLoop loop,

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Whether a leader that hears no quorum leaves and trusts no lease, and whether those who heard it
- * keep their promise not to elect another meanwhile. All times are by the member's own clock.
+ * Checks the check-quorum and lease rules: a leader without a quorum steps down and serves no lease
+ * reads, and voters honor their leases. All times are on the member's own clock.
  */
 final class OfficeWatch {
-  /** Looks for a quorum end every E ticks, so a leader may be without one for nearly twice that. */
+  /** The quorum is checked every E ticks, so detecting its loss can take almost two intervals. */
   private static final int INTERVALS = 2;
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -28,8 +28,8 @@ final class OfficeWatch {
   private final Consumer<String> breaches;
 
   /**
-   * Since when it has led this very group and been awake: a member that was stopped knows nothing
-   * of that time, and one that was just made a voter need not have been heard.
+   * Since when the member has led this configuration without a pause. A paused member receives no
+   * messages, and a new voter may not have replied yet.
    */
   private long inOfficeSinceNanos;
 
@@ -74,8 +74,8 @@ final class OfficeWatch {
   }
 
   /**
-   * A read that is answered at once counts on what a quorum promised when it was last heard, by
-   * clocks that may run faster than the leader's (dissertation §6.4.1).
+   * Checks that a read served immediately is within the lease from the last contact with a quorum,
+   * allowing for clock drift (dissertation §6.4.1).
    */
   private void counted(RaftNode leader, long now) {
     RaftConfig config = leader.config();
@@ -89,8 +89,8 @@ final class OfficeWatch {
   }
 
   /**
-   * Where reads rest on a lease, whoever hears a leader elects nobody else for E-1 ticks at least,
-   * unless the leader itself asks for it (dissertation §6.4.1).
+   * Checks that, with lease reads, a member grants no vote for E-1 ticks after contact with a
+   * leader, except in a leadership transfer (dissertation §6.4.1).
    */
   private void promised(RaftNode raft, Message message, List<Effect> effects) {
     long now = raft.clockNanos();
@@ -127,7 +127,9 @@ final class OfficeWatch {
     return false;
   }
 
-  /** A leader that hears no quorum for an election timeout steps down (dissertation §6.2). */
+  /**
+   * Checks that a leader steps down after an election timeout without a quorum (dissertation §6.2).
+   */
   private void hears(RaftNode leader, long now) {
     RaftConfig config = leader.config();
     long patience = (INTERVALS * config.electionTicks() + 1) * config.tickNanos();
@@ -141,7 +143,7 @@ final class OfficeWatch {
     }
   }
 
-  /** Whether a quorum was heard since then. */
+  /** Returns whether a quorum has been active since the given time. */
   private static boolean heard(RaftNode leader, long sinceNanos) {
     Configuration configuration = leader.configuration();
     List<FollowerStatus> followers = leader.followers();

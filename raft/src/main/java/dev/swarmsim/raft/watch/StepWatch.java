@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Looks at the steps of one member from outside, and names the rule of Raft that a step breaks.
+ * Checks each step of a member against Raft's rules and reports violations.
  *
- * <p>What a broken rule leads to, two leaders or two histories, may take years of bad luck to show;
- * the step that breaks it shows at once. The rules are read from the paper anew here, not taken
- * from the member's own code.
+ * <p>The consequences of a violation, such as two leaders or diverged logs, can take very rare
+ * timing to appear; the violating step is visible immediately. The rules are implemented from the
+ * paper, independently of the member's code.
  *
- * <p>One for each start of a member, told of every step from its first. Not thread-safe.
+ * <p>Create one instance per start of a member and pass it every step. Not thread-safe.
  */
 public final class StepWatch {
   private final Consumer<String> breaches;
@@ -30,10 +30,10 @@ public final class StepWatch {
   private LogPosition last = LogPosition.ORIGIN;
 
   /**
-   * A watch for a member that has not taken its first step.
+   * Creates a checker for a member that has not taken its first step.
    *
-   * @param breaches told what the member does that no member may, with the section that forbids it:
-   *     «acts upon a message of term 3 in term 5 (§5.1)»
+   * @param breaches receives each violation with its section of the paper, such as "acts upon a
+   *     message of term 3 in term 5 (§5.1)"
    */
   public StepWatch(Consumer<String> breaches) {
     this.breaches = breaches;
@@ -41,13 +41,13 @@ public final class StepWatch {
   }
 
   /**
-   * The member took a step.
+   * Checks one step.
    *
    * @param raft the member after the step
-   * @param effects what it wants done
+   * @param effects the effects of the step
    */
   public void stepped(RaftNode raft, Input input, List<Effect> effects) {
-    // The first step hands over what the disk held, whatever the input is.
+    // The first step emits the recovered state regardless of its input.
     if (started) {
       if (input instanceof Input.Received received) {
         received(raft, received.message(), effects);
@@ -74,7 +74,7 @@ public final class StepWatch {
     }
   }
 
-  /** A message of an older term is answered at most (§5.1). */
+  /** Checks that a message with an older term causes at most a reply (§5.1). */
   private void stale(RaftNode raft, Message message, List<Effect> effects) {
     boolean writes = !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist;
     if (writes || raft.role() != role || raft.commitIndex() != commitIndex) {
@@ -83,7 +83,7 @@ public final class StepWatch {
     }
   }
 
-  /** A request proves the logs equal up to its own last entry, and no further (figure 2). */
+  /** Checks that a follower commits and acknowledges only what the request covers (figure 2). */
   private void appended(RaftNode raft, Message.AppendRequest append, List<Effect> effects) {
     long covered = append.previous().index() + append.entries().size();
     if (raft.commitIndex() > Math.max(commitIndex, covered)) {
@@ -103,8 +103,8 @@ public final class StepWatch {
   }
 
   /**
-   * What follows a snapshot's last entry stays if the log has that entry (§7). It surely has it if
-   * it ends later in the same term.
+   * Checks that entries after a snapshot are kept if the log has its last entry (§7), which is
+   * certain if the log ends later in the same term.
    */
   private void restored(RaftNode raft, Message.SnapshotChunk chunk) {
     boolean had = last.term() == chunk.last().term() && last.index() > chunk.last().index();
@@ -128,7 +128,7 @@ public final class StepWatch {
     }
   }
 
-  /** What older terms left is committed by an entry of the leader's own on top (§5.4.2). */
+  /** Checks that a leader commits older entries only through an entry of its own term (§5.4.2). */
   private void counted(RaftNode leader) {
     long last = leader.log().termAt(leader.commitIndex());
     if (last != leader.term()) {
@@ -139,8 +139,8 @@ public final class StepWatch {
   }
 
   /**
-   * A change of the membership waits until the one before it is committed, and something of the
-   * leader's own term (dissertation §4.1; Ongaro on raft-dev, 2015-07).
+   * Checks that a membership change waits until the previous change and an entry of the leader's
+   * term are committed (dissertation §4.1; Ongaro on raft-dev, 2015-07).
    */
   private void changed(RaftNode leader, long index) {
     LogView log = leader.log();

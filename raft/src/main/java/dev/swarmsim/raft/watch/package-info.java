@@ -1,5 +1,5 @@
 /**
- * Watches a member from outside: {@link dev.swarmsim.raft.watch.StepWatch} names the rule of Raft
- * that one of its steps breaks. For tests and simulators; a member in real use is not watched.
+ * Runtime checks of Raft's rules: {@link dev.swarmsim.raft.watch.StepWatch} inspects each step of a
+ * member and reports violations. For tests and simulators; production hosts do not use it.
  */
 package dev.swarmsim.raft.watch;
