@@ -4,11 +4,11 @@ import java.math.BigInteger;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws the ids of a swarm's objects, in the form Docker's have (SwarmKit, {@code identity}). Equal
- * generators give equal ids.
+ * Generates object ids in Docker's format (SwarmKit, {@code identity}). The same random stream
+ * yields the same ids.
  */
 public final class Ids {
-  /** How many characters an id has. */
+  /** Length of an id in characters. */
   public static final int LENGTH = 25;
 
   private static final int BASE = 36;
@@ -16,17 +16,17 @@ public final class Ids {
 
   private Ids() {}
 
-  /** A new id: 25 characters of lower-case base 36, about 129 bits of chance. */
+  /** Returns a new id: 25 lower-case base-36 characters, about 129 random bits. */
   public static String next(RandomGenerator random) {
     byte[] bytes = new byte[BYTES];
     random.nextBytes(bytes);
-    // A set top bit makes every number as long as every other; the first digit, which it makes
-    // uneven, is dropped.
+    // Setting the top bit gives all numbers the same length. It biases the first digit, so that
+    // digit is dropped.
     String digits = new BigInteger(1, bytes).setBit(BYTES * Byte.SIZE - 1).toString(BASE);
     return digits.substring(1, 1 + LENGTH);
   }
 
-  /** So many random bytes as base-36 digits, filled up with zeros on the left. */
+  /** Returns {@code byteCount} random bytes in base 36, left-padded with zeros. */
   static String digits(RandomGenerator random, int byteCount, int digitCount) {
     byte[] bytes = new byte[byteCount];
     random.nextBytes(bytes);

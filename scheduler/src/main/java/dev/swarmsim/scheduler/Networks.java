@@ -12,66 +12,69 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What the fields of networks mean, and which networks a swarm begins with. */
+/** Queries on network specs, and the networks that a new swarm starts with. */
 public final class Networks {
-  /** The driver of networks that span the swarm, and of those that name none. */
+  /** Driver of swarm-wide networks, and the default driver. */
   public static final String OVERLAY = "overlay";
 
-  /** The label of the swarm's own objects for networks that every node has: bridge and host. */
+  /** Label on the objects that represent the predefined networks, bridge and host. */
   public static final String PREDEFINED_LABEL = "com.docker.swarm.predefined";
 
-  /** The option that holds an overlay network's number on the wire. */
+  /** Driver option that holds the VXLAN id of an overlay network. */
   public static final String VXLAN_OPTION = "com.docker.network.driver.overlay.vxlanid_list";
 
-  /** Drivers whose networks each node makes for itself; the swarm gives them no addresses. */
+  /** Drivers of node-local networks, for which the swarm allocates no addresses. */
   private static final List<String> NODE_LOCAL =
       List.of("bridge", "host", "macvlan", "ipvlan", "null");
 
   private Networks() {}
 
-  /** The driver a network is to have. */
+  /** Returns the network's driver; overlay by default. */
   public static String driver(NetworkSpec spec) {
     String name = spec.getDriver().getName();
     return name.isEmpty() ? OVERLAY : name;
   }
 
-  /** Whether every node makes such a network for itself. */
+  /** Returns whether each node creates its own instance of the network. */
   public static boolean isNodeLocal(NetworkSpec spec) {
     return NODE_LOCAL.contains(driver(spec));
   }
 
-  /** Whether swarmsim knows the driver. */
+  /** Returns whether swarmsim supports the driver. */
   public static boolean isKnownDriver(String driver) {
     return driver.equals(OVERLAY) || NODE_LOCAL.contains(driver);
   }
 
-  /** Whether the network has its driver state: subnets and a number, unless it is node-local. */
+  /**
+   * Returns whether the network has its driver state and, unless node-local, subnets and a VXLAN
+   * id.
+   */
   public static boolean isAllocated(Network network) {
     return network.hasDriverState();
   }
 
-  /** Whether it is the network of the routing mesh. */
+  /** Returns whether this is the network of the routing mesh. */
   public static boolean isIngress(Network network) {
     return network.getSpec().getIngress();
   }
 
-  /** Whether it stands for a network that every node has, and is shown to nobody. */
+  /** Returns whether the object represents a predefined network, which listings hide. */
   public static boolean isPredefined(Network network) {
     return network.getSpec().getAnnotations().containsLabels(PREDEFINED_LABEL);
   }
 
-  /** Whether the port belongs to the routing mesh. */
+  /** Returns whether the port belongs to the routing mesh. */
   public static boolean isIngress(PortConfig port) {
     return port.getPublishMode() == PortConfig.PublishMode.INGRESS;
   }
 
-  /** Whether a service publishes ports by the routing mesh. */
+  /** Returns whether a service publishes ports through the routing mesh. */
   public static boolean needsIngress(ServiceSpec spec) {
     return spec.getEndpoint().getMode() == EndpointSpec.Mode.VIP
         && spec.getEndpoint().getPortsList().stream().anyMatch(Networks::isIngress);
   }
 
-  /** The networks its tasks are to be on, by id, each once. */
+  /** Returns the distinct ids of the networks that the service's tasks attach to. */
   public static List<String> targets(ServiceSpec spec) {
     return spec.getTask().getNetworksList().stream()
         .map(NetworkAttachmentConfig::getTarget)
@@ -79,7 +82,7 @@ public final class Networks {
         .toList();
   }
 
-  /** What the first leader of a swarm creates: ingress, and what stands for bridge and host. */
+  /** Returns the networks that a swarm's first leader creates: ingress, bridge and host. */
   public static List<Network> first(RandomGenerator ids) {
     return List.of(
         first(

@@ -7,27 +7,28 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The root certificate of a swarm, for show: nothing is signed in the simulation. It has the shape
- * and the size of Docker's, and follows from its digest; in Docker the digest follows from it.
+ * Placeholder for a swarm's root certificate; the simulation signs nothing. It has the format and
+ * size of Docker's and is derived from the digest, whereas Docker derives the digest from the
+ * certificate.
  *
  * @param digest 50 base-36 digits, as in join tokens
  */
 public record RootCertificate(String digest) {
-  /** The subject of every swarm's root, «swarm-ca», as the API shows it. */
+  /** The subject of every swarm's root, "swarm-ca", as the API shows it. */
   public static final String ISSUER_SUBJECT = "MBMxETAPBgNVBAMTCHN3YXJtLWNh";
 
   private static final int CERTIFICATE_BYTES = 365;
 
-  /** How every key on the curve P-256 begins in DER; the point's 64 bytes follow. */
+  /** DER prefix of a P-256 public key; the 64 bytes of the point follow. */
   private static final String KEY_HEADER = "3059301306072a8648ce3d020106082a8648ce3d03010703420004";
 
-  /** How a certificate of that size begins in DER. */
+  /** DER prefix of a certificate of this size. */
   private static final String CERTIFICATE_HEADER = "3082016930820110a003020102";
 
   private static final int PUBLIC_KEY_BYTES = 91;
   private static final int LINE_CHARACTERS = 64;
 
-  /** The certificate in PEM, ended by a newline. */
+  /** Returns the certificate in PEM format, with a trailing newline. */
   public String pem() {
     String text = base64("certificate", CERTIFICATE_HEADER, CERTIFICATE_BYTES);
     var pem = new StringBuilder("-----BEGIN CERTIFICATE-----\n");
@@ -37,12 +38,12 @@ public record RootCertificate(String digest) {
     return pem.append("-----END CERTIFICATE-----\n").toString();
   }
 
-  /** The root's public key, as the API shows it. */
+  /** Returns the root's public key, as the API shows it. */
   public String publicKey() {
     return base64("key", KEY_HEADER, PUBLIC_KEY_BYTES);
   }
 
-  /** The header, and bytes after it that look like chance and are always the same. */
+  /** Encodes the header followed by deterministic pseudo-random bytes. */
   private String base64(String purpose, String header, int length) {
     byte[] bytes = new byte[length];
     int filled = 0;

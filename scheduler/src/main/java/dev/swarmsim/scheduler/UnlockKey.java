@@ -5,23 +5,23 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What opens a manager that locked itself: {@code SWMKEY-1-} and 32 bytes in base 64 without
- * padding (SwarmKit, {@code manager/encryption}).
+ * Key that unlocks an autolocked manager: {@code SWMKEY-1-} and 32 bytes in base 64 without padding
+ * (SwarmKit, {@code manager/encryption}).
  *
- * @param text as it is shown to people
+ * @param text the key as users see it
  */
 public record UnlockKey(String text) {
   private static final String PREFIX = "SWMKEY-1-";
   private static final int BYTES = 32;
 
-  /** A new key. */
+  /** Generates a new key. */
   public static UnlockKey draw(RandomGenerator random) {
     byte[] bytes = new byte[BYTES];
     random.nextBytes(bytes);
     return new UnlockKey(PREFIX + Base64.getEncoder().withoutPadding().encodeToString(bytes));
   }
 
-  /** The key in a text; empty if it is none («invalid key string»). Any length will do. */
+  /** Parses a key of any length; empty if it is malformed ("invalid key string"). */
   public static Optional<UnlockKey> parse(String text) {
     if (!text.startsWith(PREFIX)) {
       return Optional.empty();

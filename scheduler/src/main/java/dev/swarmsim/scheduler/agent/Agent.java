@@ -17,12 +17,12 @@ import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
 /**
- * One node's agent. It stays in session with the leading manager, takes its tasks from there, has
- * the host's containers prepared, started and stopped accordingly, and reports what becomes of
- * them. Without a manager it goes on with the tasks it has. Knows no clock, socket or container:
- * equal inputs give equal effects.
+ * Agent of one node. It keeps a session with the leader, receives task assignments, has the host
+ * prepare, start and stop containers, and reports task status. Without a manager it keeps its
+ * current tasks running. It uses no clock, socket or container directly: the same inputs produce
+ * the same effects.
  *
- * <p>The first thing to tell it is {@link AgentInput.Woken}.
+ * <p>The first input must be {@link AgentInput.Woken}.
  */
 public final class Agent {
   private final String nodeId;
@@ -36,20 +36,20 @@ public final class Agent {
   private NodeSpec.Role role;
   private long sequence;
 
-  /** What the host says of the node; the agent adds where its certificate comes from. */
+  /** Node description from the host; the agent adds the digest of its root certificate. */
   private NodeDescription description;
 
   private String rootDigest = "";
 
-  /** Whether the tasks kept on disk were taken up again. */
+  /** Whether the tasks saved on disk have been resumed. */
   private boolean resumed;
 
   /**
-   * Starts the agent's process, for the first time or again.
+   * Starts or restarts the agent.
    *
-   * @param state what is on the node's disk
-   * @param lostContainersExit the exit code of containers that ran when the process ended: 255
-   *     after a crash of the machine, 137 after a kill of the engine; empty if they went on running
+   * @param state the state saved on the node's disk
+   * @param lostContainersExit the exit code of containers that were running when the process ended:
+   *     255 after a machine crash, 137 after the daemon was killed; empty if they kept running
    * @param random chooses managers and back-offs
    */
   public Agent(
@@ -66,36 +66,36 @@ public final class Agent {
     this.tasks = new NodeTasks(state.tasks(), this::effect, reporter::changed);
   }
 
-  /** What would be on the node's disk if its process ended now. */
+  /** Returns the state that would be on disk if the process ended now. */
   public AgentState saved() {
     return new AgentState(role, session.managers(), tasks.tasks());
   }
 
-  /** The secrets that its tasks use, in the order of ids; only in memory. */
+  /** Returns the secrets that the node's tasks use, ordered by id. They are never saved. */
   public List<Secret> secrets() {
     return payloads.secrets();
   }
 
-  /** The configs that its tasks use, in the order of ids; only in memory. */
+  /** Returns the configs that the node's tasks use, ordered by id. They are never saved. */
   public List<Config> configs() {
     return payloads.configs();
   }
 
-  /** Whether a manager has it in session, as far as the agent knows. */
+  /** Returns whether the agent considers its dispatcher session open. */
   public boolean isInSession() {
     return session.isOpen();
   }
 
-  /** When the agent next wants {@link AgentInput.Woken}. */
+  /** Returns when the next {@link AgentInput.Woken} is due. */
   public long deadlineNanos() {
     return Math.min(session.deadlineNanos(), reporter.deadlineNanos());
   }
 
   /**
-   * Takes an input in.
+   * Processes one input.
    *
-   * @param nowNanos the node's time, never less than before
-   * @return what is to be done, in order
+   * @param nowNanos the node's time; must not decrease
+   * @return the effects to execute, in order
    */
   public List<AgentEffect> step(long nowNanos, AgentInput input) {
     if (!resumed) {
@@ -133,7 +133,7 @@ public final class Agent {
       }
       case TASK_STATUS_REPLY -> onTaskStatusReply(nowNanos, message.getTaskStatusReply());
       default -> {
-        // Joining and forwarded requests are not the agent's business.
+        // Join requests and forwarded requests are handled outside the agent.
       }
     }
   }
@@ -147,7 +147,7 @@ public final class Agent {
     }
   }
 
-  /** A gap in the numbers means that a message is missing: the session starts over. */
+  /** Applies assignments. A sequence gap means a lost message and restarts the session. */
   private void onAssignments(long nowNanos, Assignments assignments) {
     if (!session.isIn(assignments.getSessionId()) || assignments.getSequence() <= sequence) {
       return;
@@ -199,8 +199,8 @@ public final class Agent {
   }
 
   /**
-   * Gets the certificate that the managers want the node to have. The first one came with its
-   * joining; another is a change of the node, which a new session tells of.
+   * Renews the node certificate if the managers request a different root. The first certificate is
+   * issued on join; a renewal changes the node description and so opens a new session.
    */
   private void renew(long nowNanos, String wantedRoot) {
     boolean another = !rootDigest.isEmpty() && !wantedRoot.equals(rootDigest);

@@ -3,20 +3,23 @@ package dev.swarmsim.scheduler.agent;
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 
-/** What an {@link Agent} can be told. */
+/** Input to an {@link Agent}. */
 public sealed interface AgentInput {
-  /** The time of {@link Agent#deadlineNanos()} has come; too early does nothing. */
+  /** The timer for {@link Agent#deadlineNanos()} fired. An early wake-up has no effect. */
   record Woken() implements AgentInput {}
 
-  /** A message of a dispatcher arrived from that address; messages for others are ignored. */
+  /** A message arrived from a manager. Messages that are not from the dispatcher are ignored. */
   record FromManager(String address, SwarmMessage message) implements AgentInput {}
 
-  /** The connection to that address could not be made, or broke. */
+  /** A connection to the address failed or was lost. */
   record ManagerUnreachable(String address) implements AgentInput {}
 
-  /** Something became of a container. */
+  /** A container changed state. */
   record FromContainer(ContainerEvent event) implements AgentInput {}
 
-  /** The node's description changed; Docker looks every 20 s. A new session tells the managers. */
+  /**
+   * The node description changed (Docker polls it every 20 s). The agent reports it by opening a
+   * new session.
+   */
   record Described(NodeDescription description) implements AgentInput {}
 }

@@ -6,11 +6,11 @@ import dev.swarmsim.scheduler.model.Task;
 import java.util.List;
 
 /**
- * What an agent keeps on disk.
+ * Persistent state of an agent.
  *
- * @param role the node's role as last heard
- * @param managers the managers it may turn to
- * @param tasks its tasks, each with the status the agent brought it to
+ * @param role the node's last known role
+ * @param managers the managers to connect to
+ * @param tasks the node's tasks, each with its latest local status
  */
 public record AgentState(NodeSpec.Role role, List<Peer> managers, List<Task> tasks) {
   public AgentState {
@@ -18,7 +18,7 @@ public record AgentState(NodeSpec.Role role, List<Peer> managers, List<Task> tas
     tasks = List.copyOf(tasks);
   }
 
-  /** What a node has that has just joined. */
+  /** Returns the state of a node that has just joined. */
   public static AgentState joined(NodeSpec.Role role, List<Peer> managers) {
     return new AgentState(role, managers, List.of());
   }

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next try: evenly from zero to a limit that grows with each failure:
- * 0.1, 0.3, 0.7, 1.5, 3.1, 6.3, 8, 8 … s.
+ * Exponential back-off with jitter. The delay is uniform between zero and a limit that grows with
+ * each failure: 0.1, 0.3, 0.7, 1.5, 3.1, 6.3, 8, 8 … s.
  */
 final class BackOff {
   private static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -18,18 +18,18 @@ final class BackOff {
     this.random = random;
   }
 
-  /** A try failed: how long to wait now. */
+  /** Records a failure and returns the delay before the retry, in nanoseconds. */
   long failed() {
     limitNanos = Math.min(MOST_NANOS, FIRST_NANOS + 2 * limitNanos);
     return random.nextLong(limitNanos);
   }
 
-  /** A try succeeded: the next failure is a first one again. */
+  /** Resets the back-off after a success. */
   void succeeded() {
     limitNanos = 0;
   }
 
-  /** The limit that the last wait was drawn under. */
+  /** Returns the upper bound of the last delay. */
   long limitNanos() {
     return limitNanos;
   }

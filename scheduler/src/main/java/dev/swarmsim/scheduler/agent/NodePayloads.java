@@ -14,7 +14,7 @@ final class NodePayloads {
   private final TreeMap<String, Secret> secrets = new TreeMap<>();
   private final TreeMap<String, Config> configs = new TreeMap<>();
 
-  /** Takes in what the dispatcher says the node is to have. */
+  /** Applies the secrets and configs of an assignments message. */
   void assign(Assignments assignments) {
     if (assignments.getComplete()) {
       secrets.clear();

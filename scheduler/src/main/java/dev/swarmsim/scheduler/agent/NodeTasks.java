@@ -12,22 +12,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The tasks of a node, whether a manager is there or not (SwarmKit, {@code agent/worker.go}). */
+/**
+ * Manages a node's tasks, with or without a connection to a manager (SwarmKit, {@code
+ * agent/worker.go}).
+ */
 final class NodeTasks {
   private final TreeMap<String, TaskDriver> drivers = new TreeMap<>();
   private final Consumer<AgentEffect> effects;
   private final Reports reports;
 
-  /** Hears of every new status. */
+  /** Callback for task status changes. */
   @FunctionalInterface
   interface Reports {
     void changed(long nowNanos, String taskId, TaskStatus status);
   }
 
   /**
-   * Takes over the tasks kept on disk.
+   * Restores the tasks saved on disk.
    *
-   * @param effects where commands for containers go
+   * @param effects receives the container commands
    */
   NodeTasks(List<Task> saved, Consumer<AgentEffect> effects, Reports reports) {
     this.effects = effects;
@@ -35,7 +38,7 @@ final class NodeTasks {
     saved.forEach(task -> drivers.put(task.getId(), new TaskDriver(task, effects)));
   }
 
-  /** All tasks, in the order of ids. */
+  /** Returns all tasks, ordered by id. */
   List<Task> tasks() {
     return drivers.values().stream().map(TaskDriver::task).toList();
   }
@@ -46,7 +49,7 @@ final class NodeTasks {
     }
   }
 
-  /** Takes in what the dispatcher says the node is to have. */
+  /** Adds, updates and removes tasks according to an assignments message. */
   void assign(long nowNanos, Assignments assignments) {
     var leaving = new ArrayList<String>(assignments.getRemoveList());
     if (assignments.getComplete()) {
@@ -92,7 +95,7 @@ final class NodeTasks {
     change(nowNanos, driver, () -> begin(nowNanos, driver));
   }
 
-  /** A task not seen before; one that once ran here has lost its container with the node's disk. */
+  /** Starts a new task. If it ran here before, its container was lost with the node's disk. */
   private static void begin(long nowNanos, TaskDriver driver) {
     Task task = driver.task();
     int state = task.getStatus().getState().getNumber();

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds the leading manager and stays in session with it. Every failure, be it a refusal, silence
- * of 5 s or a broken connection, ends in another try after a back-off, with any of the managers.
+ * Finds the leader and maintains the agent's session with its dispatcher. After any failure (an
+ * error reply, a 5 s timeout or a broken connection) it backs off and retries with a random
+ * manager.
  */
 final class SessionKeeper {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -29,23 +30,25 @@ final class SessionKeeper {
   private String lastSessionId = "";
   private Phase phase = new Phase.Waiting(0);
 
-  /** Where the agent stands with its managers. */
+  /** State of the session. */
   private sealed interface Phase {
-    /** No session; tries again at that time. */
+    /** No session; the next attempt starts at {@code untilNanos}. */
     record Waiting(long untilNanos) implements Phase {}
 
-    /** Has asked for a session; {@code followed}: sent there by another manager. */
+    /**
+     * A session request is in flight; {@code redirected} is set if no further redirect is allowed.
+     */
     record Asking(String address, long deadlineNanos, boolean followed) implements Phase {}
 
     /**
-     * In session. Either the next heartbeat is due at that time, or one is under way and must be
-     * answered by then.
+     * The session is open. The deadline is when the next heartbeat is due or, if one is in flight,
+     * when it times out.
      */
     record Open(String address, String sessionId, boolean beating, long deadlineNanos)
         implements Phase {}
   }
 
-  /** Makes the keeper; it asks for a session as soon as it is woken. */
+  /** Creates a client that requests a session on its first wake-up. */
   SessionKeeper(
       String nodeId,
       NodeDescription description,
@@ -60,7 +63,7 @@ final class SessionKeeper {
     this.effects = effects;
   }
 
-  /** Whether there is a session, and it is that one. */
+  /** Returns whether the session with this id is open. */
   boolean isIn(String sessionId) {
     return phase instanceof Phase.Open open && open.sessionId().equals(sessionId);
   }
@@ -102,22 +105,22 @@ final class SessionKeeper {
     }
   }
 
-  /** Sends a message of the session; does nothing without one. */
+  /** Sends a message to the dispatcher, or drops it if no session is open. */
   void send(SwarmMessage.Builder message) {
     if (phase instanceof Phase.Open open) {
       effects.accept(new AgentEffect.Send(open.address(), message.build()));
     }
   }
 
-  /** The session's id; empty without one. */
+  /** Returns the session id; empty if no session is open. */
   Optional<String> sessionId() {
     return phase instanceof Phase.Open open ? Optional.of(open.sessionId()) : Optional.empty();
   }
 
   /**
-   * A manager answered the request for a session.
+   * Handles the reply to a session request.
    *
-   * @return whether a session is open by it
+   * @return whether the reply opened a session
    */
   boolean replied(long nowNanos, String from, SessionReply reply) {
     if (!(phase instanceof Phase.Asking asking) || !asking.address().equals(from)) {
@@ -162,7 +165,7 @@ final class SessionKeeper {
     }
   }
 
-  /** The node is another than the managers know: a new session with the same manager. */
+  /** Opens a new session with the same manager if the node description changed. */
   void described(long nowNanos, NodeDescription changed) {
     boolean news = !changed.equals(description);
     description = changed;
@@ -171,7 +174,7 @@ final class SessionKeeper {
     }
   }
 
-  /** What there was is over; another try follows after the back-off. */
+  /** Drops the current session or request and schedules a retry after the back-off. */
   void fail(long nowNanos) {
     phase = new Phase.Waiting(nowNanos + backOff.failed());
   }

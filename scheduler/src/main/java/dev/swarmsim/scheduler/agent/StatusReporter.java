@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports what became of tasks, the latest of each, gathered for 100 ms, one request at a time, and
- * again until the dispatcher has it. With a new session everything is reported anew.
+ * Reports the latest status of each task to the dispatcher. It batches changes for 100 ms, keeps
+ * one request in flight, and retries until the dispatcher acknowledges it. A new session resends
+ * every status.
  */
 final class StatusReporter {
   private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -24,12 +25,12 @@ final class StatusReporter {
   private TreeMap<String, TaskStatus> sent = new TreeMap<>();
   private long batch;
 
-  /** Whether there is a session to report in. */
+  /** Whether a session is open. */
   private boolean open;
 
   private boolean awaitsReply;
 
-  /** When to report, or when to give up waiting for the reply; never if there is nothing to do. */
+  /** Time of the next report or of the reply timeout; {@code Long.MAX_VALUE} when idle. */
   private long deadlineNanos = Long.MAX_VALUE;
 
   void changed(long nowNanos, String taskId, TaskStatus status) {
@@ -58,7 +59,7 @@ final class StatusReporter {
     return deadlineNanos;
   }
 
-  /** What to send now; node and session are to be filled in. */
+  /** Returns the request that is due, if any. The caller sets the node and session ids. */
   Optional<TaskStatusRequest.Builder> wake(long nowNanos) {
     if (nowNanos < deadlineNanos) {
       return Optional.empty();
@@ -75,7 +76,7 @@ final class StatusReporter {
     return Optional.of(request);
   }
 
-  /** The dispatcher took the report, or refused it for good, or wants it again. */
+  /** Handles a reply: success, a permanent rejection, or an error that calls for a retry. */
   void replied(long nowNanos, TaskStatusReply reply) {
     if (!awaitsReply || reply.getBatch() != batch) {
       return;

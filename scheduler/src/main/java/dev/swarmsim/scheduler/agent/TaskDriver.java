@@ -12,47 +12,47 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Brings one task from state to state (SwarmKit, {@code agent/exec}). Assigned, accepted and
- * prepared are pause points: there the task goes on only if more is desired than it is. Preparing,
- * starting and running end by themselves, unless shutdown is desired.
+ * State machine of one task on its node (SwarmKit, {@code agent/exec}). From assigned, accepted and
+ * prepared, the task advances only if its desired state is higher. Preparing, starting and running
+ * end on a container event, or when shutdown is desired.
  */
 final class TaskDriver {
   /**
-   * How long an agent that waited for a container lets pass after it has given that up, before it
-   * does what is desired now (SwarmKit, {@code agent/task.go}: a cancelled operation is retried).
+   * Delay between cancelling a wait for the container and acting on the new desired state
+   * (SwarmKit, {@code agent/task.go}: a cancelled operation is retried).
    */
   static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Consumer<AgentEffect> effects;
   private Task task;
 
-  /** Whether the container was told to stop and has not yet. */
+  /** Whether a stop is in progress. */
   private boolean stopping;
 
-  /** Whether the task is no longer assigned, so that nothing of it is to stay. */
+  /** Whether the task is no longer assigned and must be cleaned up. */
   private boolean leaving;
 
   /**
-   * Takes the task over in the state it is in; nothing happens before {@link #advance}.
+   * Creates a driver for a task in any state. It does nothing until {@link #advance} is called.
    *
-   * @param effects where commands for the container go
+   * @param effects receives the container commands
    */
   TaskDriver(Task task, Consumer<AgentEffect> effects) {
     this.task = task;
     this.effects = effects;
   }
 
-  /** The task with its status as brought about here. */
+  /** Returns the task with its local status. */
   Task task() {
     return task;
   }
 
-  /** Whether nothing of the task is left: it left and its container is removed. */
+  /** Returns whether the task is unassigned and its container is removed. */
   boolean isGone() {
     return leaving && isFinished();
   }
 
-  /** The managers say anew what the task is to be; its status is the agent's own matter. */
+  /** Applies a task update from the dispatcher but keeps the status, which the agent owns. */
   void assigned(long nowNanos, Task update) {
     leaving = false;
     boolean lower = update.getDesiredState().getNumber() < task.getDesiredState().getNumber();
@@ -65,7 +65,7 @@ final class TaskDriver {
     }
   }
 
-  /** The task is no longer assigned: what runs is stopped, and then nothing of it stays. */
+  /** Stops and removes the container of a task that is no longer assigned. */
   void unassigned(long nowNanos) {
     leaving = true;
     if (isFinished()) {
@@ -76,9 +76,9 @@ final class TaskDriver {
   }
 
   /**
-   * The agent starts again after its process ended. What was under way is asked for once more.
+   * Resumes the task after an agent restart and repeats any interrupted operation.
    *
-   * @param exitCode what containers that ran ended with; empty if they went on running
+   * @param exitCode the exit code of containers that were running; empty if they kept running
    */
   void resume(long nowNanos, OptionalInt exitCode) {
     boolean ran = isIn(TaskState.STARTING) || isIn(TaskState.RUNNING);
@@ -92,7 +92,7 @@ final class TaskDriver {
     advance(nowNanos);
   }
 
-  /** Goes as far as is desired and possible now. */
+  /** Moves the task toward its desired state until it has to wait for the container. */
   void advance(long nowNanos) {
     if (isFinished()) {
       return;
@@ -113,7 +113,7 @@ final class TaskDriver {
           effects.accept(new AgentEffect.Start(task));
         }
         default -> {
-          // Preparing, starting and running end by what the container does.
+          // Preparing, starting and running end on a container event.
           return;
         }
       }
@@ -141,12 +141,12 @@ final class TaskDriver {
     }
   }
 
-  /** Each once for each kind of Internet address, as Docker tells it. */
+  /** Lists each port twice, for IPv4 and IPv6, as Docker does. */
   private static List<PortConfig> byAddress(List<PortConfig> ports) {
     return ports.stream().flatMap(port -> Stream.of(port, port)).toList();
   }
 
-  /** Fatal: before starting the task is rejected, from then on it has failed. */
+  /** Handles a fatal error: the task is rejected if it was not yet starting, else failed. */
   void failed(long nowNanos, String reason) {
     if (isFinished() || stopping) {
       return;
@@ -202,7 +202,7 @@ final class TaskDriver {
     return stopping || leaving || task.getDesiredState().getNumber() >= TaskState.SHUTDOWN_VALUE;
   }
 
-  /** Whether the agent waits for what the container does. */
+  /** Returns whether the task is waiting for a container event. */
   private boolean isWaiting() {
     return isIn(TaskState.PREPARING) || isIn(TaskState.STARTING) || isIn(TaskState.RUNNING);
   }
@@ -223,7 +223,7 @@ final class TaskDriver {
     put(task.getStatus().toBuilder().clearErr().setMessage(message), nowNanos, state);
   }
 
-  /** Ends badly; the message stays that of the state in which it happened. */
+  /** Ends the task with an error and keeps the message of the state in which it occurred. */
   private void end(long nowNanos, TaskState state, String error) {
     put(task.getStatus().toBuilder().setErr(error), nowNanos, state);
   }

@@ -1,10 +1,10 @@
 /**
- * A node's own side: it keeps in touch with whichever manager leads, and brings the node's tasks as
- * far as they may go (SwarmKit, {@code agent}).
+ * The node agent: keeps a session with the leader and drives the node's tasks to their desired
+ * state (SwarmKit, {@code agent}).
  *
  * <p>Start at {@link dev.swarmsim.scheduler.agent.Agent}; {@link
- * dev.swarmsim.scheduler.agent.AgentInput} and {@link dev.swarmsim.scheduler.agent.AgentEffect} say
- * all that can happen. Containers are the host's business: {@link
- * dev.swarmsim.scheduler.agent.ContainerEvent}.
+ * dev.swarmsim.scheduler.agent.AgentInput} and {@link dev.swarmsim.scheduler.agent.AgentEffect}
+ * list its inputs and outputs. The agent does not run containers. The host does, and reports back
+ * with a {@link dev.swarmsim.scheduler.agent.ContainerEvent}.
  */
 package dev.swarmsim.scheduler.agent;

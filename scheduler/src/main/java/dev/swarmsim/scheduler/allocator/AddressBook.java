@@ -15,8 +15,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Who has which subnet, which number on the wire and which address (SwarmKit, {@code
- * allocator/cnmallocator}). A leader's memory, rebuilt by the next one from what the store records.
+ * Allocates subnets, VXLAN ids and addresses (SwarmKit, {@code allocator/cnmallocator}). The state
+ * is kept in memory; each new leader rebuilds it from the store.
  */
 final class AddressBook {
   private static final String IPAM_DRIVER = "default";
@@ -31,12 +31,12 @@ final class AddressBook {
     this.subnets = new SubnetPools(cluster);
   }
 
-  /** Whether the network has its subnets. */
+  /** Returns whether the network is allocated. */
   boolean knows(String networkId) {
     return byNetwork.containsKey(networkId);
   }
 
-  /** Whether addresses are each node's own affair on that network. */
+  /** Returns whether each node manages the addresses of this network itself. */
   boolean isNodeLocal(String networkId) {
     return byNetwork.getOrDefault(networkId, List.of()).isEmpty();
   }
@@ -44,9 +44,9 @@ final class AddressBook {
   // ---- Networks
 
   /**
-   * Gives a network its subnets and its number.
+   * Allocates the subnets and the VXLAN id of a network.
    *
-   * @return the network with them; empty if a subnet overlaps another, or nothing is left
+   * @return the allocated network; empty if a subnet overlaps another, or no subnet or id is free
    */
   Optional<Network> allocate(Network network) {
     NetworkSpec spec = network.getSpec();
@@ -120,7 +120,7 @@ final class AddressBook {
     return subnet.map(found -> opened(config, found, pools));
   }
 
-  /** Opens the pool of a subnet and takes its gateway: the one asked for, else the first. */
+  /** Creates a subnet's pool and reserves the gateway, by default the first address. */
   private static IpamConfig opened(IpamConfig config, Subnet subnet, List<AddressPool> pools) {
     AddressPool pool = pool(config, subnet);
     config.getReservedMap().values().forEach(address -> occupy(pool, address));
@@ -139,7 +139,7 @@ final class AddressBook {
     return new AddressPool(subnet, range);
   }
 
-  /** Takes over a network that has its subnets already. */
+  /** Restores the allocations of a stored network. */
   void occupy(Network network) {
     var pools = new ArrayList<AddressPool>();
     if (!Networks.isNodeLocal(network.getSpec())) {
@@ -153,7 +153,7 @@ final class AddressBook {
     byNetwork.put(network.getId(), List.copyOf(pools));
   }
 
-  /** A network is gone. */
+  /** Releases the subnets and the VXLAN id of a deleted network. */
   void giveBack(Network network) {
     List<AddressPool> pools = byNetwork.remove(network.getId());
     if (pools != null) {
@@ -164,7 +164,7 @@ final class AddressBook {
 
   // ---- Addresses
 
-  /** The next address on a network, with prefix length; empty if none is left. */
+  /** Allocates the next address of a network, in CIDR notation; empty if none is left. */
   Optional<String> take(String networkId) {
     for (AddressPool pool : pools(networkId)) {
       String address = pool.take();
@@ -175,12 +175,12 @@ final class AddressBook {
     return Optional.empty();
   }
 
-  /** How many addresses of a network can still be given out. */
+  /** Returns the number of free addresses in a network. */
   long free(String networkId) {
     return pools(networkId).stream().mapToLong(AddressPool::free).sum();
   }
 
-  /** A certain address on a network, with prefix length; empty if it is taken or not of it. */
+  /** Allocates a specific address, in CIDR notation; empty if in use or outside the network. */
   Optional<String> take(String networkId, String address) {
     OptionalLong number = Ipv4.parse(withoutPrefix(address));
     if (number.isPresent()) {
@@ -193,7 +193,7 @@ final class AddressBook {
     return Optional.empty();
   }
 
-  /** An address is no longer used; one that is not known is let pass. */
+  /** Releases an address. Unknown addresses are ignored. */
   void giveBack(String networkId, String address) {
     Ipv4.parse(withoutPrefix(address))
         .ifPresent(

@@ -3,9 +3,8 @@ package dev.swarmsim.scheduler.allocator;
 import java.util.OptionalLong;
 
 /**
- * The addresses of one subnet, one bit each. They are handed out one after the other, so that an
- * address that is given back is not used again until all others were (libnetwork, {@code ipam} with
- * serial allocation).
+ * Bitmap of the addresses in one subnet. Allocation is sequential, so a released address is reused
+ * only after the cursor wraps around (libnetwork, {@code ipam} with serial allocation).
  */
 final class AddressPool {
   private final Subnet subnet;
@@ -16,9 +15,9 @@ final class AddressPool {
   private long free;
 
   /**
-   * A pool with nothing taken but the network's own address and the broadcast address.
+   * Creates a pool in which only the network and broadcast addresses are reserved.
    *
-   * @param range which part of the subnet is given out without being asked for
+   * @param range the part of the subnet used for dynamic allocation
    */
   AddressPool(Subnet subnet, Subnet range) {
     this.subnet = subnet;
@@ -37,12 +36,12 @@ final class AddressPool {
     return subnet;
   }
 
-  /** How many addresses can still be given out. */
+  /** Returns the number of free addresses. */
   long free() {
     return free;
   }
 
-  /** The next free address, with prefix length, or an empty text if none is left. */
+  /** Allocates the next free address, in CIDR notation; an empty string if none is left. */
   String take() {
     if (free == 0) {
       return "";
@@ -66,7 +65,7 @@ final class AddressPool {
     return OptionalLong.empty();
   }
 
-  /** Takes that address; false if somebody has it. The order of later ones stays as it is. */
+  /** Allocates a specific address without moving the cursor; false if it is in use. */
   boolean take(long address) {
     long offset = address - subnet.base();
     if (isSet(offset)) {

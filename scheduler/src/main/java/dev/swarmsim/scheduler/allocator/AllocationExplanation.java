@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Says why something waits for the allocator, which Docker never does: such tasks stay «new»
- * without a message. A function of the stored objects alone; it looks at all of them, and is meant
- * for people who ask.
+ * Explains why a task or service is waiting for the allocator. Docker leaves such tasks in the
+ * state "new" without a message. The result depends only on the stored objects. Computing it scans
+ * all of them, so use it only on demand.
  */
 public final class AllocationExplanation {
-  /** When what waits is tried again. */
+  /** Description, for users, of when a failed allocation is retried. */
   public static final String RETRY =
       "tried again when a service, task, node or network gives something back, at the latest 5"
           + " minutes after the last try";
@@ -36,19 +36,19 @@ public final class AllocationExplanation {
     this.census = new Census(view);
   }
 
-  /** Why a task is still new; empty if it is not. */
+  /** Returns the reasons why a task is still new; empty if it is not. */
   public static List<AllocationReason> of(StoreView view, Task task) {
     return task.getStatus().getState() == TaskState.NEW
         ? new AllocationExplanation(view).task(task)
         : List.of();
   }
 
-  /** Why a service has not the endpoint that it asks for; empty if it has. */
+  /** Returns the reasons why a service lacks its requested endpoint; empty if it has it. */
   public static List<AllocationReason> of(StoreView view, Service service) {
     return new AllocationExplanation(view).service(service);
   }
 
-  /** The reasons as one line; several are separated by semicolons. */
+  /** Joins the reasons into one line, separated by semicolons. */
   public static String join(List<AllocationReason> reasons) {
     return reasons.stream().map(AllocationReason::toString).collect(Collectors.joining("; "));
   }
@@ -167,7 +167,7 @@ public final class AllocationExplanation {
 
   // ---- Networks
 
-  /** What is wrong with a network as such. */
+  /** Returns a reason if the network itself is missing or unallocated. */
   private Optional<AllocationReason> network(String id) {
     Optional<Network> network = view.get(ObjectKind.NETWORK, id);
     if (network.isEmpty()) {

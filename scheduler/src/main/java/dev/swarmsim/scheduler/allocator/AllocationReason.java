@@ -3,10 +3,10 @@ package dev.swarmsim.scheduler.allocator;
 import java.util.List;
 import java.util.Locale;
 
-/** Why a service or a task is not given what it needs. {@code toString} is a sentence's part. */
+/** Reason why a service or task is not allocated. {@code toString} returns a clause for users. */
 public sealed interface AllocationReason {
 
-  /** A network it is to be on is gone, as after a rollback to a spec with an old network. */
+  /** A required network no longer exists, for example after a rollback to an old spec. */
   record NetworkMissing(String networkId) implements AllocationReason {
     @Override
     public String toString() {
@@ -14,7 +14,7 @@ public sealed interface AllocationReason {
     }
   }
 
-  /** It publishes an ingress port, and nobody has made an ingress network. */
+  /** The service publishes an ingress port, but there is no ingress network. */
   record IngressMissing() implements AllocationReason {
     @Override
     public String toString() {
@@ -23,9 +23,9 @@ public sealed interface AllocationReason {
   }
 
   /**
-   * A network it is to be on has no subnet itself.
+   * A required network has no subnet yet.
    *
-   * @param why what the network lacks
+   * @param why the reason why it has none
    */
   record NetworkWaits(String network, String why) implements AllocationReason {
     @Override
@@ -38,10 +38,10 @@ public sealed interface AllocationReason {
    * A network has no address left.
    *
    * @param network its name
-   * @param addresses how many it can give, the gateway not counted
-   * @param vips how many are virtual addresses of services
-   * @param tasks how many tasks have
-   * @param balancers how many are load balancers of nodes
+   * @param addresses its usable addresses, excluding the gateway
+   * @param vips those used as virtual IPs of services
+   * @param tasks those used by tasks
+   * @param balancers those used by node load balancers
    */
   record NoAddress(String network, long addresses, long vips, long tasks, long balancers)
       implements AllocationReason {
@@ -62,7 +62,7 @@ public sealed interface AllocationReason {
     }
   }
 
-  /** An address that it asks for cannot be had. */
+  /** A requested address is in use or outside the subnet. */
   record AddressTaken(String network, String address) implements AllocationReason {
     @Override
     public String toString() {
@@ -70,7 +70,7 @@ public sealed interface AllocationReason {
     }
   }
 
-  /** An ingress port that it asks for belongs to another service. */
+  /** A requested ingress port belongs to another service. */
   record PortTaken(int port, String protocol, String service) implements AllocationReason {
     @Override
     public String toString() {
@@ -80,9 +80,9 @@ public sealed interface AllocationReason {
   }
 
   /**
-   * An ingress port that it asks for is none.
+   * A requested ingress port is out of range.
    *
-   * @param port without a sign
+   * @param port the port number, unsigned
    */
   record NoSuchPort(int port) implements AllocationReason {
     @Override
@@ -91,7 +91,7 @@ public sealed interface AllocationReason {
     }
   }
 
-  /** Every port that is given out by itself is given out. */
+  /** The dynamic port range is exhausted. */
   record NoPort(String protocol) implements AllocationReason {
     @Override
     public String toString() {
@@ -104,7 +104,7 @@ public sealed interface AllocationReason {
     }
   }
 
-  /** A task's service waits itself. */
+  /** The task's service is not allocated yet. */
   record ServiceWaits(String service, List<AllocationReason> reasons) implements AllocationReason {
     public ServiceWaits {
       reasons = List.copyOf(reasons);
@@ -116,7 +116,7 @@ public sealed interface AllocationReason {
     }
   }
 
-  /** Nothing is in the way: the leader has not come to it yet, or there is none. */
+  /** Nothing blocks the allocation: the leader has not processed it yet, or there is no leader. */
   record NotYet() implements AllocationReason {
     @Override
     public String toString() {

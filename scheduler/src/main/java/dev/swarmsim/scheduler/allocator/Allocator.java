@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives networks their subnets, services their virtual addresses and published ports, nodes and
- * tasks their addresses; a task leaves «new» only here (SwarmKit, {@code manager/allocator}).
+ * Allocates subnets to networks, virtual IPs and published ports to services, and addresses to
+ * nodes and tasks. Only this loop moves a task from "new" to "pending" (SwarmKit, {@code
+ * manager/allocator}).
  *
- * <p>What cannot be had is waited for without a word, as in Docker: the object stays as it is, and
- * is tried again when something was given back, or {@link #RETRY_NANOS} after the last time. {@link
- * AllocationExplanation} says why. A new leader first takes over all that the store records, then
- * gives out anew.
+ * <p>As in Docker, a failed allocation is silent. The object stays unchanged and is retried when a
+ * resource is released, or {@link #RETRY_NANOS} after the last retry. {@link AllocationExplanation}
+ * gives the reason. A new leader restores all stored allocations before it makes new ones.
  */
 public final class Allocator implements ControlLoop {
-  /** After how long what waits is tried again though nothing was given back: 5 minutes. */
+  /** Retry interval for failed allocations if nothing is released: 5 minutes. */
   public static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Transactor transactor;
@@ -44,12 +44,12 @@ public final class Allocator implements ControlLoop {
   private boolean gaveBack;
   private boolean queued;
 
-  /** Makes the loop for one term of office. */
+  /** Creates the loop for one leader term. */
   public Allocator(Transactor transactor) {
     this.transactor = transactor;
   }
 
-  // ---- Taking office
+  // ---- Startup
 
   @Override
   public void start(long nowNanos) {
@@ -81,7 +81,7 @@ public final class Allocator implements ControlLoop {
     }
   }
 
-  // ---- What happens in the store
+  // ---- Store events
 
   @Override
   public void committed(long nowNanos, List<StoreEvent<?>> events) {
@@ -146,12 +146,12 @@ public final class Allocator implements ControlLoop {
     }
   }
 
-  /** Tasks of one service and spec need the same; if one must wait, so must all. */
+  /** Returns the task's group. Tasks with the same service and spec need the same resources. */
   private static String group(Task task) {
     return task.getServiceId() + "/" + Long.toUnsignedString(task.getSpecVersion());
   }
 
-  // ---- Waiting
+  // ---- Retries
 
   @Override
   public void wake(long nowNanos) {
@@ -175,7 +175,7 @@ public final class Allocator implements ControlLoop {
     tasks.retry();
   }
 
-  // ---- Giving out
+  // ---- Allocation
 
   private boolean anyToDo() {
     return networks.any() || services.any() || tasks.any() || nodeAddresses.anyChanged();
@@ -197,7 +197,7 @@ public final class Allocator implements ControlLoop {
   private void ended(Transactor.Outcome outcome) {
     switch (outcome) {
       case Transactor.Outcome.Committed() -> submit();
-      // The next leader finds the same work to do.
+      // The next leader picks up this work from the store.
       case Transactor.Outcome.LostLeadership() -> {}
       case Transactor.Outcome.Failed(EntryRefusedException refused) -> {}
       case Transactor.Outcome.Failed(var cause) -> throw cause;
@@ -263,7 +263,7 @@ public final class Allocator implements ControlLoop {
     String serviceId = task.get().getServiceId();
     Optional<Service> service = round.get(ObjectKind.SERVICE, serviceId);
     if (!serviceId.isEmpty() && service.isEmpty()) {
-      // Its service is gone, and it with it.
+      // The service was deleted, so the task will be deleted too.
       return true;
     }
     if (service.filter(this::isWaiting).isPresent()) {

@@ -14,7 +14,7 @@ import dev.swarmsim.scheduler.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
-/** Who has what, counted anew from the stored objects. */
+/** Address and port usage, recomputed from the stored objects. */
 final class Census {
   private final StoreView view;
   private final AddressBook addresses;
@@ -39,7 +39,7 @@ final class Census {
         && addresses.free(network.getId()) == 0;
   }
 
-  /** Whether that address could be given out. */
+  /** Returns whether the address could be allocated. */
   boolean isFree(Network network, String address) {
     Optional<String> taken = addresses.take(network.getId(), address);
     taken.ifPresent(given -> addresses.giveBack(network.getId(), given));
@@ -79,7 +79,7 @@ final class Census {
                     && attachment.getAddressesCount() > 0);
   }
 
-  /** How many of the ports that are given out by themselves are left. */
+  /** Returns the number of free ports in the dynamic range. */
   long portsLeft(PortConfig.Protocol protocol) {
     long taken =
         view.all(ObjectKind.SERVICE).stream()
@@ -91,7 +91,7 @@ final class Census {
     return PortBook.LAST - PortBook.FIRST + 1 - taken;
   }
 
-  /** What keeps a network from its subnets. */
+  /** Returns the reason why a network has no subnet. */
   String whyNoSubnet(Network waiting) {
     for (IpamConfig config : waiting.getSpec().getIpam().getConfigsList()) {
       Optional<Subnet> wanted = Subnet.parse(config.getSubnet());

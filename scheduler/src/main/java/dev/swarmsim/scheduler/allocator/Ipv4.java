@@ -11,7 +11,7 @@ final class Ipv4 {
 
   private Ipv4() {}
 
-  /** The number of an address such as {@code 10.0.0.1}; empty if it is none. */
+  /** Parses an address such as {@code 10.0.0.1}; empty if it is malformed. */
   static OptionalLong parse(String text) {
     long address = 0;
     int part = NO_DIGIT;

@@ -17,16 +17,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Gives each node the address from which its load balancer speaks on each overlay network: on
- * ingress always, on others while a task of the node is there.
+ * Allocates each node's load-balancer addresses: always on ingress, and on any other overlay
+ * network while the node has a task on it.
  *
- * <p>A node that finds no address left does without, and is looked at again when something happens
- * to it: as in SwarmKit, nobody tells.
+ * <p>If a network is full, the node gets no address until a later event affects it. As in SwarmKit,
+ * no error is reported.
  */
 final class NodeAddresses {
   private final AddressBook addresses;
 
-  /** How many tasks of a node are on a network: by node, then by network. */
+  /** Task counts by node id, then by network id. */
   private final Map<String, TreeMap<String, Integer>> inUse = new TreeMap<>();
 
   private final TreeSet<String> changed = new TreeSet<>();
@@ -35,14 +35,14 @@ final class NodeAddresses {
     this.addresses = addresses;
   }
 
-  // ---- What is to be done
+  // ---- Change tracking
 
-  /** Whether a node waits for an address, or has one to give back. */
+  /** Returns whether any node may need an address allocated or released. */
   boolean anyChanged() {
     return !changed.isEmpty();
   }
 
-  /** Takes over what the store records of a node. */
+  /** Restores the allocations of a stored node. */
   void occupy(Node node) {
     for (NetworkAttachment attachment : node.getAttachmentsList()) {
       for (String address : attachment.getAddressesList()) {
@@ -51,12 +51,12 @@ final class NodeAddresses {
     }
   }
 
-  /** A node is looked at whatever it has. */
+  /** Queues a node unconditionally. */
   void look(Node node) {
     changed.add(node.getId());
   }
 
-  /** A node came, or something about it changed. */
+  /** Queues a created or updated node if it lacks an ingress address. */
   void look(StoreView view, Node node) {
     Optional<String> ingress = ingress(view).map(Network::getId);
     if (ingress.isPresent() && !has(node, ingress.get())) {
@@ -64,7 +64,7 @@ final class NodeAddresses {
     }
   }
 
-  /** A network came or went: those nodes are looked at that are or should be on it. */
+  /** Queues the nodes that are, or should be, attached to a created or deleted network. */
   void lookAtAll(StoreView view, Network network) {
     for (Node node : view.all(ObjectKind.NODE)) {
       if (Networks.isIngress(network) || has(node, network.getId())) {
@@ -78,13 +78,13 @@ final class NodeAddresses {
         .anyMatch(attachment -> attachment.getNetwork().getId().equals(networkId));
   }
 
-  /** A task came, moved, ended or went. */
+  /** Updates the task counts after a task event. */
   void look(StoreEvent<Task> event) {
     event.before().filter(NodeAddresses::isThere).ifPresent(task -> count(task, -1));
     event.after().filter(NodeAddresses::isThere).ifPresent(task -> count(task, 1));
   }
 
-  /** Counts a task of a store that is taken over. */
+  /** Counts a stored task at leader startup. */
   void count(Task task) {
     if (isThere(task)) {
       count(task, 1);
@@ -121,7 +121,7 @@ final class NodeAddresses {
     return !Networks.isNodeLocal(network.getSpec()) && !Networks.isIngress(network);
   }
 
-  /** A node is gone; whether it had addresses. */
+  /** Releases the addresses of a deleted node and returns whether it had any. */
   boolean giveBack(Node node) {
     changed.remove(node.getId());
     node.getAttachmentsList().forEach(this::giveBack);
@@ -134,9 +134,9 @@ final class NodeAddresses {
         .forEach(address -> addresses.giveBack(attachment.getNetwork().getId(), address));
   }
 
-  // ---- Doing it
+  // ---- Allocation
 
-  /** Brings the addresses of changed nodes up to date, as many as the round holds. */
+  /** Updates the addresses of queued nodes until the batch is full. */
   void allocate(Round round) {
     while (!changed.isEmpty() && !round.isFull()) {
       String nodeId = changed.pollFirst();

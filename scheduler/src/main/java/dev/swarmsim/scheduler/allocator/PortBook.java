@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who publishes which ingress port (SwarmKit, {@code allocator/portallocator}). They are unique per
- * protocol in the whole swarm; those without a number get one from {@link #FIRST} to {@link #LAST},
- * one after the other, and keep it as long as the service publishes that target. Host ports are
- * copied: their numbers are each node's own affair.
+ * Allocates ingress ports (SwarmKit, {@code allocator/portallocator}). A port is unique per
+ * protocol across the swarm. Dynamic ports are assigned sequentially from {@link #FIRST} to {@link
+ * #LAST} and stay the same while the service publishes that target. Host-mode ports are copied
+ * unchanged, because each node manages its own.
  */
 final class PortBook {
-  /** The first number given out. */
+  /** First port of the dynamic range. */
   static final int FIRST = 30_000;
 
-  /** The last number given out. */
+  /** Last port of the dynamic range. */
   static final int LAST = 32_767;
 
   private static final int HIGHEST = 65_535;
@@ -30,15 +30,15 @@ final class PortBook {
   private final Map<PortConfig.Protocol, Integer> cursors =
       new EnumMap<>(PortConfig.Protocol.class);
 
-  /** A book with every port free. */
+  /** Creates an allocator with all ports free. */
   PortBook() {}
 
-  /** Takes the ports that an endpoint records. */
+  /** Marks the ports of a stored endpoint as allocated. */
   void occupy(Endpoint endpoint) {
     endpoint.getPortsList().stream().filter(Networks::isIngress).forEach(this::take);
   }
 
-  /** Frees the ports that an endpoint records. */
+  /** Releases the ports of an endpoint. */
   void giveBack(Endpoint endpoint) {
     endpoint.getPortsList().stream()
         .filter(Networks::isIngress)
@@ -46,10 +46,10 @@ final class PortBook {
   }
 
   /**
-   * The ports of a service whose earlier ones are given back in exchange: first those with a number
-   * and those of hosts, then those whose number is to be chosen.
+   * Releases a service's previous ports and allocates the requested ones: fixed and host-mode ports
+   * first, then dynamic ports.
    *
-   * @return empty if a number is taken or none is left; the earlier ports are then kept
+   * @return empty if a port is in use or the range is exhausted; the previous ports are then kept
    */
   Optional<List<PortConfig>> exchange(EndpointSpec wanted, Endpoint earlier) {
     giveBack(earlier);
@@ -96,7 +96,7 @@ final class PortBook {
     return Networks.isIngress(port) && port.getPublishedPort() == 0;
   }
 
-  /** The number the same port had; each earlier port is used once. */
+  /** Returns the previous allocation of the same port. Each one is reused at most once. */
   private static Optional<PortConfig> kept(List<PortConfig> previous, PortConfig port) {
     Optional<PortConfig> match =
         previous.stream()
@@ -125,7 +125,10 @@ final class PortBook {
     return Optional.of(port.toBuilder().setPublishedPort(free).build());
   }
 
-  /** Whether there is such a number at all; the Engine takes 32 bits and waits for ever. */
+  /**
+   * Returns whether the port is in range. The Engine accepts any 32-bit number, and the service
+   * then waits forever.
+   */
   static boolean exists(PortConfig port) {
     return Integer.compareUnsigned(port.getPublishedPort(), HIGHEST) <= 0;
   }

@@ -34,7 +34,7 @@ final class Round {
     transaction.update(kind, object);
   }
 
-  /** Something became free that others may wait for. */
+  /** Records that a resource was released, which may unblock other allocations. */
   void gaveBack() {
     gaveBack = true;
   }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Gives services what they publish: ports, and in VIP mode one virtual address on each of their
- * networks, ingress included if a port is published there.
+ * Allocates service endpoints: the published ports and, in VIP mode, one virtual IP per network,
+ * including ingress if a port is published there.
  */
 final class ServiceEndpoints {
   private final AddressBook addresses;
@@ -27,7 +27,7 @@ final class ServiceEndpoints {
     this.ports = ports;
   }
 
-  /** Takes over what the store records of a service. */
+  /** Restores the allocations of a stored service. */
   void occupy(Service service) {
     ports.occupy(service.getEndpoint());
     for (VirtualIp vip : service.getEndpoint().getVirtualIpsList()) {
@@ -35,7 +35,7 @@ final class ServiceEndpoints {
     }
   }
 
-  /** A service is gone. */
+  /** Releases the ports and virtual IPs of a deleted service. */
   void giveBack(Service service) {
     ports.giveBack(service.getEndpoint());
     service.getEndpoint().getVirtualIpsList().forEach(this::giveBack);
@@ -46,10 +46,10 @@ final class ServiceEndpoints {
   }
 
   /**
-   * The endpoint a service is to have now. What it has already and still needs, it keeps.
+   * Allocates a service's endpoint, reusing the allocations that it still needs.
    *
-   * @return empty if a port is taken, a network is not there or has no address left; the service
-   *     then keeps what it had
+   * @return empty if a port is in use, or a network is missing or full; the service then keeps its
+   *     current endpoint
    */
   Optional<Endpoint> allocate(StoreView view, Service service) {
     Optional<List<String>> networks = networks(view, service.getSpec());
@@ -76,7 +76,7 @@ final class ServiceEndpoints {
             .build());
   }
 
-  /** Where it needs a virtual address; empty if one of the networks is missing or not ready. */
+  /** Returns the networks that need a virtual IP; empty if one is missing or unallocated. */
   private Optional<List<String>> networks(StoreView view, ServiceSpec spec) {
     var networks = new ArrayList<String>();
     if (Networks.needsIngress(spec)) {
@@ -92,7 +92,7 @@ final class ServiceEndpoints {
     return networks.stream().allMatch(addresses::knows) ? Optional.of(networks) : Optional.empty();
   }
 
-  /** One address on each network, those it has first; nothing is taken if one is not to be had. */
+  /** Allocates one virtual IP per network, all or nothing. Existing ones are listed first. */
   private Optional<List<VirtualIp>> vips(List<String> networks, Endpoint earlier) {
     var vips = new ArrayList<VirtualIp>();
     var missing = new TreeSet<String>(networks);

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 public record Subnet(long base, int prefix) {
   private static final int BITS = 32;
 
-  /** The subnet of that text; bits behind the prefix are dropped, as Docker does. */
+  /** Parses CIDR notation. Host bits are dropped, as in Docker. */
   public static Optional<Subnet> parse(String text) {
     int slash = text.indexOf('/');
     if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,2}")) {
@@ -27,33 +27,33 @@ public record Subnet(long base, int prefix) {
     return Optional.of(new Subnet(address.getAsLong() / size * size, prefix));
   }
 
-  /** How many addresses it has, its first and last included. */
+  /** Returns the number of addresses, including the network and broadcast addresses. */
   public long size() {
     return 1L << (BITS - prefix);
   }
 
-  /** Whether the address lies in it. */
+  /** Returns whether the address is in this subnet. */
   boolean contains(long address) {
     return address >= base && address < base + size();
   }
 
-  /** Whether the text is an address in it. */
+  /** Returns whether the text is a valid address in this subnet. */
   public boolean contains(String address) {
     OptionalLong number = Ipv4.parse(address);
     return number.isPresent() && contains(number.getAsLong());
   }
 
-  /** Whether they have an address in common. */
+  /** Returns whether the two subnets share an address. */
   public boolean overlaps(Subnet other) {
     return base < other.base + other.size() && other.base < base + size();
   }
 
-  /** Whether the other lies in it. */
+  /** Returns whether the other subnet lies entirely within this one. */
   public boolean contains(Subnet other) {
     return contains(other.base) && contains(other.base + other.size() - 1);
   }
 
-  /** The address so far behind its first, with the prefix length, as in {@code 10.0.1.3/24}. */
+  /** Returns the address at an offset from the base, as in {@code 10.0.1.3/24}. */
   public String address(long offset) {
     return Ipv4.format(base + offset) + "/" + prefix;
   }

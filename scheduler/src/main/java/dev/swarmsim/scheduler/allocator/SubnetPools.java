@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The subnets in use, and the cluster's default pools from which others are cut, one after the
- * other as the addresses in them are (libnetwork, {@code ipam}).
+ * Tracks the subnets in use and allocates new ones sequentially from the cluster's default address
+ * pools (libnetwork, {@code ipam}).
  */
 final class SubnetPools {
-  /** What subnets are cut from where the cluster says nothing. */
+  /** Pools used if the cluster configures none. */
   static final List<String> DEFAULT_POOLS = List.of(Defaults.ADDRESS_POOL);
 
   private final List<Subnet> pools;
@@ -30,7 +30,7 @@ final class SubnetPools {
     this.prefix = size == 0 ? Defaults.SUBNET_SIZE : size;
   }
 
-  /** Cuts the next subnet that overlaps none in use; empty if all are used up. */
+  /** Allocates the next subnet that overlaps none in use; empty if the pools are exhausted. */
   Optional<Subnet> cut() {
     long count = pools.stream().mapToLong(this::cuts).sum();
     for (long tried = 0; tried < count; tried++) {
@@ -58,7 +58,7 @@ final class SubnetPools {
     throw new IllegalArgumentException("there is no subnet " + index + " in " + pools);
   }
 
-  /** Takes that subnet; false if it overlaps one in use. */
+  /** Allocates a specific subnet; false if it overlaps one in use. */
   boolean take(Subnet subnet) {
     Map.Entry<Long, Subnet> below = inUse.floorEntry(subnet.base());
     Map.Entry<Long, Subnet> above = inUse.ceilingEntry(subnet.base());

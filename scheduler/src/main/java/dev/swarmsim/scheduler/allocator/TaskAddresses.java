@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives tasks one address on each of their networks, and ingress if their service needs it. */
+/** Allocates one address per task and network, including ingress if the service needs it. */
 final class TaskAddresses {
   private final AddressBook addresses;
 
@@ -22,15 +22,15 @@ final class TaskAddresses {
   }
 
   /**
-   * Whether a task needs no address any more: it has ended, and nobody wants it to run again. Its
-   * addresses are given back then, and not only when it is deleted.
+   * Returns whether the task has ended and is no longer desired to run. Its addresses are released
+   * at that point, before the task is deleted.
    */
   static boolean isDead(Task task) {
     return task.getDesiredStateValue() > TaskState.RUNNING_VALUE
         && task.getStatus().getStateValue() > TaskState.RUNNING_VALUE;
   }
 
-  /** Takes over what the store records of a task. */
+  /** Restores the allocations of a stored task. */
   void occupy(Task task) {
     for (NetworkAttachment attachment : task.getNetworksList()) {
       for (String address : attachment.getAddressesList()) {
@@ -39,7 +39,7 @@ final class TaskAddresses {
     }
   }
 
-  /** A task needs its addresses no more; whether it had any. */
+  /** Releases a task's addresses and returns whether it had any. */
   boolean giveBack(Task task) {
     giveBack(task.getNetworksList());
     return task.getNetworksList().stream().anyMatch(had -> had.getAddressesCount() > 0);
@@ -54,10 +54,9 @@ final class TaskAddresses {
   }
 
   /**
-   * Where a task is attached, with its addresses.
+   * Allocates a task's network attachments, all or nothing.
    *
-   * @return empty if a network is missing or not ready, or has no address left; nothing is taken
-   *     then
+   * @return empty if a network is missing, unallocated or full
    */
   Optional<List<NetworkAttachment>> allocate(StoreView view, Task task, Optional<Service> service) {
     var attachments = new ArrayList<NetworkAttachment>();

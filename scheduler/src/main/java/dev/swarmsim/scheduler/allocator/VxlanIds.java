@@ -2,18 +2,18 @@ package dev.swarmsim.scheduler.allocator;
 
 import java.util.TreeSet;
 
-/** The numbers of overlay networks on the wire, given out one after the other from 4096 on. */
+/** Allocates the VXLAN ids of overlay networks sequentially, starting at 4096. */
 final class VxlanIds {
-  /** The first number given out. */
+  /** First id that is allocated dynamically. */
   static final int FIRST = 4096;
 
-  /** The last number there is: 24 bits. */
+  /** Highest VXLAN id: 24 bits. */
   static final int LAST = (1 << 24) - 1;
 
   private final TreeSet<Integer> taken = new TreeSet<>();
   private int cursor = FIRST;
 
-  /** The next number; 0 if none is left. */
+  /** Allocates the next id; 0 if none is left. */
   int take() {
     for (long tried = 0; tried <= LAST - FIRST; tried++) {
       int candidate = cursor;
@@ -25,7 +25,7 @@ final class VxlanIds {
     return 0;
   }
 
-  /** Takes that number; false if another network has it. */
+  /** Allocates a specific id; false if it is in use. */
   boolean take(int id) {
     return taken.add(id);
   }

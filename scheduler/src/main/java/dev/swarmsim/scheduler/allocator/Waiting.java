@@ -8,15 +8,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Objects of one kind that are to be given something, in groups that need the same: once a member
- * was refused the others are not asked for, so that a thousand tasks without an address cost no
- * more than one.
+ * Queue of objects of one kind that await allocation, grouped by the resources they need. When one
+ * object fails, the rest of its group is skipped, so a thousand blocked tasks cost no more than
+ * one.
  */
 final class Waiting {
   private final SortedMap<String, SortedSet<String>> open = new TreeMap<>();
   private final SortedMap<String, SortedSet<String>> refused = new TreeMap<>();
 
-  /** Adds an object; one that was refused is tried again by itself. */
+  /** Queues an object. If it was blocked, it is retried without the rest of its group. */
   void add(String group, String id) {
     SortedSet<String> waiting = refused.getOrDefault(group, new TreeSet<>());
     if (waiting.remove(id) && waiting.isEmpty()) {
@@ -25,28 +25,28 @@ final class Waiting {
     open.computeIfAbsent(group, unused -> new TreeSet<>()).add(id);
   }
 
-  /** Whether anything is to be tried. */
+  /** Returns whether any object is ready for an attempt. */
   boolean any() {
     return !open.isEmpty();
   }
 
-  /** Whether anything was refused and waits. */
+  /** Returns whether any object is blocked until the next retry. */
   boolean anyRefused() {
     return !refused.isEmpty();
   }
 
-  /** Whether a group still has members without what they need. */
+  /** Returns whether the group still has unallocated objects. */
   boolean contains(String group) {
     return open.containsKey(group) || refused.containsKey(group);
   }
 
-  /** Everything is to be tried again. */
+  /** Requeues all blocked objects. */
   void retry() {
     refused.forEach((group, ids) -> move(group, ids, open));
     refused.clear();
   }
 
-  /** The tasks of a service are to be tried again. */
+  /** Requeues the blocked tasks of a service. */
   void retryService(String serviceId) {
     SortedMap<String, SortedSet<String>> groups = refused.subMap(serviceId + "/", serviceId + "0");
     groups.forEach((group, ids) -> move(group, ids, open));
@@ -54,9 +54,9 @@ final class Waiting {
   }
 
   /**
-   * Tries what is to be tried until the round is full.
+   * Processes queued objects until the batch is full.
    *
-   * @param attempt whether the object of that id is done with; if not, its group waits
+   * @param attempt allocates the object with the given id; false blocks its group
    */
   void each(Round round, Predicate<String> attempt) {
     for (String group : List.copyOf(open.keySet())) {
@@ -80,7 +80,7 @@ final class Waiting {
     }
   }
 
-  /** Hands the set itself over where it can: it may be large. */
+  /** Moves a group, reusing the set where possible because it may be large. */
   private static void move(
       String group, SortedSet<String> ids, SortedMap<String, SortedSet<String>> into) {
     SortedSet<String> there = into.putIfAbsent(group, ids);

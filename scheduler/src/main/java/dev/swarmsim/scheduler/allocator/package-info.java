@@ -1,13 +1,13 @@
 /**
- * Gives out what there is only once in a swarm: subnets, addresses, numbers of overlay networks and
- * published ports.
+ * Allocates resources that must be unique in a swarm: subnets, addresses, VXLAN ids and published
+ * ports.
  *
- * <p>Start at {@link dev.swarmsim.scheduler.allocator.Allocator}, one of the loops of a leader.
- * What it has given out stands in the objects themselves; its own books are rebuilt from them by
- * the next leader. {@link dev.swarmsim.scheduler.allocator.AllocationExplanation} says, from the
- * objects alone, what something that waits is waiting for.
+ * <p>Start at {@link dev.swarmsim.scheduler.allocator.Allocator}, one of the leader's control
+ * loops. Allocations are stored in the objects themselves, and each new leader rebuilds its
+ * in-memory state from them. {@link dev.swarmsim.scheduler.allocator.AllocationExplanation} derives
+ * from the same objects why an allocation is blocked.
  *
- * <p>Source: SwarmKit, {@code manager/allocator}, and libnetwork's {@code ipam}. Only IPv4
- * addresses are given out.
+ * <p>IPv6 addresses are not allocated. Source: SwarmKit, {@code manager/allocator}, and
+ * libnetwork's {@code ipam}.
  */
 package dev.swarmsim.scheduler.allocator;

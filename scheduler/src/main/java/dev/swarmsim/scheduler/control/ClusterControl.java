@@ -11,7 +11,7 @@ import dev.swarmsim.scheduler.store.StoreView;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Shows and changes the cluster (SwarmKit, {@code controlapi/cluster.go}). */
+/** Reads and updates the cluster object (SwarmKit, {@code controlapi/cluster.go}). */
 final class ClusterControl {
   private static final long SHORTEST_EXPIRY_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -21,19 +21,19 @@ final class ClusterControl {
     this.random = random;
   }
 
-  /** The cluster without what opens its managers. */
+  /** Returns the cluster without its unlock key. */
   ControlReply get(StoreView view) {
     return ControlReply.newBuilder().setCluster(stored(view).toBuilder().clearUnlockKey()).build();
   }
 
-  /** What opens locked managers; empty while they do not lock themselves. */
+  /** Returns the unlock key; empty if autolock is off. */
   ControlReply unlockKey(StoreView view) {
     return ControlReply.newBuilder()
         .setUnlockKey(ControlReply.UnlockKey.newBuilder().setKey(stored(view).getUnlockKey()))
         .build();
   }
 
-  /** Changes settings; draws anew what is to be rotated. */
+  /** Updates the settings and rotates tokens, unlock key and root certificate as requested. */
   Write update(UpdateCluster request) {
     checkSpec(request.getSpec());
     return new Write(
@@ -76,7 +76,7 @@ final class ClusterControl {
     }
   }
 
-  /** The digest stays: it names the swarm, which is the same. */
+  /** Returns a token with a new secret. The digest identifies the swarm and stays the same. */
   private String rotated(String token) {
     String digest =
         JoinToken.parse(token)
@@ -85,7 +85,7 @@ final class ClusterControl {
     return JoinToken.draw(digest, random).toString();
   }
 
-  /** There is a key exactly while managers lock themselves. */
+  /** Ensures that the cluster has an unlock key if and only if autolock is on. */
   private void lock(Cluster.Builder cluster, boolean rotate) {
     if (!cluster.getSpec().getAutoLockManagers()) {
       cluster.clearUnlockKey();

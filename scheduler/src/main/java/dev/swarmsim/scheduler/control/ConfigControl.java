@@ -14,8 +14,8 @@ import dev.swarmsim.scheduler.store.StoreView;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates, changes, removes and lists configs (SwarmKit, {@code controlapi/config.go}). They are
- * secrets that are not secret: listed with what they hold.
+ * Creates, updates, removes and lists configs (SwarmKit, {@code controlapi/config.go}). Unlike
+ * secrets, configs are listed with their data.
  */
 final class ConfigControl {
   private final RandomGenerator random;
@@ -24,7 +24,7 @@ final class ConfigControl {
     this.random = random;
   }
 
-  /** A config holds from 1 to 1,023,999 bytes, and for ever the same. */
+  /** Creates a config with 1 to 1,023,999 bytes of immutable data. */
   Write create(CreateConfig request) {
     var spec = request.getSpec();
     PayloadRules.checkName(spec.getAnnotations());
@@ -40,7 +40,7 @@ final class ConfigControl {
         view -> config(view, id));
   }
 
-  /** Only the labels may change; data that is not given is not meant to. */
+  /** Updates the labels, the only mutable part. Omitted data counts as unchanged. */
   Write update(UpdateConfig request) {
     String id = request.getId();
     ConfigSpec wanted = request.getSpec();
@@ -62,7 +62,7 @@ final class ConfigControl {
         view -> config(view, id));
   }
 
-  /** Refused while a service uses it. */
+  /** Removes a config. Fails while a service uses it. */
   Write remove(RemoveConfig request) {
     String id = request.getId();
     return new Write(

@@ -6,14 +6,17 @@ import dev.swarmsim.scheduler.model.Mount;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a container's mounts and health check must satisfy (SwarmKit, validateContainerSpec). */
+/** Validates a container's mounts and health check (SwarmKit, {@code validateContainerSpec}). */
 final class ContainerRules {
   private static final long SHORTEST_NANOS = 1_000_000L;
 
   private ContainerRules() {}
 
   /**
-   * @throws ControlException if two mounts have one target, or times of the check are too short
+   * Validates a container spec.
+   *
+   * @throws ControlException if two mounts share a target, or a health check setting is out of
+   *     range
    */
   static void check(ContainerSpec container) {
     Set<String> targets = new TreeSet<>();

@@ -14,9 +14,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The control operations, one class for each family (SwarmKit, {@code manager/controlapi}). Reads
- * are answered at once from the store as committed; writes when they are committed. A refusal bears
- * the code and the words a Docker client sees.
+ * Routes control requests to one handler class per object kind (SwarmKit, {@code
+ * manager/controlapi}). Errors have the code and message that a Docker client sees.
+ *
+ * <p>A write returns once it is committed, so writes are linearizable. Reads are not: as in
+ * SwarmKit, they return immediately from the local store, which is stale on a leader that has lost
+ * its quorum without noticing yet.
  */
 public final class ControlApi implements RequestDesk {
   private final Transactor transactor;
@@ -30,10 +33,10 @@ public final class ControlApi implements RequestDesk {
   private final ExplainControl explanations = new ExplainControl();
 
   /**
-   * Makes the desk for one term of office.
+   * Creates the handler for one leader term.
    *
-   * @param members the Raft group, for node listings and the checks of demotions
-   * @param random chance for ids and tokens
+   * @param members the Raft group, for node listings and demotion checks
+   * @param random the random stream for ids and tokens
    */
   public ControlApi(Transactor transactor, MemberList members, RandomGenerator random) {
     this.transactor = transactor;
@@ -101,7 +104,7 @@ public final class ControlApi implements RequestDesk {
     };
   }
 
-  /** A refusal goes to the client; any other exception is a mistake of ours and is shown as one. */
+  /** Converts a rejection to a client error. Any other exception is a bug and is rethrown. */
   private static ControlError refusal(RuntimeException cause) {
     return switch (cause) {
       case ControlException refused -> refused.toError();

@@ -3,7 +3,7 @@ package dev.swarmsim.scheduler.control;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.store.StoreException;
 
-/** A request that is refused, with the code and the words that the client gets. */
+/** Rejection of a request, with the error code and message for the client. */
 final class ControlException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -26,13 +26,13 @@ final class ControlException extends RuntimeException {
     return new ControlException(ControlError.Code.NOT_FOUND, message);
   }
 
-  /** What the store refused, as the client is to see it; the words are the store's. */
+  /** Converts a store error to a client error with the same message. */
   static ControlException of(StoreException refusal) {
     var code =
         switch (refusal.reason()) {
           case EXISTS, NAME_CONFLICT -> ControlError.Code.ALREADY_EXISTS;
           case NOT_FOUND -> ControlError.Code.NOT_FOUND;
-          // Docker wraps it in no status of its own, so that it arrives as unknown.
+          // Docker sets no gRPC status for this error, so clients see it as unknown.
           case OUT_OF_SEQUENCE -> ControlError.Code.UNKNOWN;
         };
     return new ControlException(code, refusal.getMessage());

@@ -13,12 +13,12 @@ import dev.swarmsim.scheduler.placement.PlacementExplanation.BranchShare;
 import dev.swarmsim.scheduler.placement.Rank;
 import dev.swarmsim.scheduler.store.ObjectKind;
 
-/** Answers why a task is where it is, or why it is nowhere. Docker has no such operation. */
+/** Explains why a task is on its node, or why it has none. Docker has no such operation. */
 final class ExplainControl {
 
   /**
-   * Looks at the store in a transaction that writes nothing: it knows the time, and sees all that
-   * was submitted before.
+   * Explains a task. Runs as a read-only transaction, which provides the time and sees all writes
+   * submitted earlier.
    */
   Write task(ExplainTask request) {
     var reply = ControlReply.newBuilder();

@@ -16,7 +16,7 @@ final class ImageReference {
   private static final Pattern DIGEST =
       Pattern.compile("[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9A-Fa-f]{32,}");
 
-  /** Such names are ids of images, and may not name a repository. */
+  /** Matches an image id, which is not allowed as a repository name. */
   private static final Pattern BARE_ID = Pattern.compile("[a-f0-9]{64}");
 
   private ImageReference() {}

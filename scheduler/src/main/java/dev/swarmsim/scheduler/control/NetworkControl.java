@@ -24,7 +24,7 @@ final class NetworkControl {
     this.random = random;
   }
 
-  /** A new network has no subnet yet: the allocator cuts it. */
+  /** Creates a network. The allocator assigns its subnet later. */
   Write create(CreateNetwork request) {
     NetworkSpecRules.check(request.getSpec());
     String id = Ids.next(random);
@@ -51,7 +51,7 @@ final class NetworkControl {
             });
   }
 
-  /** A network goes only when no service names it and no task lives on it. */
+  /** Removes a network. Fails while a service references it or an active task is attached. */
   Write remove(RemoveNetwork request) {
     String id = request.getId();
     return new Write(
@@ -111,7 +111,7 @@ final class NetworkControl {
             .anyMatch(attachment -> attachment.getNetwork().getId().equals(networkId));
   }
 
-  /** All of them, the predefined ones included: the Engine knows not to show those. */
+  /** Lists all networks, including the predefined ones, which the Engine filters out. */
   ControlReply list(StoreView view) {
     return ControlReply.newBuilder()
         .setNetworks(

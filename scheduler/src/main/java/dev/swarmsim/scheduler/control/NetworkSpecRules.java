@@ -7,7 +7,7 @@ import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import java.util.Optional;
 
-/** What a network spec must satisfy by itself, in the order in which SwarmKit looks. */
+/** Validates a network spec in isolation, in the same order as SwarmKit. */
 final class NetworkSpecRules {
   private NetworkSpecRules() {}
 

@@ -14,7 +14,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.scheduler.store.Transaction;
 
-/** Lists, changes and removes nodes (SwarmKit, {@code controlapi/node.go}). */
+/** Lists, updates and removes nodes (SwarmKit, {@code controlapi/node.go}). */
 final class NodeControl {
   private final MemberList members;
 
@@ -46,7 +46,7 @@ final class NodeControl {
         view -> ControlReply.newBuilder().setNode(withManagerStatus(stored(view, id))).build());
   }
 
-  /** Forgets a node; what it had not finished becomes orphaned. */
+  /** Removes a node and marks its unfinished tasks as orphaned. */
   Write remove(RemoveNode request) {
     String id = request.getId();
     return new Write(

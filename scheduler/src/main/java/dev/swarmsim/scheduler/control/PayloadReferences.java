@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a service's references to secrets and configs must satisfy: by themselves, and against what
- * is stored (SwarmKit, {@code controlapi/service.go}).
+ * Validates a service's secret and config references, in isolation and against the store (SwarmKit,
+ * {@code controlapi/service.go}).
  */
 final class PayloadReferences {
   private PayloadReferences() {}
 
-  /** Each names its object and a file, and no two the same file. */
+  /** Checks that each reference names an object and a unique target file. */
   static void check(ContainerSpec container) {
     var files = new TreeMap<String, String>();
     for (SecretReference reference : container.getSecretsList()) {
@@ -37,7 +37,7 @@ final class PayloadReferences {
     }
   }
 
-  /** Each is there, under the name by which it is referred to. */
+  /** Checks that each referenced object exists under the given name. */
   static void requireStored(StoreView view, ServiceSpec spec) {
     var container = spec.getTask().getContainer();
     var missing = new ArrayList<String>();

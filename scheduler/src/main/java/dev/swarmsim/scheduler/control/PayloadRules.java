@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What secrets and configs have in common: something to be carried to containers, which has a name
- * and never changes (SwarmKit, {@code controlapi/common.go}, {@code api/validation}).
+ * Validation shared by secrets and configs. Both are payloads: named, immutable data that is
+ * delivered to containers (SwarmKit, {@code controlapi/common.go}, {@code api/validation}).
  *
- * @param noun what it is called in refusals
- * @param tooLargeBytes the first size that is too large
+ * @param noun the name of the kind in error messages
+ * @param tooLargeBytes the size limit, exclusive
  */
 record PayloadRules(String noun, int tooLargeBytes) {
   static final PayloadRules SECRET = new PayloadRules("secret", 500 * 1024);

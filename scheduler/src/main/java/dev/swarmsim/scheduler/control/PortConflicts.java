@@ -11,19 +11,19 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Published ports of different services. An ingress port belongs to one service in the whole swarm
- * and shares its number with no host-mode port; host-mode ports may coincide, the scheduler keeps
- * them on different nodes. The same number on another protocol is another port.
+ * Detects port conflicts between services. An ingress port belongs to one service in the swarm and
+ * also conflicts with host-mode ports. Services may share a host-mode port, because the scheduler
+ * puts their tasks on different nodes. Ports of different protocols never conflict.
  */
 final class PortConflicts {
   private PortConflicts() {}
 
-  /** What makes two published ports the same. */
+  /** Returns the identity of a published port: number and protocol. */
   static String key(PortConfig port) {
     return port.getPublishedPort() + "/" + port.getProtocol();
   }
 
-  /** Refuses a spec whose ports another service has, as asked for or as allocated. */
+  /** Rejects a spec with a port that another service has requested or been allocated. */
   static void check(StoreView view, ServiceSpec spec, String ownId) {
     List<PortConfig> wanted =
         spec.getEndpoint().getPortsList().stream()

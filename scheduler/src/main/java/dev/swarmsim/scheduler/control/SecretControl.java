@@ -15,8 +15,8 @@ import dev.swarmsim.scheduler.store.StoreView;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates, changes, removes and lists secrets (SwarmKit, {@code controlapi/secret.go}). What a
- * secret holds never leaves the managers again, except to nodes whose tasks use it.
+ * Creates, updates, removes and lists secrets (SwarmKit, {@code controlapi/secret.go}). Managers
+ * send a secret's data only to nodes whose tasks use it.
  */
 final class SecretControl {
   private final RandomGenerator random;
@@ -25,7 +25,7 @@ final class SecretControl {
     this.random = random;
   }
 
-  /** A secret holds from 1 to 511,999 bytes, and for ever the same. There are no driver plugins. */
+  /** Creates a secret with 1 to 511,999 bytes of immutable data. No driver plugins exist. */
   Write create(CreateSecret request) {
     var spec = request.getSpec();
     PayloadRules.checkName(spec.getAnnotations());
@@ -48,7 +48,7 @@ final class SecretControl {
         view -> secret(view, id));
   }
 
-  /** Only the labels may change; data that is not given is not meant to. */
+  /** Updates the labels, the only mutable part. Omitted data counts as unchanged. */
   Write update(UpdateSecret request) {
     String id = request.getId();
     SecretSpec wanted = request.getSpec();
@@ -70,7 +70,7 @@ final class SecretControl {
         view -> secret(view, id));
   }
 
-  /** Refused while a service uses it. */
+  /** Removes a secret. Fails while a service uses it. */
   Write remove(RemoveSecret request) {
     String id = request.getId();
     return new Write(

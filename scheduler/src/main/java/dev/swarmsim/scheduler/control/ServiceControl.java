@@ -20,7 +20,7 @@ import dev.swarmsim.scheduler.store.Transaction;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Creates, changes, removes and lists services (SwarmKit, {@code controlapi/service.go}). */
+/** Creates, updates, removes and lists services (SwarmKit, {@code controlapi/service.go}). */
 final class ServiceControl {
   private final RandomGenerator random;
 
@@ -29,8 +29,8 @@ final class ServiceControl {
   }
 
   /**
-   * A new service has spec version 0; it gets another with its first update. A job is in its
-   * iteration 0, and in the next one with each update and rollback, whether it differs or not.
+   * Creates a service with spec version 0, which changes on the first update. A job starts at
+   * iteration 0; every update or rollback increments it, even if the spec is unchanged.
    */
   Write create(CreateService request) {
     ServiceSpecRules.check(request.getSpec());
@@ -52,8 +52,8 @@ final class ServiceControl {
   }
 
   /**
-   * Gives a service another spec; or, as a rollback, swaps it with the one before, so that two
-   * rollbacks are none.
+   * Replaces a service's spec. A rollback swaps the current and previous specs, so two rollbacks
+   * cancel out.
    */
   Write update(UpdateService request) {
     if (!request.getRollback()) {
@@ -74,7 +74,7 @@ final class ServiceControl {
         view -> service(view, id));
   }
 
-  /** The service is gone at once; its tasks are stopped by the orchestrator. */
+  /** Deletes the service immediately. The orchestrator then stops its tasks. */
   Write remove(RemoveService request) {
     return new Write(
         "remove service " + request.getId(),
@@ -132,7 +132,7 @@ final class ServiceControl {
                 .setMessage("manually requested rollback"));
   }
 
-  /** Every write of a job has it run once more. */
+  /** Starts the next iteration of a job; every write reruns it. */
   private static void runAgain(Service.Builder service, long nowNanos) {
     if (service.hasJobStatus()) {
       service
@@ -142,14 +142,14 @@ final class ServiceControl {
     }
   }
 
-  /** With the version the client read: the store refuses it if it is an old one. */
+  /** Sets the version that the client read, so that the store rejects a stale update. */
   private static Service presenting(Service.Builder service, long version) {
     return service.setMeta(Meta.newBuilder(service.getMeta()).setVersion(version)).build();
   }
 
   /**
-   * What {@code docker service ls} shows. Running are those observed to run, whatever is desired of
-   * them and whatever their node: so it can be more than desired while a node is down.
+   * Returns the task counts for {@code docker service ls}. The running count uses only the observed
+   * state, so it can exceed the desired count while a node is down.
    */
   private static ControlReply.ServiceCount count(StoreView view, Service service) {
     var tasks =
@@ -172,7 +172,7 @@ final class ServiceControl {
         .build();
   }
 
-  /** Jobs count the tasks of this iteration only. */
+  /** Returns whether the task counts. For jobs, only the current iteration does. */
   private static boolean isCurrent(Service service, Task task) {
     return !service.hasJobStatus()
         || task.getJobIteration() == service.getJobStatus().getIteration();

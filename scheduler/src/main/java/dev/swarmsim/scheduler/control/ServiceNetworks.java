@@ -7,15 +7,15 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 
-/** The networks that a service names, when it is written. */
+/** Resolves the network references of a service on create and update. */
 final class ServiceNetworks {
   private ServiceNetworks() {}
 
   /**
-   * Puts the id of each network in place of its name.
+   * Replaces network names with ids.
    *
-   * @throws ControlException if there is no such network, it is the ingress network, or a port is
-   *     published in ingress mode and there is none
+   * @throws ControlException if a network is unknown or is the ingress network, or if an ingress
+   *     port is published without an ingress network
    */
   static ServiceSpec resolve(StoreView view, ServiceSpec spec) {
     if (Networks.needsIngress(spec) && view.ingress().isEmpty()) {

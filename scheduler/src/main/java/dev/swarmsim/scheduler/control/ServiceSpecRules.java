@@ -7,7 +7,7 @@ import dev.swarmsim.scheduler.model.UpdateConfig;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** What a service spec must satisfy by itself, in the order in which SwarmKit looks. */
+/** Validates a service spec in isolation, in the same order as SwarmKit. */
 final class ServiceSpecRules {
   private static final Pattern DNS_LABEL = Pattern.compile("[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*");
   private static final int MAX_NAME_CHARACTERS = 63;
@@ -31,7 +31,7 @@ final class ServiceSpecRules {
     checkEndpoint(spec.getEndpoint());
   }
 
-  /** What names of services and networks must be like. */
+  /** Validates the name of a service or network. */
   static void checkName(String name) {
     if (name.isEmpty()) {
       throw ControlException.invalid("meta: name must be provided");
@@ -64,7 +64,7 @@ final class ServiceSpecRules {
     }
   }
 
-  /** Whether its tasks are to complete rather than to go on running. */
+  /** Returns whether the service is a job, whose tasks run to completion. */
   static boolean isJob(ServiceSpec spec) {
     return spec.hasReplicatedJob() || spec.hasGlobalJob();
   }
@@ -99,7 +99,7 @@ final class ServiceSpecRules {
       }
     }
     for (PortConfig port : endpoint.getPortsList()) {
-      // Port 0 is still to be chosen, and is in nobody's way.
+      // Port 0 is assigned dynamically and cannot conflict.
       if (port.getPublishedPort() != 0 && !published.add(PortConflicts.key(port))) {
         throw ControlException.invalid("EndpointSpec: duplicate published ports provided");
       }

@@ -13,7 +13,7 @@ final class TaskControl {
         .build();
   }
 
-  /** The task is deleted at once, whatever it does; its orchestrator may replace it. */
+  /** Deletes a task immediately, in any state. Its orchestrator may replace it. */
   Write remove(RemoveTask request) {
     return new Write(
         "remove task " + request.getId(),

@@ -10,7 +10,7 @@ import dev.swarmsim.scheduler.placement.ConstraintException;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** What the task part of a service spec must satisfy by itself. */
+/** Validates the task template of a service spec in isolation. */
 final class TaskSpecRules {
   private static final long MIN_NANO_CPUS = 1_000_000;
   private static final long MIN_MEMORY_BYTES = 4L * 1024 * 1024;
@@ -50,7 +50,7 @@ final class TaskSpecRules {
     }
   }
 
-  /** In Docker these refusals have no code of their own and arrive as unknown. */
+  /** Validates constraints. As in Docker, these errors have the code "unknown". */
   private static void checkConstraints(List<String> constraints) {
     try {
       var unused = Constraint.parse(constraints);
@@ -74,7 +74,7 @@ final class TaskSpecRules {
     PayloadReferences.check(container);
   }
 
-  /** As Go prints a float with %g: plain down to 0.0001, with an exponent below. */
+  /** Formats like Go's %g: plain down to 0.0001, with an exponent below that. */
   private static String cpus(long nanoCpus) {
     BigDecimal value = BigDecimal.valueOf(nanoCpus, 9).stripTrailingZeros();
     int exponent = value.precision() - value.scale() - 1;

@@ -7,14 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A request that changes something.
+ * Control request that runs as a transaction.
  *
- * @param name what it does, for people
- * @param body writes, or refuses with a {@link ControlException}
- * @param reply makes the answer from the store once the change is committed
+ * @param name a human-readable description
+ * @param body writes the changes, or throws {@link ControlException}
+ * @param reply builds the reply from the store once the change is committed
  */
 record Write(String name, Consumer<Transaction> body, Function<StoreView, ControlReply> reply) {
-  /** The answer of requests that have nothing to show. */
+  /** Reply for requests that return no data. */
   static final ControlReply DONE =
       ControlReply.newBuilder().setDone(ControlReply.Done.getDefaultInstance()).build();
 }

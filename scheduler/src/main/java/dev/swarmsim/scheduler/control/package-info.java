@@ -1,9 +1,10 @@
 /**
- * The control operations, with Docker's own errors.
+ * The control API: validates and executes operations on swarm objects, with Docker's error codes
+ * and messages.
  *
- * <p>Start at {@link dev.swarmsim.scheduler.control.ControlApi}; each family of operations is one
- * class, each set of rules another. Specs are kept as the client sent them: what holds where they
- * are silent is in {@link dev.swarmsim.scheduler.Defaults}. Source: SwarmKit, {@code
- * manager/controlapi}; the texts are those a real swarm answers.
+ * <p>Start at {@link dev.swarmsim.scheduler.control.ControlApi}. Each object kind has a {@code
+ * Control} class, and the {@code Rules} classes validate specs. Specs are stored as the client sent
+ * them; {@link dev.swarmsim.scheduler.Defaults} supplies the unset values. This package handles no
+ * HTTP or JSON. Source: SwarmKit, {@code manager/controlapi}, and the responses of a real swarm.
  */
 package dev.swarmsim.scheduler.control;

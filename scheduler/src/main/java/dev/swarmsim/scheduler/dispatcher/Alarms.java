@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Times set for nodes, at most one each; equal times ring in the order of node ids. */
+/** Timers keyed by node, at most one each. Timers with the same deadline fire in id order. */
 final class Alarms {
   private final TreeMap<String, Long> byNode = new TreeMap<>();
   private final TreeSet<Alarm> inOrder = new TreeSet<>();
@@ -19,20 +19,20 @@ final class Alarms {
     }
   }
 
-  /** Sets the node's time, instead of the one it had. */
+  /** Sets or replaces the node's timer. */
   void set(String nodeId, long atNanos) {
     cancel(nodeId);
     byNode.put(nodeId, atNanos);
     inOrder.add(new Alarm(atNanos, nodeId));
   }
 
-  /** Forgets the node's time, if it has one. */
+  /** Cancels the node's timer, if any. */
   void cancel(String nodeId) {
     Optional.ofNullable(byNode.remove(nodeId))
         .ifPresent(atNanos -> inOrder.remove(new Alarm(atNanos, nodeId)));
   }
 
-  /** Takes out the nodes whose time has come. */
+  /** Removes the expired timers and returns their node ids. */
   List<String> due(long nowNanos) {
     var due = new ArrayList<String>();
     while (!inOrder.isEmpty() && inOrder.first().atNanos() <= nowNanos) {
@@ -43,7 +43,7 @@ final class Alarms {
     return due;
   }
 
-  /** The first time set; {@link Long#MAX_VALUE} if there is none. */
+  /** Returns the earliest deadline; {@link Long#MAX_VALUE} if there is none. */
   long next() {
     return inOrder.isEmpty() ? Long.MAX_VALUE : inOrder.first().atNanos();
   }

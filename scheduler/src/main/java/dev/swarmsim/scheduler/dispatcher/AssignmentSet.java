@@ -16,14 +16,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The tasks that one session's agent was told to have, and what of that changed since. Only tasks
- * that are assigned or further count; a task is sent again when anything but its status changes,
- * and also while it is only assigned, for that status is the scheduler's and not the agent's. With
- * the tasks go the secrets and configs that those of them use which have not ended (SwarmKit,
- * {@code manager/dispatcher/assignments.go}).
+ * Tracks the assignments sent in one agent session, and the changes not yet sent (SwarmKit, {@code
+ * manager/dispatcher/assignments.go}).
+ *
+ * <p>It covers tasks in the state "assigned" or later, plus the secrets and configs of those that
+ * have not ended. A status change alone does not resend a task, except in the state "assigned",
+ * which the scheduler sets rather than the agent.
  */
 final class AssignmentSet {
-  /** So many changes are sent without waiting for more. */
+  /** Number of changes that triggers an immediate send. */
   static final int MAX_CHANGES = 100;
 
   private final String sessionId;
@@ -39,7 +40,7 @@ final class AssignmentSet {
     this.configs = new PayloadSet<>(ObjectKind.CONFIG, view);
   }
 
-  /** Begins again from these tasks: the message that says so. */
+  /** Resets the set to these tasks and returns a complete assignments message. */
   Assignments complete(List<Task> tasks) {
     known.clear();
     changes.clear();
@@ -55,9 +56,9 @@ final class AssignmentSet {
   }
 
   /**
-   * A task of this node was created or changed.
+   * Records a created or updated task.
    *
-   * @return whether the agent is to hear of it
+   * @return whether the agent must be notified
    */
   boolean put(Task task) {
     if (!counts(task)) {
@@ -74,9 +75,9 @@ final class AssignmentSet {
   }
 
   /**
-   * A task of this node was deleted.
+   * Records a deleted task.
    *
-   * @return whether the agent is to hear of it
+   * @return whether the agent must be notified
    */
   boolean remove(String taskId) {
     Task before = known.remove(taskId);
@@ -88,12 +89,12 @@ final class AssignmentSet {
     return true;
   }
 
-  /** Whether so much has changed that it is not to wait any longer. */
+  /** Returns whether enough changes are pending to send them immediately. */
   boolean isFull() {
     return changeCount() >= MAX_CHANGES;
   }
 
-  /** The message that tells of the changes since the last; empty if there are none. */
+  /** Returns an incremental message with the pending changes; empty if there are none. */
   Optional<Assignments> increment() {
     if (changeCount() == 0) {
       return Optional.empty();
@@ -106,7 +107,7 @@ final class AssignmentSet {
     return Optional.of(message.build());
   }
 
-  /** The number of the last message. */
+  /** Returns the sequence number of the last message. */
   long sequence() {
     return sequence;
   }

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Speaks with the agents of all nodes while its manager leads: opens sessions, hears heartbeats,
- * hands out tasks and writes down what became of them. A dropped connection means nothing to it;
- * only silence does.
+ * The leader's endpoint for agents: opens sessions, receives heartbeats, sends assignments and
+ * stores task status. It detects failures only by missed heartbeats, not by dropped connections.
  *
- * <p>It is one of the leader's loops. What agents send is given to {@link #sessionRequested},
- * {@link #heartbeat}, {@link #taskStatus} and {@link #acknowledged}; after these, and after
- * everything else that reaches the leader, the host takes what is to be sent from {@link #drain}.
+ * <p>It is one of the leader's control loops. The host passes agent messages to {@link
+ * #sessionRequested}, {@link #heartbeat}, {@link #taskStatus} and {@link #acknowledged}. After each
+ * of these calls, and after any other input to the leader, it collects outgoing messages with
+ * {@link #drain}.
  *
- * <p>A session is answered once it is written down, as in SwarmKit. Unlike there, so are reports of
- * task states: an agent repeats what no quorum has agreed on. And a message of assignments that two
- * heartbeats find unacknowledged is made good by the complete set; SwarmKit's stream would break.
+ * <p>As in SwarmKit, a session is confirmed only after the registration is committed. Unlike in
+ * SwarmKit, the same holds for status reports, so an agent resends any that were not committed.
+ * Also, if assignments stay unacknowledged for two heartbeats, the complete set is resent, where
+ * SwarmKit's stream would break.
  *
- * <p>No node ever becomes «disconnected»: SwarmKit writes that while a dispatcher stops, and it
- * stops only when its manager no longer leads, so that the write is lost. No recorded swarm shows
- * it either.
+ * <p>Nodes never become "disconnected". SwarmKit writes that state when a dispatcher stops, which
+ * happens only after leadership is lost, so the write fails. No recorded swarm shows it either.
  */
 public final class Dispatcher implements ControlLoop {
   private final Outbox outbox = new Outbox();
@@ -37,10 +37,10 @@ public final class Dispatcher implements ControlLoop {
   private final Sessions sessions;
 
   /**
-   * Makes the dispatcher of one term of office.
+   * Creates the dispatcher for one leader term.
    *
-   * @param leaderNodeId this manager's node, stamped on what is written
-   * @param members the managers that agents may turn to
+   * @param leaderNodeId this manager's node id, recorded in each task status
+   * @param members the managers that agents may connect to
    * @param random draws session ids and heartbeat periods
    */
   public Dispatcher(
@@ -53,12 +53,12 @@ public final class Dispatcher implements ControlLoop {
         new Sessions(members, transactor, random, batch, liveness, outbox, tasks::opened);
   }
 
-  /** The ids of the nodes whose agents are in session, in order. */
+  /** Returns the sorted ids of the nodes with an open session. */
   public List<String> nodesInSession() {
     return sessions.nodes();
   }
 
-  /** What is to be done since the last call, in order. */
+  /** Returns and clears the pending effects, in order. */
   public List<DispatcherEffect> drain() {
     return outbox.drain();
   }
@@ -89,7 +89,7 @@ public final class Dispatcher implements ControlLoop {
     }
   }
 
-  /** The Raft group may have changed; all agents are told if it has. */
+  /** Notifies all agents if the list of managers changed. */
   public void managersChanged() {
     sessions.newsChanged();
   }
@@ -110,16 +110,16 @@ public final class Dispatcher implements ControlLoop {
   }
 
   /**
-   * An agent asks for a session. If it may have one, its node becomes ready with the next batch,
-   * within 100 ms; then it is answered and told all its tasks.
+   * Handles a session request. If it is accepted, the next batch marks the node ready, within 100
+   * ms; the agent then receives the reply and all its tasks.
    *
-   * @param from where the agent is reached; kept as the node's address
+   * @param from the agent's address, stored as the node's address
    */
   public void sessionRequested(long nowNanos, String from, SessionRequest request) {
     sessions.requested(nowNanos, from, request);
   }
 
-  /** An agent says that it is there; it is told when to say so again. */
+  /** Handles a heartbeat and replies with the period until the next one. */
   public void heartbeat(long nowNanos, String from, HeartbeatRequest request) {
     boolean inSession = sessions.heartbeat(nowNanos, from, request);
     if (inSession) {
@@ -129,15 +129,15 @@ public final class Dispatcher implements ControlLoop {
   }
 
   /**
-   * An agent reports what became of tasks. Tasks that are not its node's spoil the whole report.
-   * Answered when it is written, within 100 ms and what the quorum takes.
+   * Handles a task status report. The whole report is rejected if it includes another node's task.
+   * The reply follows the commit, within 100 ms plus the replication time.
    */
   public void taskStatus(long nowNanos, String from, TaskStatusRequest request) {
     tasks.reported(
         nowNanos, from, request, sessions.invalid(request.getNodeId(), request.getSessionId()));
   }
 
-  /** An agent has taken a message of assignments in. */
+  /** Handles an agent's acknowledgement of an assignments message. */
   public void acknowledged(long nowNanos, AssignmentsAck ack) {
     sessions.open(ack.getNodeId()).ifPresent(session -> TaskDesk.acknowledged(session, ack));
   }

@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws how long until a node's next heartbeat: evenly from the cluster's period ± 0.5 s, so that
- * nodes that came together do not beat together. A change of the cluster's spec acts on the next
- * draw. Unlike SwarmKit's, a draw is never below 1 ms, however short the period.
+ * Picks the time until a node's next heartbeat, uniformly from the cluster's period ± 0.5 s. The
+ * jitter keeps nodes that joined together from sending in lockstep. A change to the cluster spec
+ * applies from the next heartbeat. Unlike in SwarmKit, the result is at least 1 ms.
  */
 final class HeartbeatPeriods {
-  /** How far a draw may lie from the period. */
+  /** Maximum jitter in either direction. */
   static final long EPSILON_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final long SHORTEST_NANOS = TimeUnit.MILLISECONDS.toNanos(1);

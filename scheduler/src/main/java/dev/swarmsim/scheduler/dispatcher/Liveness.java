@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which nodes are alive: three drawn periods without a heartbeat make a node down, six
- * after a change of leader; a day later its tasks are given up.
+ * Failure detector for nodes. A silent node is marked down after three heartbeat periods, or six
+ * after a leader change. Its tasks are marked orphaned 24 hours later.
  */
 final class Liveness {
   private static final int GRACE_FACTOR = 3;
@@ -37,7 +37,7 @@ final class Liveness {
     this.periods = periods;
   }
 
-  /** A leader has just begun: whom it has not heard from is unknown, unless known to be down. */
+  /** Marks all nodes that are not down as unknown, at the start of a leader term. */
   void start(long nowNanos) {
     for (Node node : transactor.view().all(ObjectKind.NODE)) {
       String nodeId = node.getId();
@@ -52,9 +52,9 @@ final class Liveness {
   }
 
   /**
-   * The node was heard from.
+   * Resets the node's heartbeat timeout.
    *
-   * @return when the next heartbeat is wanted, from now
+   * @return the time until the next heartbeat is due, in nanoseconds
    */
   long heard(long nowNanos, String nodeId) {
     long period = periods.draw();
@@ -64,7 +64,7 @@ final class Liveness {
     return period;
   }
 
-  /** The node is gone from the swarm. */
+  /** Stops tracking a node that was removed from the swarm. */
   void forget(String nodeId) {
     unknown.remove(nodeId);
     expiries.cancel(nodeId);
@@ -76,9 +76,9 @@ final class Liveness {
   }
 
   /**
-   * Marks nodes down whose time is over, and gives up what was on those long down.
+   * Marks timed-out nodes as down, and orphans the tasks of nodes that have been down for a day.
    *
-   * @return the nodes that are down from now on
+   * @return the nodes newly marked down
    */
   List<String> wake(long nowNanos) {
     var silent = expiries.due(nowNanos);

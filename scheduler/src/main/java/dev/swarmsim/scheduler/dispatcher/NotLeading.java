@@ -8,8 +8,8 @@ import dev.swarmsim.scheduler.model.SwarmMessage.TaskStatusReply;
 import java.util.Optional;
 
 /**
- * What a manager that does not lead tells agents. SwarmKit's followers pass an agent's calls on to
- * the leader; here they name the leader, and the agent goes there itself.
+ * Replies to agents from a manager that is not the leader. SwarmKit's followers proxy an agent's
+ * calls to the leader; here they redirect the agent instead.
  */
 public final class NotLeading {
   private static final ControlError ERROR =
@@ -21,10 +21,10 @@ public final class NotLeading {
   private NotLeading() {}
 
   /**
-   * The answer to an agent's message.
+   * Returns the error reply to an agent's message.
    *
-   * @param leaderAddress where the leader is, if that is known
-   * @return empty if the message wants no answer from a dispatcher
+   * @param leaderAddress the leader's address, if known
+   * @return empty if the message needs no reply from a dispatcher
    */
   public static Optional<SwarmMessage> answer(
       SwarmMessage message, Optional<String> leaderAddress) {

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.SwarmMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the dispatcher wants sent, in order. */
+/** Queue of the dispatcher's outgoing messages. */
 final class Outbox {
   private final List<DispatcherEffect> effects = new ArrayList<>();
 
@@ -12,7 +12,7 @@ final class Outbox {
     effects.add(new DispatcherEffect.ToNode(nodeId, address, message.build()));
   }
 
-  /** All since the last call. */
+  /** Returns and clears the pending effects, in order. */
   List<DispatcherEffect> drain() {
     var drained = List.copyOf(effects);
     effects.clear();

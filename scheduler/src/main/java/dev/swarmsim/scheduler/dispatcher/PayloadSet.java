@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Which secrets, or which configs, the tasks of one session use. Each is sent with its first user
- * and taken back with its last.
+ * Tracks which tasks of one agent session use each secret or config. A payload is sent with the
+ * first task that uses it and removed with the last.
  *
  * @param <T> {@code Secret} or {@code Config}
  */
@@ -18,7 +18,7 @@ final class PayloadSet<T> {
   private final StoreView view;
   private final TreeMap<String, TreeSet<String>> users = new TreeMap<>();
 
-  /** Whether the agent is to have it from now on; empty for those of which nothing is new. */
+  /** Pending changes by id: true to send the payload, false to remove it. */
   private final TreeMap<String, Boolean> changes = new TreeMap<>();
 
   PayloadSet(ObjectKind<T> kind, StoreView view) {
@@ -26,7 +26,7 @@ final class PayloadSet<T> {
     this.view = view;
   }
 
-  /** A task needs it. */
+  /** Records that a task uses the payload. */
   void use(String taskId, String id) {
     var known = users.computeIfAbsent(id, unused -> new TreeSet<>());
     if (known.isEmpty()) {
@@ -36,9 +36,9 @@ final class PayloadSet<T> {
   }
 
   /**
-   * A task needs it no more.
+   * Records that a task no longer uses the payload.
    *
-   * @return whether nobody does
+   * @return whether it was the last user
    */
   boolean release(String taskId, String id) {
     var known = Optional.ofNullable(users.get(id));
@@ -54,13 +54,13 @@ final class PayloadSet<T> {
     return changes.size();
   }
 
-  /** Begins again with nothing. */
+  /** Clears all users and pending changes. */
   void clear() {
     users.clear();
     changes.clear();
   }
 
-  /** Says what is new since the last call. One that is gone from the store is not sent. */
+  /** Emits and clears the pending changes. Payloads no longer in the store are not sent. */
   void drain(Consumer<T> update, Consumer<String> remove) {
     changes.forEach(
         (id, wanted) -> {

@@ -3,7 +3,7 @@ package dev.swarmsim.scheduler.dispatcher;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlError.Code;
 
-/** What a dispatcher says when it refuses, in SwarmKit's words. */
+/** Errors that the dispatcher returns to agents, with SwarmKit's messages. */
 final class Refusal {
   private Refusal() {}
 

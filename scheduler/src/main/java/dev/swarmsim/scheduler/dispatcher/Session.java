@@ -12,7 +12,7 @@ import dev.swarmsim.scheduler.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
-/** What a dispatcher knows of one node's session: whom it speaks to, and what it has told. */
+/** Dispatcher-side state of one agent's session: its address and the data last sent to it. */
 final class Session {
   private final String id;
   private final AssignmentSet assignments;
@@ -22,14 +22,14 @@ final class Session {
   private News told = News.NONE;
   private long acknowledged;
 
-  /** The message that the last heartbeat found unacknowledged; 0 for none. */
+  /** Sequence number that was unacknowledged at the last heartbeat; 0 for none. */
   private long overdue;
 
   /**
-   * What all agents are told.
+   * Cluster-wide data sent to every agent.
    *
-   * @param managers whom they may turn to
-   * @param rootDigest which root their certificates are to come from
+   * @param managers the managers that agents may connect to
+   * @param rootDigest the root that must issue their certificates
    */
   record News(List<Peer> managers, String rootDigest) {
     static final News NONE = new News(List.of(), "");
@@ -53,7 +53,7 @@ final class Session {
     return address;
   }
 
-  /** Whether the agent has been told of it; before that it is only being written down. */
+  /** Returns whether the registration is committed and the reply was sent to the agent. */
   boolean isOpen() {
     return open;
   }
@@ -78,7 +78,7 @@ final class Session {
         .build();
   }
 
-  /** Tells of the node's object and the news, if the agent was told otherwise before. */
+  /** Returns an update if the node or cluster data differs from what was last sent. */
   Optional<SessionUpdate> tell(Node node, News news) {
     var seen = forAgent(node);
     if (!open || (seen.equals(toldNode) && news.equals(told))) {
@@ -100,11 +100,11 @@ final class Session {
   }
 
   /**
-   * To be called at each heartbeat. A message that two heartbeats in a row find unacknowledged is
-   * taken for lost.
+   * Detects lost assignments; call it on every heartbeat. A message counts as lost if it is
+   * unacknowledged at two consecutive heartbeats.
    *
    * @param tasks the node's tasks
-   * @return the complete set, if the agent needs it once more
+   * @return the complete set, if it must be resent
    */
   Optional<Assignments> repair(List<Task> tasks) {
     if (!open || acknowledged >= assignments.sequence()) {
@@ -119,7 +119,7 @@ final class Session {
     return Optional.of(assignments.complete(tasks));
   }
 
-  /** The node without what changes all the time and is nothing to the agent. */
+  /** Strips the fields that change often and that the agent does not use. */
   private static Node forAgent(Node node) {
     return node.toBuilder()
         .setMeta(Meta.getDefaultInstance())

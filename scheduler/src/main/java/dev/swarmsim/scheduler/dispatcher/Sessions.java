@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Who is in session: agents come, say that they are there, and are told of their node, of the
- * managers and of the root of certificates, anew when that changes.
+ * Registry of agent sessions. It registers agents, validates heartbeats, and notifies agents when
+ * their node, the manager list or the root certificate changes.
  */
 final class Sessions {
   private final MemberList members;
@@ -39,13 +39,15 @@ final class Sessions {
   private final TreeMap<String, Session> sessions = new TreeMap<>();
   private Session.News told = Session.News.NONE;
 
-  /** The workers' token that was read last, and the digest in it; asked for at each heartbeat. */
+  /** Cache of the last parsed worker token and its digest, which is read frequently. */
   private String readToken = "";
 
   private String readDigest = "";
 
   /**
-   * @param opened hears of each session as soon as its agent was told of it
+   * Creates an empty registry.
+   *
+   * @param opened called for each session after its reply is sent
    */
   Sessions(
       MemberList members,
@@ -64,7 +66,7 @@ final class Sessions {
     this.opened = opened;
   }
 
-  /** The ids of the nodes in session, in order. */
+  /** Returns the sorted ids of the nodes with an open session. */
   List<String> nodes() {
     return sessions.keySet().stream().filter(node -> open(node).isPresent()).toList();
   }
@@ -73,12 +75,12 @@ final class Sessions {
     told = news();
   }
 
-  /** The node's session, if its agent was told of it. */
+  /** Returns the node's session if it is open. */
   Optional<Session> open(String nodeId) {
     return Optional.ofNullable(sessions.get(nodeId)).filter(Session::isOpen);
   }
 
-  // ---- Coming
+  // ---- Registration
 
   void requested(long nowNanos, String from, SessionRequest request) {
     String nodeId = request.getNodeId();
@@ -112,7 +114,7 @@ final class Sessions {
         .anyMatch(cluster -> cluster.getRemovedNodesList().contains(nodeId));
   }
 
-  /** A node that shows no certificate is taken to have been given one just now. */
+  /** Marks the node ready. If it reports no root, it is assumed to have the current one. */
   private Node registered(Node node, String address, NodeDescription description) {
     var known = description.toBuilder();
     if (description.getRootDigest().isEmpty()) {
@@ -144,12 +146,12 @@ final class Sessions {
     outbox.send(nodeId, address, SwarmMessage.newBuilder().setSessionReply(reply));
   }
 
-  // ---- Staying
+  // ---- Heartbeats
 
   /**
-   * An agent says that it is there; it is told when to say so again.
+   * Handles a heartbeat and replies with the period until the next one.
    *
-   * @return whether it is in session
+   * @return whether the session is valid
    */
   boolean heartbeat(long nowNanos, String from, HeartbeatRequest request) {
     String nodeId = request.getNodeId();
@@ -165,7 +167,7 @@ final class Sessions {
     return liveness.heard(nowNanos, nodeId);
   }
 
-  /** Why a node may not speak in a session of that id; empty if it may. */
+  /** Validates a node's session id and returns the error, if any. */
   Optional<ControlError> invalid(String nodeId, String sessionId) {
     if (wasRemoved(nodeId)) {
       return Optional.of(Refusal.nodeRemoved(nodeId));
@@ -179,7 +181,7 @@ final class Sessions {
         : Optional.of(Refusal.sessionInvalid());
   }
 
-  // ---- Being told
+  // ---- Notifications
 
   void nodeChanged(StoreEvent<Node> change) {
     String nodeId = change.object().getId();
@@ -192,7 +194,7 @@ final class Sessions {
     }
   }
 
-  /** The managers or the root of certificates may have changed; all agents are told if so. */
+  /** Notifies all agents if the manager list or the root certificate changed. */
   void newsChanged() {
     var now = news();
     if (!now.equals(told)) {
@@ -232,7 +234,7 @@ final class Sessions {
     return readDigest;
   }
 
-  // ---- Going
+  // ---- Closing
 
   void end(String nodeId) {
     sessions.remove(nodeId);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hands tasks out to those in session and takes in what became of them. Changes are gathered until
- * 100 ms pass without another, or until there are 100.
+ * Sends assignments to agents and receives their status reports. Assignment changes are batched
+ * until 100 ms pass without a new one, or until there are 100.
  */
 final class TaskDesk {
   private static final long FLUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -36,15 +36,15 @@ final class TaskDesk {
     return flushes.next();
   }
 
-  // ---- Out
+  // ---- Assignments
 
-  /** A session has just been opened: its agent is told all the node's tasks. */
+  /** Sends the complete assignment set for a newly opened session. */
   void opened(String nodeId, Session session) {
     flushes.cancel(nodeId);
     assign(nodeId, session, session.assignments().complete(tasksOf(nodeId)));
   }
 
-  /** A task changed whose node is in that session. */
+  /** Queues a task change for the session of the task's node. */
   void changed(long nowNanos, Session session, StoreEvent<Task> change) {
     Task task = change.object();
     var assignments = session.assignments();
@@ -57,7 +57,7 @@ final class TaskDesk {
     }
   }
 
-  /** The nodes whose changes have waited long enough. */
+  /** Returns the nodes whose pending changes are due to be sent. */
   List<String> due(long nowNanos) {
     return flushes.due(nowNanos);
   }
@@ -67,12 +67,12 @@ final class TaskDesk {
     session.assignments().increment().ifPresent(increment -> assign(nodeId, session, increment));
   }
 
-  /** The agent was heard from: what it seems to have missed is sent again. */
+  /** Resends the complete set after a heartbeat if assignments appear to be lost. */
   void repair(String nodeId, Session session) {
     session.repair(tasksOf(nodeId)).ifPresent(complete -> assign(nodeId, session, complete));
   }
 
-  /** An agent has taken a message of assignments in. */
+  /** Handles an agent's acknowledgement of an assignments message. */
   static void acknowledged(Session session, AssignmentsAck ack) {
     if (session.id().equals(ack.getSessionId())) {
       session.acknowledged(ack.getSequence());
@@ -87,12 +87,12 @@ final class TaskDesk {
     return transactor.view().tasksOfNode(nodeId);
   }
 
-  // ---- In
+  // ---- Status reports
 
   /**
-   * Takes a report in. Tasks that are not its node's spoil the whole of it.
+   * Handles a status report, rejecting all of it if it includes another node's task.
    *
-   * @param refusal why the agent may not report at all, if so
+   * @param refusal the session error, if the agent's session is invalid
    */
   void reported(
       long nowNanos, String from, TaskStatusRequest request, Optional<ControlError> refusal) {

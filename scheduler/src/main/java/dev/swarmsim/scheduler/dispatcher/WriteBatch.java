@@ -17,15 +17,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Gathers what agents report, the newest for each node and task, and writes it at once 100 ms after
- * the first of it, or when it comes to 10,000 reports (SwarmKit's {@code processUpdates}). Only one
- * batch is being written at a time: while a quorum takes long, the next one grows, so that slow
- * writes become larger and not more.
+ * Batches node updates and the latest status of each task. A batch is written 100 ms after its
+ * first update, or when it reaches 10,000 reports (SwarmKit, {@code processUpdates}). Only one
+ * batch is in flight at a time, so slow commits lead to larger writes instead of more writes.
  */
 final class WriteBatch {
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** So many reports are written without waiting for more. */
+  /** Number of reports that triggers an immediate write. */
   static final int MAX_REPORTS = 10_000;
 
   private final Transactor transactor;
@@ -37,7 +36,7 @@ final class WriteBatch {
   private boolean writing;
 
   /**
-   * Makes an empty batch.
+   * Creates an empty batch.
    *
    * @param leaderNodeId stamped on each status written
    */
@@ -46,13 +45,13 @@ final class WriteBatch {
     this.leaderNodeId = leaderNodeId;
   }
 
-  /** Changes a node, after what is to be done to it already. */
+  /** Queues a node change after any already queued for that node. */
   void node(long nowNanos, String nodeId, UnaryOperator<Node> change) {
     nodes.merge(nodeId, change, (first, second) -> node -> second.apply(first.apply(node)));
     begin(nowNanos);
   }
 
-  /** Writes a task's status; a status that lies behind what the store has is dropped silently. */
+  /** Queues a task status. It is dropped silently if the stored state is further along. */
   void task(long nowNanos, String taskId, TaskStatus status) {
     tasks.put(taskId, status);
     begin(nowNanos);
@@ -62,28 +61,28 @@ final class WriteBatch {
   }
 
   /**
-   * Hears how it ended for what was given so far.
+   * Registers a callback for the outcome of the updates queued so far.
    *
-   * @param done gets true if all of it is committed
+   * @param done receives true if all of them are committed
    */
   void whenWritten(long nowNanos, Consumer<Boolean> done) {
     waiting.add(done);
     begin(nowNanos);
   }
 
-  /** When to wake it; never while it writes, for the end of that wakes it. */
+  /** Returns when the next write is due. There is no deadline while a write is in flight. */
   long deadlineNanos() {
     return writing ? Long.MAX_VALUE : deadlineNanos;
   }
 
-  /** Writes, if it is time. */
+  /** Writes the batch if it is due. */
   void wake(long nowNanos) {
     if (deadlineNanos() <= nowNanos) {
       write();
     }
   }
 
-  /** Writes now. */
+  /** Writes the batch immediately. */
   void write() {
     writing = true;
     deadlineNanos = Long.MAX_VALUE;
@@ -97,7 +96,7 @@ final class WriteBatch {
     submit(writes, written -> told.forEach(done -> done.accept(written)));
   }
 
-  /** Writes as much as goes into one transaction, and then the rest. */
+  /** Submits the writes in as many transactions as they need. */
   private void submit(Queue<Consumer<Transaction>> writes, Consumer<Boolean> done) {
     transactor.submit(
         "dispatcher: write what agents reported",

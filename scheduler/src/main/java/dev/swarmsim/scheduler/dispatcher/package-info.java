@@ -1,8 +1,10 @@
 /**
- * The leader's side of the protocol with agents: sessions, heartbeats, assignments, and what tasks
- * are reported to have become (SwarmKit, {@code manager/dispatcher}).
+ * The leader's side of the agent protocol: sessions, heartbeats, assignments and task status
+ * reports (SwarmKit, {@code manager/dispatcher}).
  *
- * <p>Start at {@link dev.swarmsim.scheduler.dispatcher.Dispatcher}. A manager that does not lead
- * answers agents with {@link dev.swarmsim.scheduler.dispatcher.NotLeading}.
+ * <p>Start at {@link dev.swarmsim.scheduler.dispatcher.Dispatcher}; {@code Liveness} decides when a
+ * silent node is down. Followers redirect agents with {@link
+ * dev.swarmsim.scheduler.dispatcher.NotLeading}. The dispatcher does not place or replace tasks;
+ * the scheduler and the orchestrators do.
  */
 package dev.swarmsim.scheduler.dispatcher;

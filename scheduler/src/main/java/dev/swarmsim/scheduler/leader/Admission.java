@@ -19,10 +19,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Lets nodes into the swarm and managers into the Raft group. The token decides the role; each join
- * makes a new node object, and nothing is matched by host name (SwarmKit, {@code ca/server.go} and
- * {@code raft.Node.Join}). In Docker the new node's object has no host name until its agent reports
- * one; so it is here.
+ * Handles requests to join the swarm and the Raft group. The token determines the role. Every join
+ * creates a new node object; nodes are never matched by host name (SwarmKit, {@code ca/server.go}
+ * and {@code raft.Node.Join}). As in Docker, the node has no host name until its agent reports one.
  */
 final class Admission {
   private final Transactor transactor;
@@ -41,7 +40,7 @@ final class Admission {
     this.random = random;
   }
 
-  /** A node without an identity asks for one; answered once its node object is committed. */
+  /** Issues an identity to a new node, and replies once its node object is committed. */
   void join(JoinRequest request, Consumer<JoinReply> reply) {
     var answer = JoinReply.newBuilder().setRequest(request.getRequest());
     var cluster = transactor.view().cluster();
@@ -67,10 +66,7 @@ final class Admission {
         outcome -> reply.accept(joined(answer, outcome)));
   }
 
-  /**
-   * A manager asks to become a member. One that is a member already only gets its new address
-   * known.
-   */
+  /** Adds a manager to the Raft group, or updates its address if it is already a member. */
   void raftJoin(RaftJoinRequest request, Consumer<RaftJoinReply> reply) {
     var answer = RaftJoinReply.newBuilder().setRequest(request.getRequest());
     String nodeId = request.getNodeId();

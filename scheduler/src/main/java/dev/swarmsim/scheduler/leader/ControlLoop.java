@@ -4,25 +4,24 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.List;
 
 /**
- * One of the loops that a manager runs while it leads (SwarmKit, {@code manager/manager.go}). Loops
- * see the store only as committed; to change it they hand transactions to the {@link Transactor}
- * they were made with. They are made anew for each term of office: nothing is carried over except
- * what the store holds.
+ * Control loop that runs on the leader (SwarmKit, {@code manager/manager.go}). A loop reads only
+ * committed state and writes by submitting transactions to its {@link Transactor}. Loops are
+ * recreated for each leader term, so only the store carries state across terms.
  */
 public interface ControlLoop {
-  /** The manager has just become leader and the store holds all that was committed. */
+  /** Starts the loop on a new leader, whose store has applied all committed entries. */
   void start(long nowNanos);
 
   /**
-   * A transaction was committed, by whomever.
+   * Handles a committed transaction from any source.
    *
    * @param events its changes, in order
    */
   void committed(long nowNanos, List<StoreEvent<?>> events);
 
-  /** The time of {@link #deadlineNanos()} has come; too early does nothing. */
+  /** Runs the work that is due at {@link #deadlineNanos()}. An early call has no effect. */
   void wake(long nowNanos);
 
-  /** When this loop next wants {@link #wake}; {@link Long#MAX_VALUE} for never. */
+  /** Returns when {@link #wake} is next due; {@link Long#MAX_VALUE} for never. */
   long deadlineNanos();
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.leader;
 
-/** An entry that Raft does not take, too large for instance; the message is Raft's own. */
+/** Signals that Raft rejected an entry, for example as too large. The message is Raft's. */
 public final class EntryRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -14,9 +14,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * What a manager writes before all else when it takes office: the cluster object with the networks
- * that every swarm begins with, and its own node object, unless they are there (SwarmKit, {@code
- * Manager.becomeLeader}).
+ * First transaction of a new leader. Creates the cluster object, the default networks and the
+ * leader's own node object if they do not exist yet (SwarmKit, {@code Manager.becomeLeader}).
  */
 record Inauguration(Incumbent incumbent, RandomGenerator random) implements Consumer<Transaction> {
   @Override
@@ -33,7 +32,8 @@ record Inauguration(Incumbent incumbent, RandomGenerator random) implements Cons
   }
 
   /**
-   * A swarm that was given no pools says nothing of them until its second leader names Docker's.
+   * Adds Docker's default address pool to a cluster object that has none. The first leader of a
+   * swarm leaves the field empty; the second one fills it in.
    */
   private static void nameDefaults(Transaction tx, Cluster cluster) {
     if (cluster.getDefaultAddressPoolCount() == 0) {

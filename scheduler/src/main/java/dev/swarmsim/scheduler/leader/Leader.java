@@ -17,17 +17,17 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * A manager in office: the loops that run while it leads, the requests it answers, and the one
- * queue through which all of them write. It knows no Raft and no network; what it wants done it
- * says in {@link LeaderEffect}s, which the host carries out in order. One is made for each term of
- * office, and ends with {@link #stop}.
+ * State machine of the leading manager: its control loops, its request handlers, and the single
+ * transaction queue that they share. It has no access to Raft or the network; it returns {@link
+ * LeaderEffect}s, which the host executes in order. An instance serves one leader term and ends
+ * with {@link #stop}.
  *
- * <p>The host applies each committed entry to the store first and tells the leader second. Whoever
- * makes a loop submit transactions from outside, for instance by handing the dispatcher a message,
- * collects what comes of it with {@link #drain}.
+ * <p>The host applies each committed entry to the store before it notifies the leader. After
+ * calling a loop directly, for example to pass the dispatcher a message, the host must collect the
+ * resulting effects with {@link #drain}.
  */
 public final class Leader {
-  /** What pending requests are told when the office is lost. */
+  /** Error returned to pending requests when leadership is lost. */
   public static final ControlError LOST_LEADERSHIP =
       ControlError.newBuilder()
           .setCode(ControlError.Code.UNKNOWN)
@@ -43,31 +43,31 @@ public final class Leader {
   private final List<ControlLoop> loops = new ArrayList<>();
   private final List<LeaderEffect> effects = new ArrayList<>();
 
-  /** Whether the loops have been started: they are once the inauguration is committed. */
+  /** Whether the loops have started, which they do once the bootstrap is committed. */
   private boolean running;
 
   private boolean stopped;
 
-  /** The time of the input at hand. */
+  /** Time of the input being processed. */
   private long nowNanos;
 
   /**
-   * What a leader works with.
+   * Context that the host provides to a leader.
    *
-   * @param store the manager's store, to which the host applies what is committed
-   * @param commitIndex the Raft commit index now; it becomes the version of what is written
-   * @param members the Raft group now
-   * @param random chance for ids, tokens and loops; each gets a stream of its own
+   * @param store the manager's store, to which the host applies committed entries
+   * @param commitIndex the current Raft commit index, used as the version of written objects
+   * @param members the current Raft group
+   * @param random seeds a separate random stream for each handler and loop
    */
   public record Surroundings(
       Store store, LongSupplier commitIndex, MemberList members, RandomGenerator random) {}
 
   /**
-   * Makes the leader and its loops; nothing happens before {@link #start}.
+   * Creates the leader and its loops. They do nothing until {@link #start} is called.
    *
-   * @param desk answers control requests
-   * @param factories the loops, in the order in which they hear of commits; the role manager, which
-   *     comes first, and the rotation of roots, which comes last, are the leader's own
+   * @param desk creates the handler for control requests
+   * @param factories the loops, in the order in which they are notified of commits; the leader adds
+   *     the role manager before them and the root rotation after them
    */
   public Leader(
       Incumbent incumbent,
@@ -90,8 +90,8 @@ public final class Leader {
   }
 
   /**
-   * Takes office. To be called once, when the store holds all that was committed before. The loops
-   * start as soon as the cluster object and this manager's node object are committed.
+   * Starts the leader term. Call it once, after the store has applied all earlier entries. The
+   * loops start as soon as the cluster object and this manager's node object are committed.
    */
   public List<LeaderEffect> start(long now) {
     nowNanos = now;
@@ -100,9 +100,9 @@ public final class Leader {
   }
 
   /**
-   * An entry was committed and applied to the store.
+   * Handles an entry that was committed and applied to the store.
    *
-   * @param events what applying it gave
+   * @param events the resulting store events
    * @param proposal the number in {@link LeaderEffect.Propose}, if the entry is this leader's own
    */
   public List<LeaderEffect> committed(long now, List<StoreEvent<?>> events, OptionalLong proposal) {
@@ -116,10 +116,10 @@ public final class Leader {
   }
 
   /**
-   * Raft refused an entry, and it is certain that it will never be committed; the office is kept.
-   * Where that is not certain, the office must end: {@link #stop}.
+   * Handles a rejected proposal that can never be committed; leadership continues. If the outcome
+   * is uncertain, call {@link #stop} instead.
    *
-   * @param reason Raft's words
+   * @param reason Raft's error message
    */
   public List<LeaderEffect> proposalFailed(long now, long proposal, String reason) {
     nowNanos = now;
@@ -127,7 +127,7 @@ public final class Leader {
     return drain(now);
   }
 
-  /** A control request arrived; the effect {@link LeaderEffect.Reply} will bear its token. */
+  /** Handles a control request. The {@link LeaderEffect.Reply} carries the same token. */
   public List<LeaderEffect> request(long now, long token, ControlRequest request) {
     nowNanos = now;
     if (stopped) {
@@ -138,14 +138,14 @@ public final class Leader {
     return drain(now);
   }
 
-  /** A node wants to join; {@link LeaderEffect.AnswerJoin} will bear the token. */
+  /** Handles a swarm join. The {@link LeaderEffect.AnswerJoin} carries the same token. */
   public List<LeaderEffect> join(long now, long token, JoinRequest request) {
     nowNanos = now;
     admission.join(request, reply -> effects.add(new LeaderEffect.AnswerJoin(token, reply)));
     return drain(now);
   }
 
-  /** A manager wants to be a member; {@link LeaderEffect.AnswerRaftJoin} will bear the token. */
+  /** Handles a Raft join. The {@link LeaderEffect.AnswerRaftJoin} carries the same token. */
   public List<LeaderEffect> raftJoin(long now, long token, RaftJoinRequest request) {
     nowNanos = now;
     admission.raftJoin(
@@ -154,10 +154,10 @@ public final class Leader {
   }
 
   /**
-   * A change of the Raft group is committed, and the member list shows it.
+   * Handles a committed membership change, which the member list must already reflect.
    *
-   * @param change the number in the effect that asked for it
-   * @param raftId the member's number
+   * @param change the id from the effect that requested it
+   * @param raftId the member's Raft id
    */
   public List<LeaderEffect> memberChanged(long now, long change, long raftId) {
     nowNanos = now;
@@ -165,14 +165,14 @@ public final class Leader {
     return drain(now);
   }
 
-  /** A change of the Raft group was refused: the address not reached, the quorum at risk. */
+  /** Handles a membership change that failed: address unreachable, or quorum at risk. */
   public List<LeaderEffect> memberChangeFailed(long now, long change, ControlError error) {
     nowNanos = now;
     membership.settle(change, new Result.Refused(error));
     return drain(now);
   }
 
-  /** The time of {@link #deadlineNanos()} has come; too early does nothing. */
+  /** Runs the work that is due at {@link #deadlineNanos()}. An early call has no effect. */
   public List<LeaderEffect> wake(long now) {
     nowNanos = now;
     if (running) {
@@ -185,12 +185,12 @@ public final class Leader {
     return drain(now);
   }
 
-  /** Whether the loops run: what is meant for one of them is lost before that. */
+  /** Returns whether the loops are running. Input for a loop is lost before that. */
   public boolean running() {
     return running;
   }
 
-  /** When the leader next wants {@link #wake}; {@link Long#MAX_VALUE} for never. */
+  /** Returns when {@link #wake} is next due; {@link Long#MAX_VALUE} for never. */
   public long deadlineNanos() {
     long earliest = Long.MAX_VALUE;
     if (running) {
@@ -201,7 +201,7 @@ public final class Leader {
     return earliest;
   }
 
-  /** Runs what was submitted meanwhile and says what is to be done. */
+  /** Runs the submitted transactions and returns the pending effects. */
   public List<LeaderEffect> drain(long now) {
     nowNanos = now;
     if (!stopped) {
@@ -213,10 +213,10 @@ public final class Leader {
   }
 
   /**
-   * The office is lost. All who wait for an answer are told so; what was proposed may still be
-   * committed. Later requests get the same answer.
+   * Ends the leader term. Pending and later requests fail with {@link #LOST_LEADERSHIP}, although
+   * an entry already proposed may still be committed.
    *
-   * @return answers only
+   * @return replies only
    */
   public List<LeaderEffect> stop(long now) {
     nowNanos = now;
@@ -243,7 +243,7 @@ public final class Leader {
     }
   }
 
-  /** A stream that does not shift when another part draws more or less. */
+  /** Derives an independent random stream, so that components do not affect each other. */
   private static RandomGenerator split(RandomGenerator random) {
     return new SplittableRandom(random.nextLong());
   }

@@ -6,43 +6,44 @@ import dev.swarmsim.scheduler.model.SwarmMessage.JoinReply;
 import dev.swarmsim.scheduler.model.SwarmMessage.RaftJoinReply;
 import java.util.List;
 
-/** What a {@link Leader} wants done by its host. To be carried out in order. */
+/** Side effect that a {@link Leader} requests from its host, which executes effects in order. */
 public sealed interface LeaderEffect {
   /**
-   * Propose an entry to Raft. There is at most one such wish open at a time. The host answers with
+   * Proposes an entry to Raft. At most one proposal is in flight. The host reports the outcome with
    * {@link Leader#committed} once it has applied the entry, with {@link Leader#proposalFailed} if
    * the entry is certain never to be committed, or with {@link Leader#stop}.
    *
-   * @param proposal names it in the answer
-   * @param name what it does, for people
+   * @param proposal the id to pass back with the outcome
+   * @param name a human-readable description
    */
   record Propose(long proposal, StoreActions actions, String name) implements LeaderEffect {}
 
-  /** Answer a control request. */
+  /** Replies to a control request. */
   record Reply(long token, ControlReply reply) implements LeaderEffect {}
 
-  /** Answer a node that asked to join the swarm. */
+  /** Replies to a node's request to join the swarm. */
   record AnswerJoin(long token, JoinReply reply) implements LeaderEffect {}
 
-  /** Answer a manager that asked to become a member of the Raft group. */
+  /** Replies to a manager's request to join the Raft group. */
   record AnswerRaftJoin(long token, RaftJoinReply reply) implements LeaderEffect {}
 
   /**
-   * Make a node a member of the Raft group, after it was reached at its address. Answered by {@link
-   * Leader#memberChanged} or {@link Leader#memberChangeFailed}, as are the next two.
+   * Adds a node to the Raft group after checking that its address is reachable. As for every
+   * membership change, the host then calls {@link Leader#memberChanged} or {@link
+   * Leader#memberChangeFailed}.
    */
   record AddMember(long change, String nodeId, String address) implements LeaderEffect {}
 
-  /** A member that is already in the group is to be reached at another address from now on. */
+  /** Changes the address of a member. */
   record MoveMember(long change, long raftId, String address) implements LeaderEffect {}
 
-  /** Take a member out of the Raft group. */
+  /** Removes a member from the Raft group. */
   record RemoveMember(long change, String nodeId, long raftId) implements LeaderEffect {}
 
   /**
-   * Hand leadership to another member: this manager is to become a worker. Not answered.
+   * Transfers leadership because this manager is being demoted. The host reports no outcome.
    *
-   * @param heirs Raft ids of those that may take over, the preferred one first
+   * @param heirs Raft ids of the transfer targets, in order of preference
    */
   record TransferLeadership(List<Long> heirs) implements LeaderEffect {}
 }

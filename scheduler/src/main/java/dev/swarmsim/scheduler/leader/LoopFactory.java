@@ -2,13 +2,13 @@ package dev.swarmsim.scheduler.leader;
 
 import java.util.random.RandomGenerator;
 
-/** Makes one of the leader's loops, anew for each term of office. */
+/** Creates a control loop for each leader term. */
 @FunctionalInterface
 public interface LoopFactory {
   /**
-   * Makes the loop.
+   * Creates the loop.
    *
-   * @param random a stream of its own
+   * @param random a random stream that only this loop uses
    */
   ControlLoop make(Transactor transactor, RandomGenerator random);
 }

@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.Peer;
 /**
  * A member of the Raft group as the leader sees it.
  *
- * @param raftId its number in the group
+ * @param raftId its id in the group
  * @param nodeId the node it runs on
  * @param address where managers reach it
  * @param leader whether it is the leader
@@ -15,7 +15,7 @@ import dev.swarmsim.scheduler.model.Peer;
 public record Member(
     long raftId, String nodeId, String address, boolean leader, boolean reachable) {
 
-  /** As node listings show it. */
+  /** Returns the manager status shown in node listings. */
   public ManagerStatus status() {
     return ManagerStatus.newBuilder()
         .setRaftId(raftId)
@@ -28,7 +28,7 @@ public record Member(
         .build();
   }
 
-  /** As agents and joiners are told of it. */
+  /** Returns the contact details sent to agents and joining nodes. */
   public Peer peer() {
     return Peer.newBuilder().setNodeId(nodeId).setAddress(address).build();
   }

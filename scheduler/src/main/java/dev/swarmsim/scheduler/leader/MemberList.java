@@ -3,22 +3,21 @@ package dev.swarmsim.scheduler.leader;
 import java.util.List;
 import java.util.Optional;
 
-/** The Raft group as it is now; kept by the host. */
+/** Current membership of the Raft group, provided by the host. */
 @FunctionalInterface
 public interface MemberList {
-  /** All members, in the order of their Raft ids. */
+  /** Returns all members, ordered by Raft id. */
   List<Member> members();
 
-  /** The member that runs on a node. */
+  /** Returns the member that runs on a node. */
   default Optional<Member> onNode(String nodeId) {
     return members().stream().filter(member -> member.nodeId().equals(nodeId)).findFirst();
   }
 
   /**
-   * Whether a member may be taken out of the group without putting its quorum at risk: those still
-   * reachable afterwards must make a majority of those then left (SwarmKit, {@code
-   * Node.CanRemoveMember}). So of three managers with one dead, the dead one may go and a live one
-   * may not; of four with one dead, a live one may.
+   * Returns whether a member can be removed without losing quorum: a majority of the remaining
+   * members must be reachable (SwarmKit, {@code Node.CanRemoveMember}). With one of three managers
+   * unreachable, only that one can be removed; with one of four, any can.
    */
   default boolean canRemove(String nodeId) {
     var members = members();

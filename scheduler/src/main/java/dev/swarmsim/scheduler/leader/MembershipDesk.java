@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Turns wished changes of the Raft group into effects, and remembers who waits for which. */
+/** Turns Raft membership changes into effects and tracks their callbacks. */
 final class MembershipDesk implements RaftMembership {
   private final Consumer<LeaderEffect> effects;
   private final SortedMap<Long, Consumer<Result>> waiting = new TreeMap<>();
@@ -37,7 +37,7 @@ final class MembershipDesk implements RaftMembership {
         new LeaderEffect.TransferLeadership(heirs.stream().map(Member::raftId).toList()));
   }
 
-  /** A change ended; an answer to one that nobody waits for is ignored. */
+  /** Completes a change. Unknown change ids are ignored. */
   void settle(long change, Result result) {
     var done = waiting.remove(change);
     if (done != null) {
@@ -45,7 +45,7 @@ final class MembershipDesk implements RaftMembership {
     }
   }
 
-  /** Tells all that wait that the office is lost. */
+  /** Fails all pending changes after leadership is lost. */
   void close(ControlError error) {
     List<Consumer<Result>> lost = List.copyOf(waiting.values());
     waiting.clear();

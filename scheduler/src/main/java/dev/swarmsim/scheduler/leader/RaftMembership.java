@@ -4,26 +4,26 @@ import dev.swarmsim.scheduler.model.ControlError;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Changes the Raft group. Each change is asked for now and answered later. */
+/** Asynchronous changes to the membership of the Raft group. */
 interface RaftMembership {
-  /** Makes a node a member. */
+  /** Adds a node to the Raft group. */
   void add(String nodeId, String address, Consumer<Result> done);
 
-  /** Gives a member another address. */
+  /** Changes the address of a member. */
   void move(Member member, String address, Consumer<Result> done);
 
-  /** Takes a member out. */
+  /** Removes a member from the Raft group. */
   void remove(Member member, Consumer<Result> done);
 
-  /** Hands leadership to the first of these members that can take over, if any can. */
+  /** Transfers leadership to the first of these members that can take over, if any. */
   void transferLeadership(List<Member> heirs);
 
-  /** How a change ended. */
+  /** Outcome of a membership change. */
   sealed interface Result {
-    /** It is committed. */
+    /** The change is committed. */
     record Changed(long raftId) implements Result {}
 
-    /** It was refused, or the manager lost its office. */
+    /** The change was rejected, or leadership was lost. */
     record Refused(ControlError error) implements Result {}
   }
 }

@@ -5,23 +5,23 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Answers control requests while a manager leads. */
+/** Handler for control requests on the leader. */
 @FunctionalInterface
 public interface RequestDesk {
   /**
-   * Takes a request.
+   * Handles a request.
    *
-   * @param reply called exactly once: at once for reads, after the commit for writes
+   * @param reply called exactly once: immediately for reads, after the commit for writes
    */
   void handle(ControlRequest request, Consumer<ControlReply> reply);
 
-  /** Makes a desk, anew for each term of office. */
+  /** Creates a handler for each leader term. */
   @FunctionalInterface
   interface Factory {
     /**
-     * Makes the desk.
+     * Creates the handler.
      *
-     * @param random a stream of its own, for ids and tokens
+     * @param random a dedicated random stream for ids and tokens
      */
     RequestDesk make(Transactor transactor, MemberList members, RandomGenerator random);
   }

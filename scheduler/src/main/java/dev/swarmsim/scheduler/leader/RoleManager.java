@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes nodes what they are desired to be. A promotion needs only the new role. A demotion first
- * takes the member out of the Raft group, and only then makes the node a worker; while that would
- * cost the quorum it is tried again every 5 s. A member whose node object is gone is taken out
- * likewise (SwarmKit, {@code manager/role_manager.go}).
+ * Reconciles each node's role with its desired role. A promotion only sets the role. A demotion
+ * first removes the member from the Raft group and then makes the node a worker; it is retried
+ * every 5 s while it would lose quorum. A member whose node was deleted is removed the same way
+ * (SwarmKit, {@code manager/role_manager.go}).
  */
 final class RoleManager implements ControlLoop {
   static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -25,10 +25,10 @@ final class RoleManager implements ControlLoop {
   private final MemberList members;
   private final RaftMembership membership;
 
-  /** Nodes that are not yet what they are desired to be, deleted ones among them. */
+  /** Nodes that still need reconciling, including deleted ones. */
   private final SortedSet<String> pending = new TreeSet<>();
 
-  /** Those for which an answer is awaited. */
+  /** Nodes with a change in flight. */
   private final SortedSet<String> underWay = new TreeSet<>();
 
   private long deadlineNanos = Long.MAX_VALUE;
@@ -79,7 +79,7 @@ final class RoleManager implements ControlLoop {
     setTimer(nowNanos);
   }
 
-  /** The timer of what waits already is left alone: news of one node do not delay another. */
+  /** Arms the retry timer unless it is running, so that one node's events delay no other. */
   private void setTimer(long nowNanos) {
     if (pending.isEmpty()) {
       deadlineNanos = Long.MAX_VALUE;
@@ -113,7 +113,7 @@ final class RoleManager implements ControlLoop {
   private void remove(Member member) {
     String nodeId = member.nodeId();
     if (nodeId.equals(self)) {
-      // The group cannot do without its leader in mid-change: the next one finishes the job.
+      // A membership change needs a leader throughout, so the next leader does the removal.
       membership.transferLeadership(heirs());
     } else if (members.canRemove(nodeId)) {
       underWay.add(nodeId);
@@ -122,8 +122,8 @@ final class RoleManager implements ControlLoop {
   }
 
   /**
-   * The members that stay managers. Of two that are both to go, with too few others to let them,
-   * each would hand leadership to the other for ever; SwarmKit's leader does not look.
+   * Returns the other members that remain managers. Without this filter, which SwarmKit lacks, two
+   * demoted managers that cannot be removed would pass leadership back and forth forever.
    */
   private List<Member> heirs() {
     return members.members().stream()
@@ -170,7 +170,7 @@ final class RoleManager implements ControlLoop {
 
   private void roleSet(String nodeId, Outcome outcome) {
     underWay.remove(nodeId);
-    // What was desired may have changed while this was on its way; a failure waits for the timer.
+    // The desired role may have changed in the meantime. Failures are retried by the timer.
     if (outcome instanceof Outcome.Committed) {
       reconcile(nodeId);
     }

@@ -11,14 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Ends the replacement of the root certificate: when every node has a certificate from the new one,
- * it takes the old one's place, and the join tokens are made anew. It looks whether that is so
- * every {@link #LOOK_NANOS}. A node that is down holds it up until it comes back or is removed
- * (SwarmKit, {@code ca/reconciler.go}). That nodes get their certificates is the dispatcher's
- * matter.
+ * Completes a root certificate rotation. Once every node has a certificate from the new root, it
+ * replaces the old root and regenerates the join tokens. It polls every {@link #POLL_NANOS}. A node
+ * that is down blocks the rotation until it returns or is removed (SwarmKit, {@code
+ * ca/reconciler.go}). The dispatcher distributes the new root to the nodes.
  */
 final class RootRotation implements ControlLoop {
-  /** How long it waits between two looks at the nodes. */
+  /** Interval between checks of the nodes. */
   static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Transactor transactor;
@@ -42,7 +41,7 @@ final class RootRotation implements ControlLoop {
     }
   }
 
-  /** Begins to look if a replacement is under way, and ends if none is. */
+  /** Starts polling if a rotation is in progress, and stops otherwise. */
   private void lookLater(long nowNanos) {
     if (rotation(transactor.view()).isEmpty()) {
       nextLookNanos = Long.MAX_VALUE;

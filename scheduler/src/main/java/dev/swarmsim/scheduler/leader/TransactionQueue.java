@@ -15,7 +15,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Transactions in the order of their submission, one in flight at a time. */
+/** FIFO queue of transactions, with one in flight at a time. */
 final class TransactionQueue implements Transactor {
   private final Store store;
   private final LongSupplier commitIndex;
@@ -50,7 +50,7 @@ final class TransactionQueue implements Transactor {
     }
   }
 
-  /** Runs what waits until one has something to write: that is what to propose. */
+  /** Runs queued transactions until one produces changes, and returns its proposal. */
   Optional<Propose> pump(long nowNanos) {
     while (inFlight.isEmpty() && !waiting.isEmpty()) {
       Pending next = waiting.remove();
@@ -73,17 +73,17 @@ final class TransactionQueue implements Transactor {
     return Optional.empty();
   }
 
-  /** The proposal in flight was committed and applied; an answer to any other is ignored. */
+  /** Completes the proposal in flight after it was applied. Other ids are ignored. */
   void committed(long proposal) {
     settle(proposal, new Outcome.Committed());
   }
 
-  /** The proposal in flight will never be committed; an answer to any other is ignored. */
+  /** Fails the proposal in flight, which will never be committed. Other ids are ignored. */
   void failed(long proposal, RuntimeException cause) {
     settle(proposal, new Outcome.Failed(cause));
   }
 
-  /** Tells all that waits that the office is lost, the one in flight first. */
+  /** Fails all transactions after leadership is lost, starting with the one in flight. */
   void close() {
     closed = true;
     List<Pending> lost = new ArrayList<>();
@@ -111,9 +111,7 @@ final class TransactionQueue implements Transactor {
     }
   }
 
-  /**
-   * Nobody listens: a refusal is what loops live with, any other exception is a mistake of ours.
-   */
+  /** Default callback: ignores rejections, which loops tolerate, and rethrows bugs. */
   private static void forgive(Outcome outcome) {
     if (outcome instanceof Outcome.Failed(RuntimeException cause)
         && !(cause instanceof StoreException)

@@ -5,39 +5,37 @@ import dev.swarmsim.scheduler.store.Transaction;
 import java.util.function.Consumer;
 
 /**
- * Runs transactions one after the other, as SwarmKit's store lock does: the next begins only when
- * the one before it is committed, so each sees the effects of all before it.
+ * Runs transactions serially, as SwarmKit's store lock does: the next begins only when the one
+ * before it is committed, so each sees the effects of all before it.
  */
 public interface Transactor {
-  /** The store as committed now. */
+  /** Returns the committed state of the store. */
   StoreView view();
 
   /**
-   * Queues a transaction. Its body runs, when its turn comes, on the store of that moment; an
-   * exception from it drops the whole transaction.
+   * Queues a transaction. The body sees the store as it is when it runs; an exception aborts the
+   * whole transaction.
    *
-   * @param name what it does, for people: «replicated: reconcile web»
+   * @param name a human-readable description, such as "replicated: reconcile web"
    */
   void submit(String name, Consumer<Transaction> body);
 
   /**
-   * Queues a transaction and hears how it ended.
+   * Queues a transaction with a completion callback.
    *
    * @param done called with {@link Outcome} when it is committed, had nothing to write, or failed
    */
   void submit(String name, Consumer<Transaction> body, Consumer<Outcome> done);
 
-  /** How a transaction ended. */
+  /** Outcome of a transaction. */
   sealed interface Outcome {
-    /** Committed, or it had nothing to write. */
+    /** The transaction was committed, or had nothing to write. */
     record Committed() implements Outcome {}
 
-    /** Its body refused; nothing was written. */
+    /** The body threw or the entry was rejected; nothing was written. */
     record Failed(RuntimeException cause) implements Outcome {}
 
-    /**
-     * The manager lost its office before a quorum agreed; it may or may not have been committed.
-     */
+    /** Leadership was lost; whether the transaction will be committed is unknown. */
     record LostLeadership() implements Outcome {}
   }
 }

@@ -1,9 +1,10 @@
 /**
- * What a manager runs while it leads, and the order in which it writes.
+ * The leader role of a manager: runs the control loops, serializes their transactions, and handles
+ * joins and role changes.
  *
- * <p>Start at {@link dev.swarmsim.scheduler.leader.Leader}: inputs and time go in, {@link
- * dev.swarmsim.scheduler.leader.LeaderEffect}s come out. There is no Raft here: entries and changes
- * of the group are wishes that the host carries out and answers. Source: SwarmKit, {@code
+ * <p>Start at {@link dev.swarmsim.scheduler.leader.Leader}, which takes input and time and returns
+ * {@link dev.swarmsim.scheduler.leader.LeaderEffect}s. This package does not call Raft: the host
+ * executes proposals and membership changes and reports the outcome. Source: SwarmKit, {@code
  * manager/manager.go}, {@code manager/role_manager.go}, {@code ca/server.go}.
  */
 package dev.swarmsim.scheduler.leader;

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The resolver inside a container. A service's name gives its virtual address or, in round-robin
- * mode, the addresses of its tasks; {@code tasks.NAME} always gives the latter; aliases and the
- * names of containers are known too. Only networks that asker and service share count, and never
+ * Docker's embedded DNS resolver. A service name resolves to the virtual IP or, in round-robin
+ * mode, to the task addresses; {@code tasks.NAME} always resolves to the latter. Aliases and
+ * container names resolve too. Only networks shared by the client and the service count, excluding
  * ingress.
  *
- * <p>A service none of whose tasks runs has no name, as in Docker.
+ * <p>As in Docker, a service without running tasks does not resolve.
  */
 public final class Dns {
   private static final String TASKS = "tasks.";
@@ -24,12 +24,12 @@ public final class Dns {
   private Dns() {}
 
   /**
-   * What a container is told.
+   * Resolves a name for a container.
    *
-   * @param known the running tasks that its node knows of, in the order in which answers list them
+   * @param known the running tasks known to its node, in the order used for the result
    * @param asker the container's own task
-   * @param name a name, compared without case
-   * @return addresses without prefix; empty if nobody answers to the name
+   * @param name the name; case-insensitive
+   * @return addresses without prefix length; empty if the name is unknown
    */
   public static List<String> resolve(List<Task> known, Task asker, String name) {
     String wanted = name.toLowerCase(Locale.ROOT);
@@ -77,7 +77,7 @@ public final class Dns {
     return containerName(task).toLowerCase(Locale.ROOT).equals(name);
   }
 
-  /** The name of a task's container, as in {@code web.1.TASKID}. */
+  /** Returns the name of a task's container, as in {@code web.1.TASKID}. */
   public static String containerName(Task task) {
     String slot = task.getSlot() == 0 ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
     return task.getServiceAnnotations().getName() + "." + slot + "." + task.getId();
@@ -89,7 +89,7 @@ public final class Dns {
         .findFirst();
   }
 
-  /** A task's address on a network, without prefix; empty if it has none there. */
+  /** Returns a task's address on a network, without prefix; empty if it has none there. */
   public static String address(Task task, String networkId) {
     return attachment(task, networkId)
         .filter(attachment -> attachment.getAddressesCount() > 0)
@@ -97,7 +97,7 @@ public final class Dns {
         .orElse("");
   }
 
-  /** Its service's virtual address on a network, without prefix. */
+  /** Returns the virtual IP of the task's service on a network, without prefix length. */
   public static Optional<String> vip(Task task, String networkId) {
     if (task.getEndpoint().getSpec().getMode() != EndpointSpec.Mode.VIP) {
       return Optional.empty();

@@ -9,17 +9,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The load balancer of one node: whoever comes to a published port is sent to the tasks behind it
- * in turn, wherever they run (IPVS, round-robin). Each node counts for itself.
+ * Ingress load balancer of one node. It distributes connections to a published port round-robin
+ * over the service's tasks on all nodes (IPVS). Each node keeps its own position.
  */
 public final class RoutingMesh {
   private final TreeMap<String, String> lastServed = new TreeMap<>();
 
-  /** A balancer that has served nobody. */
+  /** Creates a load balancer that starts at the first backend. */
   public RoutingMesh() {}
 
   /**
-   * The tasks behind an ingress port, by id.
+   * Returns the tasks behind an ingress port, by id.
    *
    * @param known the running tasks that the node knows of
    */
@@ -30,7 +30,7 @@ public final class RoutingMesh {
         .toList();
   }
 
-  /** Whether a running task is reached at that port in that mode. */
+  /** Returns whether a running task publishes the port in the given mode. */
   public static boolean publishes(
       Task task, PortConfig.Protocol protocol, int port, PortConfig.PublishMode mode) {
     return ports(task, mode)
@@ -39,7 +39,7 @@ public final class RoutingMesh {
                 published.getProtocol() == protocol && published.getPublishedPort() == port);
   }
 
-  /** Where a running task is reached in that mode; the ports of its node are the node's to tell. */
+  /** Returns a running task's ports in the given mode. Host-mode ports come from its status. */
   public static Stream<PortConfig> ports(Task task, PortConfig.PublishMode mode) {
     List<PortConfig> ports =
         mode == PortConfig.PublishMode.HOST
@@ -48,7 +48,7 @@ public final class RoutingMesh {
     return ports.stream().filter(port -> port.getPublishMode() == mode);
   }
 
-  /** Whose turn it is; empty if nobody is behind the port. */
+  /** Picks the next backend; empty if the port has none. */
   public Optional<Task> next(List<Task> known, PortConfig.Protocol protocol, int port) {
     List<Task> backends = backends(known, protocol, port);
     String key = port + "/" + protocol;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What an orchestrator does in one transaction. Work too large for one is done in rounds: a round
- * stops when it {@link #isFull}, and the next decides anew on what is stored by then.
+ * An orchestrator's changes in one transaction. Larger work is split into rounds: a round stops
+ * when it {@link #isFull}, and the next one starts from the updated store.
  */
 final class Changes {
   private final Transaction transaction;
@@ -26,9 +26,9 @@ final class Changes {
   /**
    * Runs work in as many transactions as it needs.
    *
-   * @param body stops early when the changes are full; doing it again must do the rest
-   * @param then called once the last round is committed; not if the office was lost before. The
-   *     body must not break the store's rules: that is a mistake of ours and is thrown on
+   * @param body must stop when the transaction is full and do the rest when called again; a store
+   *     error is a bug and is rethrown
+   * @param then called once the last round is committed; not called if leadership is lost first
    */
   static void submit(Transactor transactor, String name, Consumer<Changes> body, Runnable then) {
     boolean[] full = {false};
@@ -44,7 +44,7 @@ final class Changes {
             case Transactor.Outcome.Committed() when full[0] ->
                 submit(transactor, name, body, then);
             case Transactor.Outcome.Committed() -> then.run();
-            // The next leader finds the same work to do.
+            // The next leader picks up this work from the store.
             case Transactor.Outcome.LostLeadership() -> {}
             case Transactor.Outcome.Failed(EntryRefusedException refused) -> {}
             case Transactor.Outcome.Failed(var cause) -> throw cause;
@@ -60,7 +60,7 @@ final class Changes {
     return transaction.isFull();
   }
 
-  /** The store, with the changes made so far. */
+  /** Returns the store, with the changes made so far. */
   Transaction view() {
     return transaction;
   }
@@ -97,7 +97,7 @@ final class Changes {
     transaction.delete(ObjectKind.TASK, task.getId());
   }
 
-  /** Deletes those of the tasks that are still there, until it is full. */
+  /** Deletes the tasks that still exist, until the transaction is full. */
   void deleteAll(Collection<String> taskIds) {
     for (String taskId : taskIds) {
       if (isFull()) {
@@ -107,7 +107,7 @@ final class Changes {
     }
   }
 
-  /** Raises what is wanted of a task; a desired state never falls. */
+  /** Raises a task's desired state, which never decreases. */
   void desire(Task task, TaskState state) {
     if (task.getDesiredStateValue() < state.getNumber()) {
       update(task.toBuilder().setDesiredState(state).build());

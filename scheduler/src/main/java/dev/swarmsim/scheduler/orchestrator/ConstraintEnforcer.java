@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rejects tasks on nodes that no longer meet their service's constraints or no longer have room for
- * their reservations (SwarmKit, {@code orchestrator/constraintenforcer}).
+ * Rejects tasks whose node no longer meets their constraints or reservations (SwarmKit, {@code
+ * orchestrator/constraintenforcer}).
  *
- * <p>Looks at every node at the start, then at each node that changes, as long as it is active. The
- * service's present constraints count; the task's own if the service is gone. If resources are
- * short, tasks are charged in the order of their ids and the rest is rejected; a generic resource
- * that its holder has lost rejects that task and ends the look at that node.
+ * <p>It checks every active node at startup and whenever the node changes. It uses the service's
+ * current constraints, or the task's if the service was deleted. Reservations are counted in task
+ * id order, and tasks that do not fit are rejected. A missing generic resource rejects the task
+ * that holds it and ends the check of that node.
  */
 public final class ConstraintEnforcer implements ControlLoop {
   private final Transactor transactor;
@@ -48,7 +48,7 @@ public final class ConstraintEnforcer implements ControlLoop {
 
   @Override
   public void wake(long nowNanos) {
-    // Nothing here waits for a time.
+    // This loop has no timers.
   }
 
   @Override
@@ -106,7 +106,7 @@ public final class ConstraintEnforcer implements ControlLoop {
     return rejected;
   }
 
-  /** What a task reserves, with the generic resources that it was given instead of their number. */
+  /** Returns a task's reservations, with its assigned generic resources in place of counts. */
   private static Resources held(Task task) {
     return task.getSpec().getReservations().toBuilder()
         .clearGeneric()

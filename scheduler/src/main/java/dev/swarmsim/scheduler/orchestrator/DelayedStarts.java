@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tasks that were made to replace others and wait for their turn: until a delay is over and the
- * predecessor has stopped, or need not be waited for any longer.
+ * Schedule of replacement tasks that have not started yet. A task starts once its delay has passed
+ * and its predecessor has stopped or the wait for it has ended.
  */
 final class DelayedStarts {
   private final TreeMap<String, Start> byTask = new TreeMap<>();
@@ -21,14 +21,14 @@ final class DelayedStarts {
       new TreeSet<>(
           Comparator.comparingLong((Start start) -> start.dueNanos).thenComparing(s -> s.taskId));
 
-  /** Starts the task at that time, whatever its predecessor does. */
+  /** Schedules a start at a fixed time, regardless of any predecessor. */
   void add(String taskId, long notBeforeNanos) {
     put(new Start(taskId, "", "", notBeforeNanos, notBeforeNanos));
   }
 
   /**
-   * Starts the task when its predecessor has stopped, or its node is down or gone, but not before
-   * the first time and no later than the second (or the first, if that is later).
+   * Schedules a start for when the predecessor has stopped, or its node is down or deleted. The
+   * start falls between the two times; {@code notBeforeNanos} wins if they conflict.
    */
   void addAfter(Task predecessor, String taskId, long notBeforeNanos, long atLatestNanos) {
     put(
@@ -44,7 +44,7 @@ final class DelayedStarts {
     return byTask.containsKey(taskId);
   }
 
-  /** The task is to be restarted as soon as it has been started. */
+  /** Marks the task for a restart right after its delayed start. */
   void restartAfterwards(String taskId) {
     byTask.get(taskId).restartAfterwards = true;
   }
@@ -69,7 +69,7 @@ final class DelayedStarts {
     }
   }
 
-  /** Takes out those whose time has come, earliest first. */
+  /** Removes and returns the starts that are due, earliest first. */
   List<Start> takeDue(long nowNanos) {
     List<Start> due = new ArrayList<>();
     while (!byDue.isEmpty() && byDue.first().dueNanos <= nowNanos) {
@@ -119,7 +119,7 @@ final class DelayedStarts {
     byDue.add(start);
   }
 
-  /** A task that waits for its turn. */
+  /** A scheduled task start. */
   static final class Start {
     private final String taskId;
     private final String predecessorId;

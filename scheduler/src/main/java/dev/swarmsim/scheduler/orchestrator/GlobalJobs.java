@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Jobs that are to complete once on every node that is ready, active and meets the constraints
- * (SwarmKit, {@code orchestrator/jobs/global}). All tasks of earlier iterations are to be removed;
- * what still runs on a node that is gone, down or drained is shut down.
+ * Orchestrates global jobs, which complete once on every node that is ready, active and meets the
+ * constraints (SwarmKit, {@code orchestrator/jobs/global}). All tasks of earlier iterations are
+ * marked for removal; unfinished tasks on deleted, down or drained nodes are shut down.
  */
 final class GlobalJobs extends Jobs {
   private final TaskMaker maker;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Compares global services with the nodes that should run them and makes up the difference. */
+/** Reconciles global services with the nodes that should run them. */
 final class GlobalReconciler {
   private final Transactor transactor;
   private final TaskMaker maker;
@@ -27,7 +27,7 @@ final class GlobalReconciler {
     this.updates = crew.updates();
   }
 
-  /** One service, all nodes. Outdated tasks are left to a rolling update. */
+  /** Reconciles one service on all nodes. Outdated tasks are left to a rolling update. */
   void submitService(String serviceId) {
     // Filled by the last round, which is the one that is not full.
     Plan[] last = {null};
@@ -41,8 +41,8 @@ final class GlobalReconciler {
   }
 
   /**
-   * One node, all services. Outdated tasks are replaced at once: this is no rolling update, for it
-   * is the node that changed.
+   * Reconciles all services on one node. Outdated tasks are replaced immediately rather than by a
+   * rolling update, because it is the node that changed.
    */
   void submitNode(String nodeId) {
     Changes.submit(
@@ -101,7 +101,7 @@ final class GlobalReconciler {
         }
       }
     }
-    // What is left is on nodes that are down, drained or gone.
+    // The remaining tasks are on nodes that are down, drained or deleted.
     byNode.values().forEach(tasks -> shutDown(changes, tasks));
     return new Plan(service, slots, changes.nowNanos());
   }

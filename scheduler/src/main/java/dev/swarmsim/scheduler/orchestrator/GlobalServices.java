@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Services with one task on every node that suits (SwarmKit, {@code orchestrator/global}).
+ * Orchestrates global services: one task on every eligible node (SwarmKit, {@code
+ * orchestrator/global}).
  *
- * <p>Nodes that are down or drained lose their tasks and get them anew, without delay, when they
- * return. A paused node keeps what it has and gets nothing. A node where a constraint fails gets no
- * task; whether resources suffice is the scheduler's question, so an over-full node keeps a pending
- * one.
+ * <p>A node that is down or drained loses its tasks and gets new ones as soon as it returns. A
+ * paused node keeps its tasks but gets no new ones. A node that fails a constraint gets no task.
+ * Resources are checked by the scheduler, so a full node gets a task that stays pending.
  */
 final class GlobalServices implements ServiceMode {
   private final RestartSupervisor restarts;

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What both kinds of jobs have in common (SwarmKit, {@code orchestrator/jobs}): they are looked at
- * when their service is written and when one of their tasks ends, and at the start of a leader.
+ * Base class for replicated and global jobs (SwarmKit, {@code orchestrator/jobs}). A job is
+ * reconciled when its service is written, when one of its tasks ends, and at leader startup.
  *
- * <p>They do not look at nodes: a task on a node that is lost or drained stays as it is, and a node
- * that comes gets no task, until something else has the job looked at. There is no rolling update;
- * every update begins a new iteration at once.
+ * <p>Node events are ignored: until the next reconciliation, a task on a lost or drained node stays
+ * unchanged and a new node gets no task. There is no rolling update; every update starts a new
+ * iteration immediately.
  */
 abstract class Jobs implements ServiceMode {
   private final Transactor transactor;
@@ -26,7 +26,7 @@ abstract class Jobs implements ServiceMode {
     this.restarts = crew.restarts();
   }
 
-  /** Compares a job with its tasks, as far as there is room for changes. */
+  /** Reconciles a job with its tasks until the transaction is full. */
   abstract void run(Changes changes, Service service);
 
   @Override
@@ -39,12 +39,12 @@ abstract class Jobs implements ServiceMode {
 
   @Override
   public void nodeChanged(StoreEvent<Node> event, Consumer<Task> suspects) {
-    // Jobs take no notice of nodes, as SwarmKit's do not.
+    // Jobs ignore node events, as in SwarmKit.
   }
 
   @Override
   public Reaction taskSeen(Task task) {
-    // A leader that starts looks at every job anyway.
+    // A new leader reconciles every job anyway.
     return Reaction.NONE;
   }
 
@@ -65,12 +65,12 @@ abstract class Jobs implements ServiceMode {
     restarts.restart(changes, service, task);
   }
 
-  /** Whether a task belongs to the iteration that the job is in. */
+  /** Returns whether a task belongs to the job's current iteration. */
   static boolean isCurrent(Service service, Task task) {
     return task.getJobIteration() == service.getJobStatus().getIteration();
   }
 
-  /** Whether a task ended without completing. */
+  /** Returns whether a task ended without completing. */
   static boolean hasFailed(Task task) {
     return task.getStatus().getStateValue() > TaskState.COMPLETE_VALUE;
   }

@@ -11,8 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What a new leader finds in the store and has to put right (SwarmKit, {@code
- * orchestrator/taskinit}).
+ * Cleans up and resumes stored tasks at leader startup (SwarmKit, {@code orchestrator/taskinit}).
  */
 final class Leftovers {
   private Leftovers() {}
@@ -29,7 +28,7 @@ final class Leftovers {
     }
   }
 
-  /** Restores the restart history and the delayed starts of the services one is in charge of. */
+  /** Restores the restart history and the delayed starts of the matching services. */
   static void resume(
       StoreView view, RestartSupervisor restarts, Predicate<Service> inCharge, long nowNanos) {
     for (Service service : view.all(ObjectKind.SERVICE)) {
@@ -41,7 +40,7 @@ final class Leftovers {
     }
   }
 
-  /** A service's tasks by slot or, for global services, by node. */
+  /** Groups a service's tasks by slot or, for global services, by node. */
   static SortedMap<RestartHistory.Instance, List<Task>> slots(Service service, List<Task> tasks) {
     TreeMap<RestartHistory.Instance, List<Task>> slots = new TreeMap<>();
     for (Task task : tasks) {

@@ -12,12 +12,12 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The loop that all orchestrators share: it keeps the services of one {@link ServiceMode} as they
- * should be (SwarmKit, {@code orchestrator/replicated}, {@code global} and {@code jobs}).
+ * Control loop that reconciles the services of one {@link ServiceMode} with their tasks (SwarmKit,
+ * {@code orchestrator/replicated}, {@code global} and {@code jobs}).
  *
- * <p>After each commit the tasks that need it are restarted, then the services that changed are
- * compared with their tasks. The tasks of a deleted service are to be removed. A new leader first
- * takes up what the one before it had begun, and deletes the tasks of services that are gone.
+ * <p>After each commit it restarts tasks as needed, then reconciles the services that changed. The
+ * tasks of a deleted service are marked for removal. A new leader first resumes its predecessor's
+ * restarts and deletes tasks whose service no longer exists.
  */
 final class Orchestrator implements ControlLoop {
   private final Transactor transactor;
@@ -34,7 +34,7 @@ final class Orchestrator implements ControlLoop {
     this.updates = crew.updates;
   }
 
-  /** What an orchestrator works with; each has its own. */
+  /** Collaborators of one orchestrator; each orchestrator has its own set. */
   record Crew(
       Transactor transactor,
       TaskMaker maker,
@@ -48,25 +48,25 @@ final class Orchestrator implements ControlLoop {
     }
   }
 
-  /** Keeps the number of replicas. */
+  /** Creates the orchestrator for replicated services. */
   static Orchestrator replicated(Transactor transactor, RandomGenerator ids) {
     Crew crew = Crew.of(transactor, ids);
     return new Orchestrator(crew, new ReplicatedServices(crew));
   }
 
-  /** Keeps one task on every node that suits. */
+  /** Creates the orchestrator for global services. */
   static Orchestrator global(Transactor transactor, RandomGenerator ids) {
     Crew crew = Crew.of(transactor, ids);
     return new Orchestrator(crew, new GlobalServices(crew));
   }
 
-  /** Runs so many tasks to completion. */
+  /** Creates the orchestrator for replicated jobs. */
   static Orchestrator replicatedJobs(Transactor transactor, RandomGenerator ids) {
     Crew crew = Crew.of(transactor, ids);
     return new Orchestrator(crew, new ReplicatedJobs(crew));
   }
 
-  /** Runs one task to completion on every node that suits. */
+  /** Creates the orchestrator for global jobs. */
   static Orchestrator globalJobs(Transactor transactor, RandomGenerator ids) {
     Crew crew = Crew.of(transactor, ids);
     return new Orchestrator(crew, new GlobalJobs(crew));

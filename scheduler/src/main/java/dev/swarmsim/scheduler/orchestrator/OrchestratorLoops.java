@@ -11,15 +11,15 @@ import java.util.function.Consumer;
 public final class OrchestratorLoops {
   private OrchestratorLoops() {}
 
-  /** All of them, in the order in which SwarmKit's manager starts them. */
+  /** Returns all loops, in the order in which SwarmKit's manager starts them. */
   public static List<LoopFactory> all() {
     return all(placed -> {});
   }
 
   /**
-   * All of them.
+   * Returns all loops, with a placement listener.
    *
-   * @param placements shown each placement just before it is proposed; it must not write
+   * @param placements receives each placement just before it is proposed; must not write
    */
   public static List<LoopFactory> all(Consumer<Placed> placements) {
     return List.of(

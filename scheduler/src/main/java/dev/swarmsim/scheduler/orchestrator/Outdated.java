@@ -8,15 +8,17 @@ import dev.swarmsim.scheduler.placement.Constraint;
 import java.util.Optional;
 
 /**
- * Says which tasks a service update must replace (SwarmKit, {@code orchestrator/task.go}): those
- * made from another spec version whose task spec or endpoint spec differs; which numbers its ports
- * got does not matter. A task is left alone if only its placement changed and its node satisfies
- * the new constraints. Scaling outdates nothing.
+ * Decides which tasks a service update must replace (SwarmKit, {@code orchestrator/task.go}). A
+ * task is outdated if it has a different spec version and its task spec or endpoint spec differs;
+ * allocated port numbers are ignored. A task is kept if only the placement changed and its node
+ * satisfies the new constraints. Scaling never outdates a task.
  */
 final class Outdated {
   private Outdated() {}
 
   /**
+   * Returns whether the task must be replaced.
+   *
    * @param node the node the task is on; empty if it has none or the node is gone
    */
   static boolean isOutdated(Service service, Task task, Optional<Node> node) {

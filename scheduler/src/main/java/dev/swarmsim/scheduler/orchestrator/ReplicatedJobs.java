@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Jobs that are to complete a number of times, some at a time (SwarmKit, {@code
- * orchestrator/jobs/replicated}).
+ * Orchestrates replicated jobs, which run a number of completions with limited concurrency
+ * (SwarmKit, {@code orchestrator/jobs/replicated}).
  *
- * <p>Each completion has a slot of its own, from 0 on. Only tasks of the job's present iteration
- * count; those of earlier ones that have not ended are to be removed, the others stay as history.
+ * <p>Each completion has its own slot, starting at 0. Only the current iteration counts. Unfinished
+ * tasks of earlier iterations are marked for removal; finished ones remain as history.
  */
 final class ReplicatedJobs extends Jobs {
   private final TaskMaker maker;
@@ -51,7 +51,7 @@ final class ReplicatedJobs extends Jobs {
         completed++;
         taken.add(task.getSlot());
       } else if (Tasks.isWanted(task)) {
-        // One that failed counts as well: it is about to be restarted in its slot.
+        // A failed task counts too, because it is about to be restarted in its slot.
         live++;
         taken.add(task.getSlot());
         if (Tasks.hasEnded(task)) {

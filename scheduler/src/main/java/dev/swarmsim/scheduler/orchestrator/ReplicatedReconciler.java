@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Compares one replicated service with its tasks and makes up the difference. */
+/** Reconciles a replicated service with its tasks: scales up or down, then starts updates. */
 final class ReplicatedReconciler {
   private final Transactor transactor;
   private final TaskMaker maker;
@@ -25,7 +25,7 @@ final class ReplicatedReconciler {
   }
 
   void submit(String serviceId) {
-    // What the latest round made; the last one is the one that is not full.
+    // Plan of the latest round. The final round is the first that is not full.
     Plan[] latest = {null};
     Changes.submit(
         transactor,
@@ -64,8 +64,8 @@ final class ReplicatedReconciler {
       survivors = ordered.subList(0, Math.toIntExact(replicas));
       remove(changes, ordered.subList(survivors.size(), ordered.size()));
     }
-    // The first round decides: slots that it gave up look dead to the next, and their tasks still
-    // run.
+    // Only the first round picks tasks to delete: slots that it scaled down look dead to later
+    // rounds while their tasks are still running.
     List<String> doomed =
         earlier
             .map(Plan::doomed)
@@ -75,7 +75,7 @@ final class ReplicatedReconciler {
     return new Plan(service, survivors, doomed, changes.nowNanos());
   }
 
-  /** Fills the lowest slots without a live task; what is left of their dead ones is history. */
+  /** Fills the lowest slots that have no live task, keeping their old tasks as history. */
   private void addTasks(
       Changes changes,
       Service service,
@@ -104,7 +104,7 @@ final class ReplicatedReconciler {
   }
 
   /**
-   * What a round decided.
+   * Result of one reconciliation round.
    *
    * @param survivors the live slots that stay
    * @param doomed the tasks of dead slots, by id

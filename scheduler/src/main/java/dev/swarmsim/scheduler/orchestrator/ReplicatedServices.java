@@ -9,9 +9,9 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.function.Consumer;
 
 /**
- * Services with a number of replicas (SwarmKit, {@code orchestrator/replicated}). Tasks are
- * restarted when they end and when their node is gone, down or drained. A paused node keeps its
- * tasks. Removed slots leave no history.
+ * Orchestrates replicated services (SwarmKit, {@code orchestrator/replicated}). Tasks are restarted
+ * when they end and when their node is deleted, down or drained. A paused node keeps its tasks.
+ * Removed slots leave no history.
  */
 final class ReplicatedServices implements ServiceMode {
   private final Transactor transactor;

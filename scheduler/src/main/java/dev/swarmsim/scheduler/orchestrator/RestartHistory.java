@@ -8,13 +8,13 @@ import java.util.Deque;
 import java.util.TreeMap;
 
 /**
- * How often each slot (or node, for global services and jobs) was restarted, for those whose policy
- * has a limit. A new spec version begins a new count.
+ * Counts restarts per slot (per node for global services and jobs) where the restart policy limits
+ * attempts. A new spec version resets the count.
  */
 final class RestartHistory {
   private final TreeMap<String, TreeMap<Instance, Restarts>> byService = new TreeMap<>();
 
-  /** Remembers that this task was made to replace another one. */
+  /** Records a restart, given the replacement task. */
   void record(Service service, Task replacement, long createdNanos) {
     RestartPolicy policy = replacement.getSpec().getRestart();
     if (policy.getMaxAttempts() == 0) {
@@ -35,8 +35,8 @@ final class RestartHistory {
   }
 
   /**
-   * Whether the task's policy leaves an attempt; the window ends at the time of its status. What
-   * was before the window is forgotten.
+   * Returns whether the restart policy allows another attempt. The window ends at the task's status
+   * time; restarts before the window are discarded.
    */
   boolean hasAttemptLeft(Service service, Task task) {
     RestartPolicy policy = task.getSpec().getRestart();
@@ -62,7 +62,7 @@ final class RestartHistory {
   }
 
   /**
-   * What is restarted: a slot of a replicated service or job, or a global one's share of a node.
+   * Unit of restart counting: a slot for replicated modes, a node for global modes.
    *
    * @param slot 0 for global services and jobs
    * @param nodeId empty for replicated services and jobs

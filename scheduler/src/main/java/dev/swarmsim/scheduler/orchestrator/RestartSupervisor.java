@@ -14,19 +14,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Replaces tasks that ended or lost their node, as their restart policy says (SwarmKit, {@code
- * orchestrator/restart}).
+ * Applies the restart policy and restart delay to tasks that ended or lost their node (SwarmKit,
+ * {@code orchestrator/restart}).
  *
- * <p>The replacement is wanted «prepared» at once, and running when the delay is over and the old
- * task has stopped. The delay is not applied to drained nodes; the wait for the old task ends a
- * minute after the restart began, and is not made if its node is down or gone. A task whose own
- * delayed start is still to come is restarted after that, which keeps the pace.
+ * <p>The replacement is created immediately with the desired state "prepared". It starts once the
+ * delay has passed and the old task has stopped. There is no delay for drained nodes. The wait for
+ * the old task times out a minute after the restart began, and is skipped if its node is down or
+ * deleted. A task that is still waiting for its own delayed start is restarted only after that
+ * start, which limits the restart rate.
  *
- * <p>Condition «none» means never, not even when the node is lost. Each orchestrator has its own
- * supervisor, which lives as long as its leader's term.
+ * <p>With the condition "none" a task is never replaced, even if its node is lost. Each
+ * orchestrator has its own supervisor for one leader term.
  */
 final class RestartSupervisor {
-  /** How long a replacement waits for the old task at most, in virtual nanoseconds: a minute. */
+  /** Maximum wait for the old task to stop, in virtual nanoseconds: one minute. */
   static final long WAIT_FOR_OLD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Transactor transactor;
@@ -39,7 +40,7 @@ final class RestartSupervisor {
     this.maker = maker;
   }
 
-  /** Ends a task and, if its policy says so, puts another in its place. */
+  /** Shuts down a task and replaces it if its restart policy allows. */
   void restart(Changes changes, Service service, Task task) {
     if (starts.contains(task.getId())) {
       starts.restartAfterwards(task.getId());
@@ -63,11 +64,11 @@ final class RestartSupervisor {
   }
 
   /**
-   * Whether the policy wants the task replaced now that it has ended or is about to. A task of a
-   * job that completed is done, whatever the policy.
+   * Returns whether the restart policy calls for replacing a task that has ended or is about to. A
+   * completed job task is never restarted.
    *
-   * <p>Attempts of global jobs are without limit: SwarmKit counts them by node, but looks them up
-   * without one.
+   * <p>Global jobs have unlimited attempts, because SwarmKit records their restarts by node but
+   * looks them up without one.
    */
   boolean shouldRestart(Service service, Task task) {
     boolean completed = task.getStatus().getState() == TaskState.COMPLETE;
@@ -82,12 +83,12 @@ final class RestartSupervisor {
   }
 
   /**
-   * The tasks of a slot that an update has to look at: those still wanted or, if there are none,
-   * the newest if it ended for good, so that a new spec can revive it. During a rollback such a
-   * task counts as missing, so that the old spec is reached everywhere.
+   * Returns the tasks of a slot that an update must consider: those desired to run or, if there are
+   * none, the newest task if it will not be restarted, so that a new spec can revive the slot.
+   * During a rollback such a task counts as missing, so that every slot returns to the old spec.
    *
-   * <p>A task on its way out of the store never counts. In SwarmKit it does, if its policy forbids
-   * a restart, until the reaper has taken it.
+   * <p>Tasks marked for removal never count. SwarmKit counts them until they are reaped if their
+   * policy forbids a restart.
    */
   List<Task> updatable(Service service, List<Task> slot) {
     List<Task> wanted = slot.stream().filter(Tasks::isWanted).toList();
@@ -104,7 +105,7 @@ final class RestartSupervisor {
         .orElse(List.of());
   }
 
-  /** Starts a task when the old one has stopped, but not before that time. */
+  /** Starts a task when the old one has stopped, but not before the given time. */
   void startAfter(Changes changes, Task old, String taskId, long notBeforeNanos) {
     boolean mustWait =
         !Tasks.hasEnded(old)
@@ -118,19 +119,19 @@ final class RestartSupervisor {
     }
   }
 
-  /** Starts a task at that time. */
+  /** Starts a task at the given time. */
   void startAt(String taskId, long timeNanos) {
     starts.add(taskId, timeNanos);
   }
 
-  /** Whether a task still waits for its start. */
+  /** Returns whether the task is waiting for a delayed start. */
   boolean isWaiting(String taskId) {
     return starts.contains(taskId);
   }
 
   /**
-   * Takes up what an earlier leader had begun: of the tasks with the newest spec all but the oldest
-   * were restarts, and tasks that wait for their turn wait for the rest of their delay.
+   * Restores a slot's restart state after a leader change. All tasks with the newest spec except
+   * the oldest count as restarts, and waiting tasks wait for the rest of their delay.
    */
   void resume(Service service, List<Task> slot, long nowNanos) {
     long newest = slot.stream().mapToLong(Task::getSpecVersion).max().orElse(0);
@@ -144,7 +145,7 @@ final class RestartSupervisor {
     for (Task task : slot) {
       if (task.getDesiredState() == TaskState.PREPARED
           && task.getStatus().getStateValue() <= TaskState.COMPLETE_VALUE) {
-        // The earlier leader's clock may have been ahead; no wait is longer than the delay.
+        // The previous leader's clock may have been ahead; never wait longer than the delay.
         long since = Math.min(nowNanos, Tasks.statusNanos(task));
         starts.add(task.getId(), since + Defaults.restartDelayNanos(task.getSpec()));
       }

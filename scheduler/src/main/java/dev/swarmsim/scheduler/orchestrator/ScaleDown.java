@@ -8,16 +8,15 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Chooses the slots that survive when a service shrinks (SwarmKit, {@code
- * orchestrator/replicated}): those that are the first copy on their node before the second ones,
- * and so on; running before others; low slots before high ones. Slots without a node, or with more
- * than one task, are the first to go.
+ * Chooses the slots to keep when a service scales down (SwarmKit, {@code orchestrator/replicated}).
+ * It prefers the first replica on each node to the second, and so on; then running tasks; then
+ * lower slots. Slots with no node or with several tasks are removed first.
  */
 final class ScaleDown {
   private ScaleDown() {}
 
   /**
-   * The slots in the order in which they are kept.
+   * Sorts slots so that those to keep come first.
    *
    * @param slots the live tasks of each slot, none of them empty
    */

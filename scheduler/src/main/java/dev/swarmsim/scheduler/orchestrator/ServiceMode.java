@@ -6,48 +6,45 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.function.Consumer;
 
-/**
- * What sets services of one mode apart from the others; the rest is the {@link Orchestrator}'s,
- * which is the same for all.
- */
+/** Mode-specific behavior of an {@link Orchestrator}. */
 interface ServiceMode {
-  /** What happened to a task, and what has to be done about it after the commit. */
+  /** Action to take after a committed task event. */
   enum Reaction {
-    /** Nothing. */
+    /** No action. */
     NONE,
-    /** The task is handed to {@link #restart}. */
+    /** The task is passed to {@link #restart}. */
     RESTART,
-    /** The task's service is handed to {@link #reconcile}. */
+    /** Returns the task's service is passed to {@link #reconcile}. */
     RECONCILE
   }
 
-  /** Its name in the names of transactions: «replicated». */
+  /** Returns the mode's prefix for transaction names, such as "replicated". */
   String noun();
 
-  /** Whether a service has this mode. */
+  /** Returns whether a service has this mode. */
   boolean covers(Service service);
 
-  /** Hands in the transactions that compare a service with its tasks and make up the difference. */
+  /** Submits the transactions that reconcile a service with its tasks. */
   void reconcile(String serviceId);
 
   /**
-   * A node came, changed or went.
+   * Handles a created, updated or deleted node.
    *
-   * @param suspects takes the tasks that may have to be restarted because of it
+   * @param suspects receives the tasks that may need a restart as a result
    */
   void nodeChanged(StoreEvent<Node> event, Consumer<Task> suspects);
 
-  /** A task of such a service is there, at the start of a leader or after a change. */
+  /** Returns the action for an existing task, at leader startup or after a change. */
   Reaction taskSeen(Task task);
 
-  /** A task of such a service was changed from one state to another, or is new. */
+  /** Returns the action for a created or updated task. */
   default Reaction taskChanged(StoreEvent<Task> event) {
     return taskSeen(event.object());
   }
 
-  /** A task of such a service was deleted. */
+  /** Returns the action for a deleted task. */
   Reaction taskDeleted(Task task);
 
-  /** Ends a task and replaces it, if that is what is to be done. */
+  /** Shuts down a task and replaces it if the mode and the restart policy allow. */
   void restart(Changes changes, Service service, Task task);
 }

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 
-/** What happens to the tasks of a deleted service: all are to be removed. */
+/** Marks all tasks of a deleted service for removal. */
 final class ServiceRemoval {
   private ServiceRemoval() {}
 

@@ -11,24 +11,26 @@ import dev.swarmsim.scheduler.model.TaskStatus;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Makes tasks of a service as the service is now: its spec is frozen into them. */
+/** Creates tasks, each with a copy of its service's current spec. */
 final class TaskMaker {
   private final RandomGenerator ids;
 
   /**
-   * @param ids source of the ids
+   * Creates a factory.
+   *
+   * @param ids the random stream for task ids
    */
   TaskMaker(RandomGenerator ids) {
     this.ids = ids;
   }
 
-  /** Makes and stores a task that is to go all the way at once: to run, or to complete for jobs. */
+  /** Creates and stores a task with the desired state "running", or "complete" for jobs. */
   Task create(Changes changes, Service service, long slot, String nodeId) {
     TaskState goal = service.hasJobStatus() ? TaskState.COMPLETE : TaskState.RUNNING;
     return create(changes, service, slot, nodeId, goal);
   }
 
-  /** Makes and stores a task that waits for its turn, prepared. */
+  /** Creates and stores a task with the desired state "prepared", for a delayed start. */
   Task createWaiting(Changes changes, Service service, long slot, String nodeId) {
     return create(changes, service, slot, nodeId, TaskState.PREPARED);
   }
@@ -41,11 +43,11 @@ final class TaskMaker {
   }
 
   /**
-   * Makes a task.
+   * Builds a task without storing it.
    *
-   * @param cluster names the log driver of tasks that name none
+   * @param cluster provides the default log driver
    * @param slot from 1 for replicated services, from 0 for replicated jobs; 0 for global ones
-   * @param nodeId the node it is made for; empty if the scheduler is to choose
+   * @param nodeId the preassigned node; empty to let the scheduler choose
    * @param nowNanos the virtual time of its creation
    */
   Task make(

@@ -18,19 +18,19 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deletes tasks that nobody needs any more (SwarmKit, {@code orchestrator/taskreaper}): those to be
- * removed once they have stopped or if they never were on a node, orphaned ones that belong to no
- * service, and what exceeds the history of a slot.
+ * Deletes obsolete tasks (SwarmKit, {@code orchestrator/taskreaper}): tasks marked for removal that
+ * have stopped or were never assigned, orphaned tasks without a service, and tasks beyond a slot's
+ * history limit.
  *
- * <p>It works 250 ms after the first event of interest, or at once when 1000 things are waiting. A
- * slot's history is looked at only after a task was created in it, so it shrinks late. The limit
- * counts all tasks of the slot, the living one too.
+ * <p>It runs 250 ms after the first relevant event, or immediately when more than 1000 items are
+ * pending. A slot's history is pruned only after a task is created in it, so it shrinks lazily. The
+ * limit counts all tasks of the slot, including the current one.
  */
 public final class TaskReaper implements ControlLoop {
-  /** How long it lets work gather, in virtual nanoseconds. */
+  /** Batching delay, in virtual nanoseconds. */
   public static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** How much work may gather before it begins at once. */
+  /** Number of pending items above which the reaper runs immediately. */
   public static final int MOST_WAITING = 1000;
 
   private final Transactor transactor;
@@ -98,7 +98,7 @@ public final class TaskReaper implements ControlLoop {
     }
   }
 
-  /** Where a task was created: tasks of global services have no slot, and their node at once. */
+  /** Returns the slot of a new task or, for a global service, its preassigned node. */
   private static RestartHistory.Instance created(Task task) {
     return new RestartHistory.Instance(task.getSlot(), task.getSlot() == 0 ? task.getNodeId() : "");
   }
@@ -132,7 +132,7 @@ public final class TaskReaper implements ControlLoop {
     }
   }
 
-  /** Dooms the surplus of a service's dirty slots; true if none of them is dirty any longer. */
+  /** Selects excess tasks in a service's dirty slots; true if no slot remains dirty. */
   private static boolean prune(
       StoreView view,
       String serviceId,
@@ -149,8 +149,8 @@ public final class TaskReaper implements ControlLoop {
   }
 
   /**
-   * Dooms the oldest tasks of a slot that have ended or will never run. A slot with several others
-   * stays dirty, so that the next round looks again.
+   * Selects for deletion the oldest tasks of a slot that have ended or will never run. A slot with
+   * several unfinished tasks stays dirty, so that the next round checks it again.
    */
   private static boolean prune(List<Task> slot, long limit, SortedSet<String> doomed) {
     long surplus = slot.size() - limit;
@@ -174,7 +174,8 @@ public final class TaskReaper implements ControlLoop {
   }
 
   /**
-   * Negative: keep everything. A limit of attempts keeps all attempts, whatever the cluster says.
+   * Returns the history limit; negative keeps everything. A restart attempt limit overrides the
+   * cluster setting, so that all attempts are kept.
    */
   private static long limit(StoreView view, Service service) {
     long attempts = service.getSpec().getTask().getRestart().getMaxAttempts();

@@ -10,7 +10,7 @@ import dev.swarmsim.scheduler.placement.Constraint;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Says what the fields of tasks and nodes mean to an orchestrator. */
+/** Queries on tasks and nodes that the orchestrators share. */
 final class Tasks {
   /**
    * Oldest status first; ties go to the lower id. A task whose time is unknown counts as oldest.
@@ -20,39 +20,39 @@ final class Tasks {
 
   private Tasks() {}
 
-  /** Whether somebody still wants it to run or, for jobs, to complete. */
+  /** Returns whether the task is still desired to run or, for jobs, to complete. */
   static boolean isWanted(Task task) {
     return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
   }
 
-  /** What becomes desired of it when its turn has come. */
+  /** Returns the desired state that the task gets when it is started. */
   static TaskState goal(Task task) {
     return task.hasJobIteration() ? TaskState.COMPLETE : TaskState.RUNNING;
   }
 
-  /** Whether a service's tasks are made for one node each, and have no slots. */
+  /** Returns whether a service has one task per node instead of slots. */
   static boolean isPerNode(Service service) {
     return service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob();
   }
 
-  /** Whether a node meets a service's constraints. */
+  /** Returns whether a node meets a service's constraints. */
   static boolean suits(Service service, Node node) {
     return Constraint.allMatch(
         Constraint.parseOrNone(service.getSpec().getTask().getPlacement()), node);
   }
 
-  /** Whether it has ended, one way or another. */
+  /** Returns whether the task is in a terminal state. */
   static boolean hasEnded(Task task) {
     return task.getStatus().getStateValue() > TaskState.RUNNING_VALUE;
   }
 
-  /** When its status was written or, if that is unknown, reported. */
+  /** Returns when the task's status was stored or, if that is unknown, reported. */
   static long statusNanos(Task task) {
     long applied = task.getStatus().getAppliedAt();
     return applied != 0 ? applied : task.getStatus().getTimestamp();
   }
 
-  /** Whether tasks cannot stay on a node: it is gone, down or drained. */
+  /** Returns whether tasks cannot stay on a node: it is deleted, down or drained. */
   static boolean isLost(Optional<Node> node) {
     return node.isEmpty() || isDown(node.get()) || isDrained(node.get());
   }

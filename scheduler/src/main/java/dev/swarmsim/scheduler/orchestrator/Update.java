@@ -12,11 +12,11 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * One rolling update of one service to one spec (SwarmKit, {@code orchestrator/update}).
+ * Rolling update of one service to one spec (SwarmKit, {@code orchestrator/update}).
  *
- * <p>While slots are being handed out, failures are heeded as they come, before the next slot is
- * handed out. Once the last is out they are kept until all workers are through, and then heeded
- * together with those of the monitoring period.
+ * <p>While slots remain, failures are processed before the next slot is dispatched to a worker.
+ * After the last slot, failures are queued until all workers finish, and then processed with those
+ * of the final monitoring period.
  */
 final class Update {
   private final Service service;
@@ -34,7 +34,9 @@ final class Update {
   private long nowNanos;
 
   /**
-   * @param outdated the slots to replace, in the order in which they are taken; at least one
+   * Creates an update.
+   *
+   * @param outdated the slots to replace, in order; at least one
    */
   Update(
       Transactor transactor,
@@ -64,7 +66,7 @@ final class Update {
     DONE
   }
 
-  /** Marks the service as being updated, and begins. */
+  /** Marks the service as updating and starts the update. */
   void begin() {
     if (!service.hasUpdateStatus()) {
       progress.started();
@@ -72,12 +74,12 @@ final class Update {
     advance(nowNanos);
   }
 
-  /** Whether it works towards that same spec. */
+  /** Returns whether this update targets the given service's spec. */
   boolean aimsAt(Service other) {
     return service.getSpec().equals(other.getSpec());
   }
 
-  /** Does nothing more, whatever it hears. */
+  /** Cancels the update; later events are ignored. */
   void cancel() {
     cancelled = true;
     phase = Phase.DONE;
@@ -164,7 +166,7 @@ final class Update {
     }
   }
 
-  /** Counts a task that ended and, if it is one too many, does what the settings say. */
+  /** Counts an ended task and applies the failure action if the failure ratio is exceeded. */
   private boolean isTooMany(String taskId) {
     if (!watch.countsAsFailure(taskId, nowNanos)
         || (float) watch.failures() / slotCount <= settings.maxFailureRatio()) {
@@ -178,8 +180,8 @@ final class Update {
       }
       case ROLLBACK -> {
         if (UpdateSettings.isRollingBack(service)) {
-          // A rollback is not rolled back. SwarmKit goes on monitoring and calls it completed
-          // in the end, although it is paused.
+          // A rollback is never rolled back. SwarmKit keeps monitoring and finally marks it
+          // completed, even though it is paused.
           progress.paused("rollback paused" + cause);
         } else {
           stopped = true;

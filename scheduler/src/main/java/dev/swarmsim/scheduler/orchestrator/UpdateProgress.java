@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Writes down how an update fares, in the service itself (SwarmKit, {@code
- * orchestrator/update/updater.go}). A user's update clears the status; whoever writes after that
- * changes nothing.
+ * Writes a service's update status (SwarmKit, {@code orchestrator/update/updater.go}). A user's
+ * update clears the status, and later writes by the superseded update have no effect.
  */
 final class UpdateProgress {
   private final Transactor transactor;
@@ -66,7 +65,7 @@ final class UpdateProgress {
                 message));
   }
 
-  /** Puts the previous spec back; there is one step of history only. */
+  /** Restores the previous spec. Only one previous spec is kept. */
   void rolledBack(String message) {
     write(
         "rolled back",

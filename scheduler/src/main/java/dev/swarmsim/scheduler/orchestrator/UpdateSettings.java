@@ -8,16 +8,16 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How an update goes about it: the service's update settings, or its rollback settings while it is
- * being rolled back. Without any: one slot at a time, no delay, pause at the first failure.
+ * Effective settings of a rolling update: the service's update config, or its rollback config
+ * during a rollback. The default is one slot at a time, no delay, and a pause at the first failure.
  *
- * @param parallelism how many slots at once; 0 for all
+ * @param parallelism the number of slots updated concurrently; 0 for all
  * @param delayNanos the pause after each slot, in virtual nanoseconds
- * @param monitorNanos how long a new task is watched, in virtual nanoseconds; five seconds by
- *     default, and always longer than the delay, since failures are heeded between slots only
+ * @param monitorNanos how long a new task is monitored, in virtual nanoseconds; five seconds by
+ *     default, and always longer than the delay, since failures are processed only between slots
  * @param failureAction what to do about failures
- * @param maxFailureRatio which share of the outdated slots may fail
- * @param order which of two tasks goes first
+ * @param maxFailureRatio the fraction of outdated slots that may fail
+ * @param order whether the old task stops first or the new task starts first
  */
 record UpdateSettings(
     long parallelism,

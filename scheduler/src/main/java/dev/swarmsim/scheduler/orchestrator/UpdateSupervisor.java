@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Keeps at most one {@link Update} per service going. */
+/** Runs at most one {@link Update} per service. */
 final class UpdateSupervisor {
   private final Transactor transactor;
   private final TaskMaker maker;
@@ -25,10 +25,10 @@ final class UpdateSupervisor {
   }
 
   /**
-   * Brings slots to the service's spec. An update that works towards the same spec goes on; one
-   * towards another spec is given up. A paused service is left alone until its user updates it.
+   * Updates slots to the service's spec. A running update continues if it targets the same spec and
+   * is cancelled otherwise. A paused service is skipped until the user updates it.
    *
-   * @param slots the tasks of each slot, in the order in which slots are to be taken
+   * @param slots the tasks of each slot, in update order
    */
   void update(Service service, List<List<Task>> slots, long nowNanos) {
     Update going = updates.get(service.getId());

@@ -3,7 +3,7 @@ package dev.swarmsim.scheduler.orchestrator;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Remembers the tasks an update made, and which of their failures count against it. */
+/** Tracks the tasks that an update created and counts their failures. */
 final class UpdateWatch {
   private static final long NOT_YET = -1;
 
@@ -23,7 +23,10 @@ final class UpdateWatch {
     cameUpNanos.put(taskId, nowNanos);
   }
 
-  /** Counts a task that ended; false if it is not one of ours, too old, or counted already. */
+  /**
+   * Counts an ended task; false if it is not from this update, is past its monitoring period, or
+   * was already counted.
+   */
   boolean countsAsFailure(String taskId, long nowNanos) {
     Long since = cameUpNanos.get(taskId);
     boolean monitored = since != null && (since == NOT_YET || nowNanos - since <= monitorNanos);

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings one slot after another to the new spec: makes the new task, waits until it runs (for ever,
- * if need be), then pauses for the update's delay.
+ * Updates one slot at a time: creates the new task, waits without a timeout until it runs, then
+ * pauses for the update delay.
  */
 final class UpdateWorker {
   private final Transactor transactor;
@@ -21,7 +21,7 @@ final class UpdateWorker {
   private final UpdateSettings settings;
   private final UpdateWatch watch;
   private Phase phase = Phase.IDLE;
-  // Where the transaction under way leads to; reached only when it is committed.
+  // Phase to enter once the transaction in flight is committed.
   private Phase afterWriting = Phase.IDLE;
   private List<Task> slot = List.of();
   private String taskId = "";
@@ -41,15 +41,15 @@ final class UpdateWorker {
   }
 
   private enum Phase {
-    /** Waits for a slot. */
+    /** Waiting for a slot. */
     IDLE,
-    /** Its transaction is on the way. */
+    /** Returns a transaction is in flight. */
     WRITING,
-    /** A task that was there already waits for its start. */
+    /** Waiting for the delayed start of an existing task. */
     STARTING,
-    /** The new task is not running yet. */
+    /** Waiting for the new task to run. */
     RISING,
-    /** The slot is done; the delay is not. */
+    /** Waiting for the update delay after a slot. */
     PAUSING
   }
 
@@ -61,7 +61,7 @@ final class UpdateWorker {
     return phase == Phase.PAUSING ? pauseEndNanos : Long.MAX_VALUE;
   }
 
-  /** Begins with a slot; {@code then} is called when its first transaction is through. */
+  /** Starts updating a slot, and calls {@code then} once the first transaction is committed. */
   void begin(String serviceId, List<Task> slot, Runnable then) {
     this.slot = slot;
     phase = Phase.WRITING;
@@ -75,7 +75,7 @@ final class UpdateWorker {
         });
   }
 
-  /** Looks whether it can go on. */
+  /** Moves to the next phase if the current one is complete. */
   void advance(long nowNanos) {
     StoreView view = transactor.view();
     switch (phase) {
@@ -95,7 +95,7 @@ final class UpdateWorker {
 
   private void whileRising(long nowNanos, Optional<Task> task) {
     if (task.isEmpty()) {
-      // Scaled away before it ran: nothing is left to wait for.
+      // A scale-down deleted the task before it ran, so there is nothing to wait for.
       pause(nowNanos);
     } else if (task.get().getStatus().getStateValue() >= TaskState.RUNNING_VALUE
         && !restarts.isWaiting(taskId)) {
@@ -138,7 +138,7 @@ final class UpdateWorker {
     }
   }
 
-  /** The up-to-date task to keep: a running one before one that still has to be started. */
+  /** Returns the up-to-date task to keep, preferring one that has already been started. */
   private static Optional<Task> fresh(Changes changes, Service service, List<Task> tasks) {
     List<Task> upToDate =
         tasks.stream()
@@ -170,7 +170,7 @@ final class UpdateWorker {
   private void replace(Changes changes, Service service, List<Task> tasks) {
     List<Task> stillWanted = tasks.stream().filter(Tasks::isWanted).toList();
     if (stillWanted.isEmpty() && slot.stream().anyMatch(Tasks::isWanted)) {
-      // It was shut down meanwhile, by a restart that made a successor, or for good.
+      // The task was shut down in the meantime, either by a restart or permanently.
       pauseAfterWriting(changes.nowNanos());
       return;
     }

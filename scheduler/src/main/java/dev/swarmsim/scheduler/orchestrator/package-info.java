@@ -1,13 +1,13 @@
 /**
- * Turns services into tasks and keeps them that way.
+ * Reconciles services with their tasks: scaling, restarts, rolling updates, jobs and cleanup.
  *
- * <p>Start at {@link dev.swarmsim.scheduler.orchestrator.OrchestratorLoops}, which lists the loops
- * a leader runs. Each sees what was committed and answers with transactions that decide on the
- * store as it is when they run, so that doing one twice does no harm. What they remember (restart
- * history, delayed starts, updates under way) is rebuilt from the store by the next leader as far
- * as SwarmKit's leaders do.
+ * <p>Start at {@link dev.swarmsim.scheduler.orchestrator.OrchestratorLoops}, which lists the
+ * leader's control loops. Each reacts to commits with transactions that read the store when they
+ * run, so repeating one is harmless. A new leader rebuilds in-memory state (restart history,
+ * delayed starts, running updates) from the store to the same extent as SwarmKit.
  *
- * <p>Where SwarmKit follows the order of a hash table, the lower slot and the lower node id come
- * first. Cluster volumes are not part of it. Source: SwarmKit, {@code manager/orchestrator}.
+ * <p>Where SwarmKit depends on hash table order, lower slots and node ids come first. Choosing
+ * nodes is left to the {@code placement} package, and cluster volumes are not supported. Source:
+ * SwarmKit, {@code manager/orchestrator}.
  */
 package dev.swarmsim.scheduler.orchestrator;

@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Compares a node's address with an address or a subnet. It asks no resolver: a host's name matches
- * itself alone, for machines whose addresses are names.
+ * Matches a node's address against an IP address or subnet, without DNS lookups. If the node's
+ * address is a host name, it matches only the same name.
  */
 final class AddressMatch {
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
-  // No looser: a number that is too large would be taken for a host's name and looked up.
+  // Must be strict: an octet out of range would be treated as a host name and resolved.
   private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
   private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
 
   private AddressMatch() {}
 
-  /** An address without its port. */
+  /** Returns an address without its port. */
   static String host(String address) {
     int colon = address.lastIndexOf(':');
     return colon > 0 && address.indexOf(':') == colon ? address.substring(0, colon) : address;
   }
 
-  /** Whether «node.ip == wanted» (or !=) holds; a malformed one never does. */
+  /** Evaluates a {@code node.ip} constraint. A malformed value never matches. */
   static boolean holds(String wanted, String actual, boolean equal) {
     if (equal && !actual.isEmpty() && wanted.equalsIgnoreCase(actual)) {
       return true;

@@ -8,46 +8,46 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What is left of a node's resources. May be negative: a node can shrink below what runs on it.
+ * Unreserved resources of a node. Amounts are negative if a node shrinks below its reservations.
  *
- * <p>Generic resources are numbers by kind or, where the node names its pieces, sets of names; a
- * kind that the node does not offer is zero. Tasks reserve numbers only; of a named kind they claim
- * that many pieces by name (SwarmKit, {@code api/genericresource}).
+ * <p>Each kind of generic resource is either a count or a set of named units; a kind that the node
+ * lacks counts as zero. Tasks reserve only counts, and receive that many names if the kind is named
+ * (SwarmKit, {@code api/genericresource}).
  */
 public final class Available {
   private long nanoCpus;
   private long memoryBytes;
   private final TreeMap<String, GenericStock> generic = new TreeMap<>();
 
-  /** All of a node's resources. */
+  /** Creates an instance with nothing reserved. */
   public Available(Resources total) {
     offer(total, 1);
   }
 
-  /** In billionths of a CPU. */
+  /** Returns the available CPU, in billionths of a CPU. */
   public long nanoCpus() {
     return nanoCpus;
   }
 
-  /** In bytes. */
+  /** Returns the available memory, in bytes. */
   public long memoryBytes() {
     return memoryBytes;
   }
 
-  /** How many of a generic resource. */
+  /** Returns the available units of a generic resource. */
   public long generic(String kind) {
     GenericStock stock = generic.get(kind);
     return stock == null ? 0 : stock.left();
   }
 
-  /** How many are left of each kind that the node offers or its tasks hold. */
+  /** Returns the available units of each kind that the node offers or its tasks hold. */
   public SortedMap<String, Long> generic() {
     TreeMap<String, Long> left = new TreeMap<>();
     generic.forEach((kind, stock) -> left.put(kind, stock.left()));
     return left;
   }
 
-  /** Whether a reservation still fits. What it does not ask for does not matter. */
+  /** Returns whether a reservation fits. Resources that it does not request are ignored. */
   public boolean covers(Resources wanted) {
     return (wanted.getNanoCpus() == 0 || wanted.getNanoCpus() <= nanoCpus)
         && (wanted.getMemoryBytes() == 0 || wanted.getMemoryBytes() <= memoryBytes)
@@ -55,16 +55,19 @@ public final class Available {
             .allMatch(want -> want.getCount() <= generic(want.getKind()));
   }
 
-  /** Whether the generic resources that a task was given are there, named pieces by their names. */
+  /**
+   * Returns whether a task's assigned generic resources are available, matching named units by
+   * name.
+   */
   public boolean hasPieces(Resources held) {
     return held.getGenericList().stream().allMatch(piece -> stock(piece).has(piece));
   }
 
   /**
-   * Chooses the pieces that a task would get; nothing is charged. Named pieces are taken in the
+   * Selects generic resources for a task without reserving them. Named units are selected in the
    * order in which the node lists them.
    *
-   * @param wanted a reservation that {@link #covers} said would fit
+   * @param wanted a reservation that {@link #covers} accepts
    */
   List<GenericResource> choose(Resources wanted) {
     if (wanted.getGenericCount() == 0) {
@@ -80,24 +83,22 @@ public final class Available {
     return List.copyOf(chosen);
   }
 
-  /**
-   * Charges a reservation with the generic resources it lists: a number, or a piece by its name.
-   */
+  /** Reserves resources, including the listed generic resources by count or name. */
   public void take(Resources reserved) {
     charge(reserved, List.of(), 1);
   }
 
-  /** Charges a reservation that holds these pieces; without any, as {@link #take(Resources)}. */
+  /** Reserves resources with specific generic units; if none, like {@link #reserve(Resources)}. */
   void take(Resources reserved, List<GenericResource> pieces) {
     charge(reserved, pieces, 1);
   }
 
-  /** Gives back what was taken with the same arguments. */
+  /** Releases a reservation made with the same arguments. */
   void giveBack(Resources reserved, List<GenericResource> pieces) {
     charge(reserved, pieces, -1);
   }
 
-  /** The node offers something else from now on; what is charged stays charged. */
+  /** Changes the node's capacity and keeps the existing reservations. */
   void offerInstead(Resources before, Resources after) {
     offer(before, -1);
     offer(after, 1);

@@ -12,25 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The books of all nodes, kept up to date by what is committed, and with what was decided and is
- * not committed yet. Made once for a term of office, so that a pass costs nothing for the tasks
- * that run already.
+ * Resource usage and task counts of all nodes, including decisions that are not yet committed. It
+ * is built once per leader term and updated incrementally, so running tasks add no cost to a
+ * scheduling pass.
  *
- * <p>A node that is charged before it is known, or still charged when it is gone, has books but is
- * in no list.
+ * <p>A node that has tasks but no node object is tracked, but not listed.
  */
 final class Books {
-  // Looked up only, never walked for a decision.
+  // Used only for lookups; iteration order affects no result.
   private final Map<String, NodeInfo> byId = new LinkedHashMap<>();
   private final Map<String, Integer> activeByService = new LinkedHashMap<>();
 
-  /** Decisions that are written and not yet seen committed, by task. */
+  /** Decisions that are proposed but not yet committed, by task id. */
   private final Map<String, Placed> written = new LinkedHashMap<>();
 
-  /** The known nodes in the order of ids; made when first asked for after one came or went. */
+  /** Cached list of the known nodes, ordered by id; cleared when one is added or removed. */
   private Optional<List<NodeInfo>> ordered = Optional.empty();
 
-  /** The books of a store as it is. */
+  /** Builds the set from the nodes and tasks in a store. */
   static Books of(StoreView view) {
     Books books = new Books();
     view.all(ObjectKind.NODE).forEach(books::enter);
@@ -38,14 +37,14 @@ final class Books {
     return books;
   }
 
-  /** Books whose nodes were filled by somebody else. */
+  /** Builds the set from nodes whose tasks the caller has already added. */
   static Books of(List<NodeInfo> nodes) {
     Books books = new Books();
     nodes.forEach(info -> books.byId.put(info.id(), info));
     return books;
   }
 
-  /** The nodes in the order of ids, each at its position. */
+  /** Returns the nodes ordered by id. Each node's position is its index in the list. */
   List<NodeInfo> nodes() {
     if (ordered.isEmpty()) {
       List<NodeInfo> known = new ArrayList<>(byId.size());
@@ -63,20 +62,20 @@ final class Books {
     return ordered.get();
   }
 
-  /** The books of a node that exists. */
+  /** Returns the usage of a node; empty if the node does not exist. */
   Optional<NodeInfo> node(String id) {
     return Optional.ofNullable(byId.get(id)).filter(NodeInfo::isKnown);
   }
 
   /**
-   * How many active tasks of the service were charged by these books themselves; none that was
-   * charged before the books were made of nodes.
+   * Returns the number of the service's active tasks added through this set. Tasks already on the
+   * nodes passed to {@link #of(List)} are not counted.
    */
   int activeTasksOf(String serviceId) {
     return activeByService.getOrDefault(serviceId, 0);
   }
 
-  /** A node was created, changed or deleted. */
+  /** Applies a node event. */
   void nodeChanged(StoreEvent<Node> change) {
     if (change.after().isPresent()) {
       enter(change.after().get());
@@ -90,7 +89,7 @@ final class Books {
     }
   }
 
-  /** A task was created, changed or deleted. */
+  /** Applies a task event. */
   void taskChanged(StoreEvent<Task> change) {
     Placed expected = written.isEmpty() ? null : written.remove(change.object().getId());
     if (expected != null) {
@@ -108,29 +107,29 @@ final class Books {
     change.after().ifPresent(this::charge);
   }
 
-  /** Strikes a task out, as if it were not there. */
+  /** Removes a task from its node's usage. */
   void forget(Task task) {
     discharge(task);
   }
 
-  /** Enters a decision. */
+  /** Adds a placement to its node's usage. */
   void charge(Placed placed) {
     placed.charge();
     countActive(placed.task(), 1);
   }
 
-  /** Takes a decision back. */
+  /** Reverts a placement. */
   void giveBack(Placed placed) {
     placed.giveBack();
     countActive(placed.task(), -1);
   }
 
-  /** The decision is on its way to the store: its commit will change nothing here. */
+  /** Marks a placement as proposed, so that its commit is not counted a second time. */
   void written(Placed placed) {
     written.put(placed.taskId(), placed);
   }
 
-  /** The decision will not reach the store after all. */
+  /** Reverts a proposed placement that will not be committed. */
   void notWritten(Placed placed) {
     if (written.remove(placed.taskId(), placed)) {
       giveBack(placed);
@@ -196,7 +195,10 @@ final class Books {
         && after.getDesiredState() == expected.task().getDesiredState();
   }
 
-  /** Most changes of tasks are of their state alone. */
+  /**
+   * Returns whether usage is unaffected, as it is by most task updates, which change only the
+   * state.
+   */
   private static boolean chargesTheSame(Task before, Task after) {
     return isCharged(before) == isCharged(after)
         && (!isCharged(after)

@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.placement;
 
-/** A node that could take the tasks of a group, with what decides its rank at hand. */
+/** Node that is eligible for a task group, with its ranking criteria cached. */
 final class Candidate implements Comparable<Candidate> {
   private final NodeInfo info;
   private final int failures;
@@ -30,18 +30,18 @@ final class Candidate implements Comparable<Candidate> {
     return totalTasks;
   }
 
-  /** It was given one more task of the service. */
+  /** Counts one more task of the service on this node. */
   void grow() {
     serviceTasks++;
     totalTasks++;
   }
 
-  /** Whether it ranks strictly better; ids do not count. */
+  /** Returns whether this node ranks strictly better, ignoring ids. */
   boolean isBetterThan(Candidate other) {
     return compareLoad(other) < 0;
   }
 
-  /** Better ones first, equal ones in the order of ids. */
+  /** Orders better nodes first and breaks ties by id. */
   @Override
   public int compareTo(Candidate other) {
     int byLoad = compareLoad(other);

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * A placement constraint such as {@code node.labels.zone==a} (SwarmKit, {@code
  * manager/constraint}).
  *
- * <p>Keys are compared without case, except the names of labels; values without case and literally.
- * A label or description that the node lacks is the empty string. An unknown key never matches, not
+ * <p>Keys are case-insensitive, except for label names. Values are case-insensitive literals. A
+ * label or description that the node lacks is the empty string. An unknown key never matches, not
  * even with {@code !=}.
  *
  * @param key as written
@@ -26,10 +26,10 @@ public record Constraint(String key, boolean equal, String value) {
   private static final String ENGINE_LABEL = "engine.labels.";
 
   /**
-   * Reads constraints.
+   * Parses constraints.
    *
-   * @throws ConstraintException «constraint expected one operator from ==, !=», «key 'x' is
-   *     invalid» or «value 'x' is invalid», for the first that cannot be read
+   * @throws ConstraintException "constraint expected one operator from ==, !=", "key 'x' is
+   *     invalid" or "value 'x' is invalid", for the first malformed constraint
    */
   public static List<Constraint> parse(List<String> texts) throws ConstraintException {
     List<Constraint> constraints = new ArrayList<>();
@@ -39,7 +39,7 @@ public record Constraint(String key, boolean equal, String value) {
     return constraints;
   }
 
-  /** The constraints of a placement; none if one of them cannot be read. */
+  /** Parses the constraints of a placement; returns none if any is malformed. */
   public static List<Constraint> parseOrNone(Placement placement) {
     if (placement.getConstraintsCount() == 0) {
       return List.of();
@@ -51,12 +51,12 @@ public record Constraint(String key, boolean equal, String value) {
     }
   }
 
-  /** Whether the node satisfies every one of them. */
+  /** Returns whether the node satisfies all constraints. */
   public static boolean allMatch(List<Constraint> constraints, Node node) {
     return constraints.stream().allMatch(constraint -> constraint.matches(node));
   }
 
-  /** Whether the node satisfies this constraint. */
+  /** Returns whether the node satisfies this constraint. */
   public boolean matches(Node node) {
     String lower = key.toLowerCase(Locale.ROOT);
     return switch (lower) {
@@ -71,7 +71,7 @@ public record Constraint(String key, boolean equal, String value) {
     };
   }
 
-  /** As one would write it, without blanks. */
+  /** Returns the constraint expression without spaces. */
   @Override
   public String toString() {
     return key + (equal ? "==" : "!=") + value;

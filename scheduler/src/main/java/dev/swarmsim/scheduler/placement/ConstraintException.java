@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.placement;
 
-/** A placement constraint that cannot be read; the message is SwarmKit's. */
+/** Signals a malformed placement constraint. The message is SwarmKit's. */
 public final class ConstraintException extends Exception {
   private static final long serialVersionUID = 1L;
 

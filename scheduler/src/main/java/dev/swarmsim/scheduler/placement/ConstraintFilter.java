@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** All placement constraints must hold. A list that does not parse switches the filter off. */
+/** Requires all placement constraints to match. A malformed list disables the filter. */
 final class ConstraintFilter implements Filter {
   @Override
   public String name() {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Why a task found no node: which filter refused which nodes. A node is charged to the first filter
- * that it fails, and only the nodes looked at since the last one that passed are in it.
+ * Reasons why no node can run a task: the nodes that each filter rejected. A node counts only for
+ * the first filter that it fails, and only nodes checked after the last passing node are included.
  *
- * @param refusals those with most nodes first; equal ones in the order of the filters, which
- *     SwarmKit leaves open
+ * @param refusals ordered by descending node count; ties, which SwarmKit leaves unspecified, are in
+ *     filter order
  */
 public record Explanation(List<Refusal> refusals) {
-  /** Nothing was refused. */
+  /** No node was rejected. */
   static final Explanation NONE = new Explanation(List.of());
 
   public Explanation {
@@ -23,11 +23,11 @@ public record Explanation(List<Refusal> refusals) {
   }
 
   /**
-   * Nodes that one filter refused.
+   * Nodes that one filter rejected.
    *
    * @param filter the filter's name
-   * @param nodeIds the nodes, in the order in which they were looked at
-   * @param text Docker's words for it
+   * @param nodeIds the nodes, in the order in which they were checked
+   * @param text Docker's message
    */
   public record Refusal(String filter, List<String> nodeIds, String text) {
     public Refusal {
@@ -35,12 +35,12 @@ public record Explanation(List<Refusal> refusals) {
     }
   }
 
-  /** The reasons alone, as a preassigned task shows them; empty if there are none. */
+  /** Returns only the reasons, as shown for a preassigned task; empty if there are none. */
   public String bare() {
     return refusals.stream().map(Refusal::text).collect(Collectors.joining("; "));
   }
 
-  /** «no suitable node (…)», as every other pending task shows it. */
+  /** Returns "no suitable node (…)", as shown for all other pending tasks. */
   public String noSuitableNode() {
     return refusals.isEmpty() ? "no suitable node" : "no suitable node (" + bare() + ")";
   }

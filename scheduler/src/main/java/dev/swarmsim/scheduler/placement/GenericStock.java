@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One kind of generic resource on one node. A number, unless the node names its pieces; both are
- * kept as sums, so that charging and giving back cancel each other in any order.
+ * One kind of generic resource on one node: a count or a set of named units. Both are tracked as
+ * sums, so reservations and releases cancel out in any order.
  */
 final class GenericStock {
-  /** Discrete pieces offered, less all that is charged without a name. */
+  /** Unnamed units offered, minus unnamed reservations. */
   private long unnamed;
 
   /** The names offered, in the node's order, with how many tasks hold each. */
@@ -19,12 +19,14 @@ final class GenericStock {
   /** Names that tasks hold and the node does not offer any more. */
   private final Map<String, Integer> strangers = new LinkedHashMap<>();
 
-  /** How many are left; negative if more was charged than is offered. */
+  /** Returns the number of free units; negative if more are reserved than offered. */
   long left() {
     return unnamed + holders.values().stream().filter(count -> count == 0).count();
   }
 
-  /** Whether that number is left or, of a named piece, whether it is offered and free. */
+  /**
+   * Returns whether the count is available or, for a named unit, whether it is offered and free.
+   */
   boolean has(GenericResource piece) {
     return piece.getName().isEmpty()
         ? piece.getCount() <= unnamed
@@ -55,7 +57,7 @@ final class GenericStock {
     }
   }
 
-  /** Adds to the chosen what meets a wish: free names, or a number where nothing is named. */
+  /** Adds units for a request to {@code chosen}: free names, or a count if none are named. */
   void choose(GenericResource want, List<GenericResource> chosen) {
     if (holders.isEmpty()) {
       chosen.add(want.toBuilder().clearName().build());

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
-/** Places one group of equal tasks; used once. */
+/** Places one group of identical tasks. Each instance is used once. */
 final class GroupPlacement {
   private final Task sample;
   private final Pipeline pipeline;
@@ -20,11 +20,11 @@ final class GroupPlacement {
   private final Consumer<Placed> charge;
 
   /**
-   * Prepares the placing.
+   * Creates the placement for a group.
    *
-   * @param group the tasks, in the order in which they are given nodes; at least one
+   * @param group the tasks in placement order; at least one
    * @param failures recent failures of such tasks by node id
-   * @param charge enters a placement in the books
+   * @param charge adds a placement to its node's usage
    */
   GroupPlacement(List<Task> group, ToIntFunction<String> failures, Consumer<Placed> charge) {
     this.sample = group.get(0);
@@ -39,14 +39,14 @@ final class GroupPlacement {
     return new Scheduler.Outcome(placements, List.copyOf(waiting), pipeline.explain());
   }
 
-  /** Tries to place that many tasks below the branch and tells how many found a node. */
+  /** Places up to {@code count} tasks in the subtree and returns how many were placed. */
   private int onTree(int count, PreferenceTree tree) {
     return tree.branches().isEmpty() ? onLeaf(count, tree) : onBranches(count, tree);
   }
 
   /**
-   * Evens the branches out. The counts of the branches are those from before the group, and so is
-   * the share of each: what was placed meanwhile is subtracted from the rest to be placed.
+   * Balances tasks across branches. Shares are computed from the branches' task counts before this
+   * group; tasks placed since then only reduce the number still to place.
    */
   private int onBranches(int count, PreferenceTree tree) {
     List<PreferenceTree> usable = new ArrayList<>(tree.branches());
@@ -75,7 +75,7 @@ final class GroupPlacement {
     return placed;
   }
 
-  /** Fills the best node up to the next best, and so on; then one by one in turn. */
+  /** Fills the best node to the level of the next best, and so on, then goes round-robin. */
   private int onLeaf(int count, PreferenceTree leaf) {
     List<Candidate> passing = passing(leaf.nodes());
     List<Candidate> nodes = best(count, passing);
@@ -120,7 +120,7 @@ final class GroupPlacement {
     return passing;
   }
 
-  /** At most that many, the best first. */
+  /** Returns up to {@code count} candidates, best first. */
   private static List<Candidate> best(int count, List<Candidate> passing) {
     Collections.sort(passing);
     return passing.size() <= count ? passing : passing.subList(0, count);

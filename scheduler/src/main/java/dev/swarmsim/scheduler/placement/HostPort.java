@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A port of the node itself that a task publishes in host mode.
+ * Node port that a task publishes in host mode.
  *
- * @param protocol of the port
+ * @param protocol the port's protocol
  * @param number from 1 to 65535
  */
 public record HostPort(PortConfig.Protocol protocol, int number) implements Comparable<HostPort> {
   private static final Comparator<HostPort> ORDER =
       Comparator.comparing(HostPort::protocol).thenComparingInt(HostPort::number);
 
-  /** The task's host ports with a number; those without one are chosen on the node. */
+  /** Returns the task's fixed host ports. Dynamic ones are assigned on the node. */
   public static List<HostPort> of(Task task) {
     if (task.getEndpoint().getPortsCount() == 0) {
       return List.of();
@@ -28,7 +28,7 @@ public record HostPort(PortConfig.Protocol protocol, int number) implements Comp
         .toList();
   }
 
-  /** As Docker writes it: «80/tcp». */
+  /** Returns Docker's notation, such as "80/tcp". */
   @Override
   public String toString() {
     return number + "/" + protocol.name().toLowerCase(Locale.ROOT);

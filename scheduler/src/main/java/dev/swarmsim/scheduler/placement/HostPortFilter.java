@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** No task on the node may use the same host port with the same protocol. */
+/** Rejects nodes on which a task already uses the same host port and protocol. */
 final class HostPortFilter implements Filter {
   @Override
   public String name() {

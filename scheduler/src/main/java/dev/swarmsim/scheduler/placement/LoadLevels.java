@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Nodes sorted by a load that grows while tasks are placed one by one: a set of nodes for each load
- * there is, so that a node moves by two bits and the lightest are found without looking at all.
+ * Nodes bucketed by load, with one bit set per load value. Moving a node flips two bits, and the
+ * least loaded nodes are found without a full scan.
  */
 final class LoadLevels {
   private final List<NodeInfo> nodes;
@@ -16,10 +16,10 @@ final class LoadLevels {
   private final TreeMap<Long, BitSet> levels = new TreeMap<>();
 
   /**
-   * Sorts the nodes that take tasks at all.
+   * Indexes the nodes that accept tasks.
    *
-   * @param nodes in the order of ids, each at its {@link NodeInfo#position()}
-   * @param load less is better
+   * @param nodes ordered by id, each at its {@link NodeInfo#position()}
+   * @param load the load function; lower is better
    */
   LoadLevels(List<NodeInfo> nodes, ToLongFunction<NodeInfo> load) {
     this.nodes = nodes;
@@ -31,12 +31,12 @@ final class LoadLevels {
     }
   }
 
-  /** The load of a node now; to be remembered before it changes. */
+  /** Returns a node's current load. Save it before a change, to pass to {@link #moved}. */
   long load(NodeInfo info) {
     return load.applyAsLong(info);
   }
 
-  /** The node's load was another before. */
+  /** Moves a node to the bucket for its new load. */
   void moved(NodeInfo info, long before) {
     long now = load.applyAsLong(info);
     BitSet left = levels.get(before);
@@ -51,9 +51,9 @@ final class LoadLevels {
   }
 
   /**
-   * The lightest node that satisfies the condition, the one with the lowest id among equals.
+   * Finds the least loaded node that satisfies the condition; ties go to the lowest id.
    *
-   * @return its place in the list, or −1
+   * @return its index in the list, or −1
    */
   int first(Predicate<NodeInfo> condition) {
     for (BitSet level : levels.values()) {

@@ -7,21 +7,21 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Places tasks one at a time, each on the best node for it, without ranking all nodes for each.
+ * Fast path that places single tasks without ranking all nodes each time.
  *
- * <p>A service that has few tasks takes the lightest node without one; for a service that has many,
- * or failures to shun, its own ranking is kept as long as its tasks follow one another.
+ * <p>A service with few tasks gets the least loaded node that has none of them. A service with many
+ * tasks or recent failures gets its own ranking, which is reused for consecutive tasks.
  */
 final class LonePlacement {
-  /** From how many active tasks on a service gets a ranking of its own. */
+  /** Number of active tasks at which a service gets its own ranking. */
   private static final int MANY_TASKS = 64;
 
   private final Books books;
 
-  /** By tasks at all; made when first needed. */
+  /** Ranking by total task count; built lazily. */
   private Optional<LoadLevels> byTotal = Optional.empty();
 
-  /** By what decides for tasks like the last one; made when first needed. */
+  /** Ranking for the service and spec version of the last task; built lazily. */
   private Optional<OwnRanking> own = Optional.empty();
 
   private record OwnRanking(String serviceId, long specVersion, LoadLevels levels) {
@@ -35,7 +35,7 @@ final class LonePlacement {
   }
 
   /**
-   * The best node for the task.
+   * Returns the best node for the task.
    *
    * @param pipeline set up for the task
    * @param failures recent failures by node id; empty if there are none
@@ -53,7 +53,7 @@ final class LonePlacement {
     return found < 0 ? Optional.empty() : Optional.of(books.nodes().get(found));
   }
 
-  /** Puts a task on its node, and the node in its new place. */
+  /** Adds a placement to its node's usage and updates the rankings. */
   void charge(Placed placed) {
     NodeInfo info = placed.info();
     if (own.isPresent() && !own.get().isFor(placed.task())) {

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Task;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The node must have fewer active tasks of the service than the placement allows. */
+/** Rejects nodes that already have the service's maximum number of replicas per node. */
 final class MaxReplicasFilter implements Filter {
   @Override
   public String name() {
@@ -29,7 +29,7 @@ final class MaxReplicasFilter implements Filter {
         + " allowed";
   }
 
-  /** Docker's text, without a count and with its own spelling. */
+  /** Returns Docker's message verbatim, including its typo. It has no node count. */
   @Override
   public String explain(int nodes) {
     return "max replicas per node limit exceed";

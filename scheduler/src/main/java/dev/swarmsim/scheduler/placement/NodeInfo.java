@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The books kept about one node while tasks are placed.
+ * Reserved resources, host ports and task counts of one node (SwarmKit, {@code
+ * scheduler/nodeinfo.go}).
  *
- * <p>A task's reservation and host ports stay charged as long as it is on the node; it counts as
- * active only while it is wanted (desired state at most complete). SwarmKit, {@code
- * scheduler/nodeinfo.go}. Everything is a sum: a task is struck out as it was entered, and the
- * order of entries does not matter.
+ * <p>A task holds its reservations and host ports as long as it is on the node, but counts as
+ * active only while its desired state is at most "complete". All values are sums, so additions and
+ * removals cancel out in any order.
  */
 public final class NodeInfo {
-  /** In the order of ids, by their first characters as long as those differ. */
+  /** Orders by id, comparing a cached prefix first for speed. */
   static final Comparator<NodeInfo> BY_ID =
       (a, b) -> {
         int byPrefix = Long.compareUnsigned(a.idPrefix, b.idPrefix);
@@ -31,21 +31,21 @@ public final class NodeInfo {
   private final long idPrefix;
   private Node node;
   private final Available available;
-  // Looked up only, never walked. Many nodes have no host ports at all.
+  // Used only for lookups. Many nodes have no host ports, so that map is created lazily.
   private final Map<String, Integer> activeByService = new LinkedHashMap<>(4);
   private Map<HostPort, Integer> hostPorts = Map.of();
   private int active;
   private int charged;
 
-  /** Grows with everything that others did to this node. */
+  /** Incremented on every change that is not the scheduler's own decision. */
   private int edition;
 
   private boolean known = true;
 
-  /** Its place among all nodes in the order of ids; kept by {@link Books}. */
+  /** Index among all nodes ordered by id; maintained by {@link Books}. */
   private int position;
 
-  /** A node without tasks. */
+  /** Creates the usage of a node without tasks. */
   public NodeInfo(Node node) {
     this.id = node.getId();
     this.idPrefix = prefix(id);
@@ -53,61 +53,61 @@ public final class NodeInfo {
     this.available = new Available(node.getDescription().getResources());
   }
 
-  /** The books of a node that does not exist (yet, or any more). */
+  /** Creates a placeholder for a node that is not in the store. */
   static NodeInfo unknown(String id) {
     NodeInfo info = new NodeInfo(Node.newBuilder().setId(id).build());
     info.known = false;
     return info;
   }
 
-  /** Whether the task counts as active: it is wanted. */
+  /** Returns whether the task is still desired to run or complete. */
   static boolean isActive(Task task) {
     return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
   }
 
-  /** Whether a task in that state takes part in the books: assigned and not yet ended. */
+  /** Returns whether the task holds node resources: it is assigned and has not ended. */
   public static boolean isCharged(Task task) {
     int state = task.getStatus().getStateValue();
     return state >= TaskState.ASSIGNED_VALUE && state <= TaskState.RUNNING_VALUE;
   }
 
-  /** The node's id. */
+  /** Returns the node's id. */
   public String id() {
     return id;
   }
 
-  /** The node as last seen. */
+  /** Returns the node as last seen. */
   public Node node() {
     return node;
   }
 
-  /** What is left of its resources. */
+  /** Returns the node's unreserved resources. */
   public Available available() {
     return available;
   }
 
-  /** How many wanted tasks it has. */
+  /** Returns the number of active tasks. */
   public int activeTasks() {
     return active;
   }
 
-  /** How many wanted tasks of that service it has. */
+  /** Returns the number of active tasks of a service. */
   public int activeTasksOf(String serviceId) {
     return active == 0 ? 0 : activeByService.getOrDefault(serviceId, 0);
   }
 
-  /** Whether one of its tasks publishes that port in host mode. */
+  /** Returns whether one of its tasks publishes that port in host mode. */
   public boolean usesHostPort(HostPort port) {
     return hostPorts.containsKey(port);
   }
 
-  /** Whether it is ready and active. */
+  /** Returns whether the node is ready and active. */
   boolean takesTasks() {
     return node.getStatus().getState() == NodeStatus.State.READY
         && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
   }
 
-  /** Whether no task is charged. */
+  /** Returns whether no task holds resources on the node. */
   boolean isEmpty() {
     return charged == 0;
   }
@@ -120,17 +120,17 @@ public final class NodeInfo {
     position = newPosition;
   }
 
-  /** As long as this stays the same, nobody else has changed the node or its tasks. */
+  /** Returns a counter of changes to the node or its tasks from outside the scheduler. */
   int edition() {
     return edition;
   }
 
-  /** Notes that others changed something. */
+  /** Records a change from outside the scheduler. */
   void touch() {
     edition++;
   }
 
-  /** The node changed; its tasks stay charged. */
+  /** Replaces the node object and keeps its tasks' reservations. */
   void update(Node changed) {
     available.offerInstead(
         node.getDescription().getResources(), changed.getDescription().getResources());
@@ -139,33 +139,33 @@ public final class NodeInfo {
     edition++;
   }
 
-  /** The node was deleted; its tasks stay charged. */
+  /** Marks the node as deleted and keeps its tasks' reservations. */
   void vanish() {
     update(Node.newBuilder().setId(node.getId()).build());
     known = false;
   }
 
-  /** Whether there is such a node. */
+  /** Returns whether the node exists in the store. */
   boolean isKnown() {
     return known;
   }
 
-  /** Enters a task that is on the node. */
+  /** Adds a task that is assigned to the node. */
   public void add(Task task) {
     charge(task, task.getAssignedGenericList(), 1);
   }
 
-  /** Strikes a task out, given as it was when it was entered. */
+  /** Removes a task. Pass the same version that was added. */
   public void remove(Task task) {
     charge(task, task.getAssignedGenericList(), -1);
   }
 
-  /** Enters a task that is to be on the node and is to hold these generic resources. */
+  /** Adds a task whose placement is not yet committed, with its generic resources. */
   void expect(Task task, List<GenericResource> pieces) {
     charge(task, pieces, 1);
   }
 
-  /** Takes an expectation back. */
+  /** Reverts {@link #expect}. */
   void abandon(Task task, List<GenericResource> pieces) {
     charge(task, pieces, -1);
   }
@@ -195,7 +195,7 @@ public final class NodeInfo {
     count(hostPorts, port, change);
   }
 
-  /** The first four characters as one number, which orders as they do. */
+  /** Packs the first four characters into a number with the same sort order. */
   private static long prefix(String id) {
     long prefix = 0;
     for (int i = 0; i < Long.BYTES / Character.BYTES; i++) {

@@ -8,19 +8,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one node says to a task, and in what state it says so.
+ * Filter results and usage of one node for one task.
  *
- * @param nodeId of the node
- * @param hostname as the node described itself; may be empty
- * @param refusals the filters that refuse, in their order; Docker counts the node with the first.
- *     Empty if the node can take the task
- * @param nanoCpus what is left, in billionths of a CPU
- * @param memoryBytes what is left, in bytes
- * @param generic what is left of each generic resource
+ * @param nodeId the node's id
+ * @param hostname as reported by the node; may be empty
+ * @param refusals the filters that reject the node, in filter order; Docker reports only the first.
+ *     Empty if the node can run the task
+ * @param nanoCpus available CPU, in billionths of a CPU
+ * @param memoryBytes available memory, in bytes
+ * @param generic available units of each generic resource
  * @param serviceTasks active tasks of the task's service
- * @param totalTasks active tasks at all
+ * @param totalTasks active tasks of all services
  * @param failures recent failures of the service and spec version
- * @param portHolders who has the host ports that the task wants
+ * @param portHolders the tasks that use the requested host ports
  */
 public record NodeVerdict(
     String nodeId,
@@ -40,27 +40,27 @@ public record NodeVerdict(
   }
 
   /**
-   * One filter's no.
+   * Rejection by one filter.
    *
-   * @param filter the filter's name, e.g. «resources»
-   * @param detail what exactly is missing: «needs 2 CPUs, 0.5 left»
+   * @param filter the filter's name, e.g. "resources"
+   * @param detail what exactly is missing: "needs 2 CPUs, 0.5 left"
    */
   public record Refusal(String filter, String detail) {}
 
   /**
-   * A task that has a host port.
+   * A task that uses a host port.
    *
    * @param port the port
    * @param taskId the task that publishes it on the node
    */
   public record PortHolder(HostPort port, String taskId) {}
 
-  /** Whether the node can take the task. */
+  /** Returns whether the node can run the task. */
   public boolean passes() {
     return refusals.isEmpty();
   }
 
-  /** The filter that Docker charges the node to. */
+  /** Returns the first rejection, which is the one that Docker reports. */
   public Optional<Refusal> firstRefusal() {
     return refusals.stream().findFirst();
   }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The filters, in Docker's order, set up for one task, with a count of whom they refused. */
+/** Runs the filters for one task in Docker's order and records the nodes that they reject. */
 final class Pipeline {
   private static final List<Filter> FILTERS =
       List.of(
@@ -25,7 +25,7 @@ final class Pipeline {
     }
   }
 
-  /** Whether the node can take the task. A node that can wipes the refusals counted before it. */
+  /** Returns whether the node passes all filters. A passing node clears the recorded rejections. */
   boolean passes(NodeInfo info) {
     for (Check check : checks) {
       if (!check.test.test(info)) {
@@ -39,7 +39,7 @@ final class Pipeline {
     return true;
   }
 
-  /** Every filter that the node fails, not only the first; counts nothing. */
+  /** Returns all filters that the node fails, without recording them. */
   List<Filter> failedFilters(NodeInfo info) {
     return checks.stream()
         .filter(check -> !check.test.test(info))
@@ -47,7 +47,7 @@ final class Pipeline {
         .toList();
   }
 
-  /** What was refused since the last node that passed. */
+  /** Returns the rejections since the last node that passed. */
   Explanation explain() {
     return new Explanation(
         checks.stream()

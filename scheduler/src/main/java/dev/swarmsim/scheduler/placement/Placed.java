@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A task and the node it goes to. What decided it is kept as a few numbers, so that a pass over a
- * million tasks pays for reasons only where somebody asks for {@link #why()}.
+ * Placement of a task on a node. The ranking behind it is stored as a few numbers and expanded only
+ * by {@link #why()}, which keeps a pass over a million tasks cheap.
  */
 public final class Placed {
   private final Task task;
@@ -24,7 +24,7 @@ public final class Placed {
   private int runnerUpTotalTasks;
 
   /**
-   * Those among whom a node was chosen; shared by all tasks of a group in one branch.
+   * Summary of the candidates for a placement; shared by a group's tasks in one branch.
    *
    * @param passed how many nodes passed all filters, 0 if it was not counted
    * @param branch the values of the spread preferences, outermost first
@@ -34,12 +34,12 @@ public final class Placed {
   }
 
   /**
-   * Why a task went where it did.
+   * Reasons for a placement.
    *
-   * @param winner the rank of its node just before
-   * @param runnerUp the next best node; empty if there was none, or if it was not looked for
-   * @param nodesPassed how many nodes had passed all filters, of the branch if there are
-   *     preferences; 0 if the search ended at the first
+   * @param winner the chosen node's rank just before the placement
+   * @param runnerUp the next best node; empty if there was none or it was not determined
+   * @param nodesPassed the number of nodes that passed all filters, within the branch if there are
+   *     preferences; 0 if the search stopped at the first
    * @param branch the values of the spread preferences, outermost first; empty without preferences
    */
   public record Why(Rank winner, Optional<Rank> runnerUp, int nodesPassed, List<String> branch) {
@@ -57,7 +57,7 @@ public final class Placed {
   }
 
   /**
-   * Keeps what decided, before the winner's books show the task.
+   * Records the ranking. Call it before the task is added to the winner's usage.
    *
    * @param next the next best; the winner itself if there is none
    */
@@ -73,27 +73,27 @@ public final class Placed {
     return this;
   }
 
-  /** The task as it was when it was pending. */
+  /** Returns the task as it was when it was pending. */
   public Task task() {
     return task;
   }
 
-  /** The task's id. */
+  /** Returns the task's id. */
   public String taskId() {
     return task.getId();
   }
 
-  /** The node's id. */
+  /** Returns the node's id. */
   public String nodeId() {
     return info.id();
   }
 
-  /** The generic resources it gets, by name where the node names them. */
+  /** Returns the assigned generic resources, by name if the node names them. */
   public List<GenericResource> assignedGeneric() {
     return List.copyOf(pieces);
   }
 
-  /** Why it went there. */
+  /** Returns the reasons for this placement. */
   public Why why() {
     Rank next = new Rank(runnerUpFailures, runnerUpServiceTasks, runnerUpTotalTasks, runnerUp.id());
     return new Why(
@@ -107,17 +107,17 @@ public final class Placed {
     return info;
   }
 
-  /** Whether nobody else has touched the node since the decision. */
+  /** Returns whether the node has had no outside change since the decision. */
   boolean isUpToDate() {
     return info.edition() == edition;
   }
 
-  /** Enters the task in the node's books. */
+  /** Adds the task to the node's usage. */
   void charge() {
     info.expect(task, pieces);
   }
 
-  /** Strikes it out again. */
+  /** Removes the task from the node's usage. */
   void giveBack() {
     info.abandon(task, pieces);
   }

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Answers why a task is placed as it is, from a snapshot of the store alone. A pure function: it
- * opens books of its own and charges nothing to those of the {@link SchedulerLoop}.
+ * Explains a task's placement from a snapshot of the store. It computes its own node usage and does
+ * not affect the {@link SchedulerLoop}.
  *
- * <p>Costs a walk over all nodes and tasks, so it is for people who ask, not for every pass.
+ * <p>Each call scans all nodes and tasks, so use it only on demand.
  */
 public final class PlacementExplainer {
   private final StoreView view;
@@ -24,7 +24,7 @@ public final class PlacementExplainer {
   private final long nowNanos;
 
   /**
-   * An explainer that knows a leader's failures.
+   * Creates an explainer that uses a leader's failure history.
    *
    * @param failures which nodes to avoid
    * @param nowNanos the virtual time at which the task would be placed
@@ -35,16 +35,13 @@ public final class PlacementExplainer {
     this.nowNanos = nowNanos;
   }
 
-  /**
-   * Explains a task with what the store itself tells: recent failures are counted from the tasks
-   * that the history still holds.
-   */
+  /** Explains a task from the store alone, deriving recent failures from the task history. */
   public static PlacementExplanation explain(StoreView view, Task task, long nowNanos) {
     RecentFailures known = RecentFailures.ofHistory(view, task.getServiceId(), nowNanos);
     return new PlacementExplainer(view, known, nowNanos).explain(task);
   }
 
-  /** What every filter of every node says to the task, and which node it would get. */
+  /** Returns the filter results for every node, and the node that the task would get. */
   public PlacementExplanation explain(Task task) {
     Books books = Books.of(view);
     books.forget(task);
@@ -135,7 +132,7 @@ public final class PlacementExplainer {
     return shares;
   }
 
-  /** How many tasks would be placed together with this one, itself included. */
+  /** Returns how many tasks would be placed together with this one, itself included. */
   private int groupSize(Task task) {
     long others =
         view.tasksOfService(task.getServiceId()).stream()
@@ -148,7 +145,7 @@ public final class PlacementExplainer {
     return Math.toIntExact(others + 1);
   }
 
-  /** The first round of {@link GroupPlacement}, as if every branch could take its share. */
+  /** Computes the first round of {@link GroupPlacement}, assuming that every share fits. */
   private static void share(
       PreferenceTree tree, int count, Pipeline pipeline, List<BranchShare> shares) {
     if (tree.branches().isEmpty()) {
@@ -169,13 +166,13 @@ public final class PlacementExplainer {
     }
   }
 
-  /** Made for its node: by a global service, or by whoever else named it before it was placed. */
+  /** Returns whether the task had its node before scheduling, as tasks of global services do. */
   private boolean isPreassigned(Task task) {
     return (!task.getNodeId().isEmpty() && RecentFailures.isGlobal(view, task.getServiceId()))
         || (task.getStatus().getState() == TaskState.PENDING && !task.getNodeId().isEmpty());
   }
 
-  /** The task of that id, explained; empty if there is none. */
+  /** Explains the task with the given id; empty if there is none. */
   public static Optional<PlacementExplanation> explain(
       StoreView view, String taskId, long nowNanos) {
     return view.get(ObjectKind.TASK, taskId).map(task -> explain(view, task, nowNanos));

@@ -4,15 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a task is where it is, or why it is nowhere: what would happen if it were placed now, in a
- * swarm without it.
+ * Explanation of a task's placement: the result of scheduling it now, ignoring the resources that
+ * it already holds.
  *
- * @param taskId of the task
- * @param refusal Docker's words if no node (or not the one it was made for) can take it; else empty
- * @param nodes every node's verdict, in the order of ids; of a preassigned task, its node's alone
+ * @param taskId the task's id
+ * @param refusal Docker's message if no node, or not the preassigned one, can run it; else empty
+ * @param nodes the verdict for each node, ordered by id; for a preassigned task, only its node
  * @param ranking the nodes that pass, the best first
- * @param branches the branches of the spread preferences, each before those below it; empty without
- *     preferences
+ * @param branches the branches of the spread preferences in pre-order; empty without preferences
  * @param choice where the task would go, and why; empty if nowhere
  */
 public record PlacementExplanation(
@@ -29,15 +28,15 @@ public record PlacementExplanation(
   }
 
   /**
-   * What a spread preference gives to one of its branches.
+   * Share of the tasks that a spread preference assigns to one branch.
    *
    * @param path the values that lead to the branch, outermost first; an empty one stands for nodes
    *     without the label
    * @param tasks active tasks of the service below it
-   * @param target how many it is to have once all waiting tasks of the group are placed, if every
-   *     branch can take its share; never less than it has
+   * @param target its task count once the group's pending tasks are placed, assuming that every
+   *     share fits; never less than {@code tasks}
    * @param nodes how many nodes are below it
-   * @param passing how many of those can take the task
+   * @param passing how many of those can run the task
    */
   public record BranchShare(List<String> path, int tasks, int target, int nodes, int passing) {
     public BranchShare {
@@ -45,13 +44,13 @@ public record PlacementExplanation(
     }
   }
 
-  /** The node that would be chosen. */
+  /** Returns the node that would be chosen. */
   public Optional<String> winner() {
     return choice.map(why -> why.winner().nodeId());
   }
 
   /**
-   * In words, why that node: its lead over the next best of its branch, or that it is the only one.
+   * Describes why the node wins: it beats the runner-up in its branch, or is the only candidate.
    */
   public String whyWinner() {
     return choice

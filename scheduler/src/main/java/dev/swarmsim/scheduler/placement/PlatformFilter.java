@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One of the task's platforms must be the node's. An empty part matches every node; x86_64 is
- * amd64, aarch64 is arm64. A node that has not said its platform takes only tasks that ask for
- * none.
+ * Requires the node's platform to be one of the task's. An empty OS or architecture matches any;
+ * x86_64 equals amd64 and aarch64 equals arm64. A node that has not reported its platform accepts
+ * only tasks without a platform requirement.
  */
 final class PlatformFilter implements Filter {
   @Override

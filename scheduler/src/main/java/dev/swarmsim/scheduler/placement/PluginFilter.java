@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The node must have the drivers of the task's volumes, of its networks and of its log; «latest»
- * may be part of their names there.
+ * Requires the node to have the task's volume, network and log drivers, with or without the tag
+ * "latest".
  *
- * <p>The volume driver «local» and the log driver «none» are everywhere. A node that lists no log
- * drivers is believed to have the one asked for, and a node that lists no plugins at all is no
- * engine and is believed to have all.
+ * <p>The volume driver "local" and the log driver "none" are always available. A node that lists no
+ * log drivers is assumed to have the requested one. A node that lists no plugins at all is not a
+ * Docker Engine and passes.
  */
 final class PluginFilter implements Filter {
   private static final String VOLUME = "Volume";

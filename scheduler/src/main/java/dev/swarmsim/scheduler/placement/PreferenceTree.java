@@ -11,16 +11,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The nodes divided by spread preferences, one level each, in the order given (SwarmKit, {@code
- * scheduler/decision_tree.go}). A node without the label is in the branch of the empty string, a
- * branch like any other, and so is a node that no filter would let pass. Descriptors other than
- * {@code node.labels.X} and {@code engine.labels.X} are ignored.
+ * Tree of nodes with one level per spread preference, in the order given (SwarmKit, {@code
+ * scheduler/decision_tree.go}). A node without the label goes into an ordinary branch for the empty
+ * string. Nodes that fail the filters are included. Descriptors other than {@code node.labels.X}
+ * and {@code engine.labels.X} are ignored.
  */
 final class PreferenceTree {
   private static final String NODE_LABEL = "node.labels.";
   private static final String ENGINE_LABEL = "engine.labels.";
 
-  /** The values that lead here, outermost first. */
+  /** Label values from the root to this branch. */
   private final List<String> path;
 
   private final TreeMap<String, PreferenceTree> branches = new TreeMap<>();
@@ -33,9 +33,9 @@ final class PreferenceTree {
   }
 
   /**
-   * Divides nodes.
+   * Builds the tree for a task's preferences.
    *
-   * @param nodes in the order of ids
+   * @param nodes ordered by id
    */
   static PreferenceTree of(List<NodeInfo> nodes, Task task) {
     List<Function<Node, String>> levels = levels(task);
@@ -58,32 +58,32 @@ final class PreferenceTree {
     return root;
   }
 
-  /** Whether the task has a preference that counts. */
+  /** Returns whether the task has a supported spread preference. */
   static boolean isWanted(Task task) {
     return task.getSpec().getPlacement().getSpreadCount() > 0 && !levels(task).isEmpty();
   }
 
-  /** The values that lead here, outermost first. */
+  /** Returns the label values from the root to this branch. */
   List<String> path() {
     return path;
   }
 
-  /** The branches in the order of their values; empty for a leaf. */
+  /** Returns the branches in the order of their values; empty for a leaf. */
   Collection<PreferenceTree> branches() {
     return branches.values();
   }
 
-  /** The branch of a value. */
+  /** Returns the branch of a value. */
   PreferenceTree branch(String value) {
     return branches.get(value);
   }
 
-  /** The nodes of a leaf, in the order of ids. */
+  /** Returns the nodes of a leaf, ordered by id. */
   List<NodeInfo> nodes() {
     return nodes;
   }
 
-  /** The nodes of all leaves below, by branches and then in the order of ids. */
+  /** Returns all nodes in this subtree, ordered by branch and then by id. */
   List<NodeInfo> nodesBelow() {
     if (branches.isEmpty()) {
       return nodes;
@@ -91,7 +91,7 @@ final class PreferenceTree {
     return branches.values().stream().flatMap(branch -> branch.nodesBelow().stream()).toList();
   }
 
-  /** How many active tasks of the service were below this branch when the tree was made. */
+  /** Returns the service's active task count in this subtree when the tree was built. */
   int tasks() {
     return tasks;
   }

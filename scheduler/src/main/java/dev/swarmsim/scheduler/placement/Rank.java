@@ -3,13 +3,13 @@ package dev.swarmsim.scheduler.placement;
 import java.util.Comparator;
 
 /**
- * How a node ranks for a task: what is compared first comes first, and less is better.
+ * Rank of a node for a task. Components are compared in order, and lower is better.
  *
- * @param failures recent failures of the service and spec version; 0 as long as there are fewer
- *     than {@link RecentFailures#MANY}, for then they do not matter
+ * @param failures recent failures of the service and spec version; 0 if below {@link
+ *     RecentFailures#THRESHOLD}
  * @param serviceTasks active tasks of the service
- * @param totalTasks active tasks at all
- * @param nodeId breaks ties, where SwarmKit leaves it to chance
+ * @param totalTasks active tasks of all services
+ * @param nodeId breaks ties, which SwarmKit breaks randomly
  */
 public record Rank(int failures, int serviceTasks, int totalTasks, String nodeId)
     implements Comparable<Rank> {
@@ -24,7 +24,7 @@ public record Rank(int failures, int serviceTasks, int totalTasks, String nodeId
     return ORDER.compare(this, other);
   }
 
-  /** What makes this rank better than a worse one, in words: «fewer tasks of the service». */
+  /** Describes why this rank beats a worse one, such as "fewer tasks of the service". */
   public String reasonOver(Rank other) {
     if (failures != other.failures) {
       return "fewer recent failures (" + failures + " against " + other.failures + ")";
@@ -38,7 +38,7 @@ public record Rank(int failures, int serviceTasks, int totalTasks, String nodeId
     return "equal in everything, lower id";
   }
 
-  /** A count of failures as far as it matters. */
+  /** Returns the failure count used for ranking: 0 below the threshold. */
   static int decisive(int failures) {
     return failures < RecentFailures.MANY ? 0 : failures;
   }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The node must be ready and active. */
+/** Requires the node to be ready and active. */
 final class ReadyFilter implements Filter {
   @Override
   public String name() {

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /**
- * Which nodes failed which service lately. A node with {@link #MANY} failures of the same service
- * and spec version within {@link #MEMORY_NANOS} is taken last for it; a service update forgives all
- * nodes at once. Lost with the leader that kept it, as in SwarmKit.
+ * Recent task failures by node, service and spec version. A node with {@link #THRESHOLD} failures
+ * within {@link #WINDOW_NANOS} ranks last for that service; a service update resets all counts. As
+ * in SwarmKit, the history is lost on a leader change.
  */
 public final class RecentFailures {
-  /** From how many failures on a node is avoided. */
+  /** Number of failures at which a node is avoided. */
   public static final int MANY = 5;
 
   /** How long a failure counts, in virtual nanoseconds: five minutes. */
@@ -27,12 +27,12 @@ public final class RecentFailures {
 
   private final Map<Key, Map<String, Deque<Long>>> failures = new LinkedHashMap<>();
 
-  /** When everything that no longer counts was forgotten last. */
+  /** Time when expired failures were last removed. */
   private long lastSweepNanos;
 
   /**
-   * What the finished tasks of a service still tell of its failures. Less than a leader saw that
-   * was in office all along: the history of a slot is short.
+   * Reconstructs a service's failures from its stored tasks. This may find fewer than the leader
+   * recorded, because each slot keeps only a short history.
    */
   static RecentFailures ofHistory(StoreView view, String serviceId, long nowNanos) {
     RecentFailures known = new RecentFailures();
@@ -47,7 +47,9 @@ public final class RecentFailures {
     return known;
   }
 
-  /** Whether tasks of the service are made for their nodes: failures there are nobody's choice. */
+  /**
+   * Returns whether the service's tasks are preassigned, so that failures do not affect placement.
+   */
   static boolean isGlobal(StoreView view, String serviceId) {
     return view.get(ObjectKind.SERVICE, serviceId)
         .map(Service::getSpec)
@@ -55,13 +57,13 @@ public final class RecentFailures {
         .isPresent();
   }
 
-  /** Whether the task ended in a way that speaks against its node. */
+  /** Returns whether the task ended in a state that counts against its node. */
   static boolean isFailure(Task task) {
     TaskState state = task.getStatus().getState();
     return state == TaskState.FAILED || state == TaskState.REJECTED;
   }
 
-  /** Remembers that the task failed or was rejected on its node. */
+  /** Records that the task failed or was rejected on its node. */
   public void record(Task task, long nowNanos) {
     if (nowNanos - lastSweepNanos > MEMORY_NANOS) {
       sweep(nowNanos);
@@ -72,7 +74,7 @@ public final class RecentFailures {
         .addLast(nowNanos);
   }
 
-  /** Forgets old failures of all services, so also of those that were updated or deleted. */
+  /** Removes expired failures of all services, including updated and deleted ones. */
   private void sweep(long nowNanos) {
     lastSweepNanos = nowNanos;
     failures.values().forEach(nodes -> nodes.values().forEach(times -> forget(times, nowNanos)));
@@ -80,17 +82,17 @@ public final class RecentFailures {
     failures.values().removeIf(Map::isEmpty);
   }
 
-  /** How often tasks like this one failed on the node within the memory. */
+  /** Returns the node's failures within the window for the task's service and spec version. */
   public int count(String nodeId, Task task, long nowNanos) {
     return counts(task, nowNanos).applyAsInt(nodeId);
   }
 
-  /** Whether any node is known to have failed tasks like this one. */
+  /** Returns whether any failure is recorded for the task's service and spec version. */
   boolean knowsAny(Task task) {
     return !failures.isEmpty() && failures.containsKey(Key.of(task));
   }
 
-  /** For many nodes: {@link #count} as a function of the node's id. */
+  /** Returns {@link #count} as a function of the node id, for querying many nodes. */
   ToIntFunction<String> counts(Task task, long nowNanos) {
     Map<String, Deque<Long>> ofTask =
         failures.isEmpty() ? Map.of() : failures.getOrDefault(Key.of(task), Map.of());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What the task reserves must be left on the node. Limits are not looked at. */
+/** Requires the task's reservations to fit on the node. Limits are ignored. */
 final class ResourceFilter implements Filter {
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
@@ -60,7 +60,7 @@ final class ResourceFilter implements Filter {
     return BigDecimal.valueOf(nanoCpus, 9).stripTrailingZeros().toPlainString();
   }
 
-  /** In the unit that one would type; rounded so that what is missing stays missing. */
+  /** Formats bytes as GiB or MiB. The caller rounds so that a shortfall stays visible. */
   private static String memory(long bytes, RoundingMode rounding) {
     boolean whole = bytes % GIB == 0;
     BigDecimal amount =

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Decides which tasks go to which nodes (SwarmKit, {@code scheduler/scheduler.go}). Made for one
- * pass over one snapshot; what it places is charged to its books, so that later groups see it.
+ * Assigns tasks to nodes (SwarmKit, {@code scheduler/scheduler.go}). An instance serves one pass
+ * over one snapshot. Each placement is added to the node's usage, so later groups see it.
  *
- * <p>Better is: fewer recent failures, if one of two nodes has many; then fewer active tasks of the
- * service; then fewer active tasks at all. CPU and memory decide whether a node is taken, never
- * which. Equal nodes are taken in the order of ids, where SwarmKit leaves it to chance.
+ * <p>Nodes rank by recent failures, once these reach a threshold; then by active tasks of the
+ * service; then by total active tasks. CPU and memory only filter nodes and never rank them.
+ * SwarmKit breaks ties randomly; here the lower node id wins, so that runs are reproducible.
  */
 public final class Scheduler {
   /** The order of tasks in a group. */
@@ -25,9 +25,9 @@ public final class Scheduler {
   private final LonePlacement lone;
 
   /**
-   * A scheduler for one pass.
+   * Creates a scheduler for one pass.
    *
-   * @param nodes the books of every node, with the tasks on it
+   * @param nodes the usage of every node, including its tasks
    * @param failures which nodes to avoid
    * @param nowNanos the virtual time of the pass
    */
@@ -43,11 +43,11 @@ public final class Scheduler {
   }
 
   /**
-   * What became of a group.
+   * Result of placing a group.
    *
-   * @param placements the tasks that found a node, in order of slots
-   * @param unplaced those that found none
-   * @param explanation why they found none; without meaning if all were placed
+   * @param placements the placed tasks, ordered by slot
+   * @param unplaced the tasks without a suitable node
+   * @param explanation why no node was suitable; meaningless if all tasks were placed
    */
   public record Outcome(List<Placed> placements, List<Task> unplaced, Explanation explanation) {
     public Outcome {
@@ -57,10 +57,10 @@ public final class Scheduler {
   }
 
   /**
-   * What became of a task that was made for its node.
+   * Result of checking a preassigned task.
    *
    * @param placed the task on its node; empty if it cannot run there
-   * @param explanation why not, which is empty in itself if the node is unknown
+   * @param explanation why it cannot run there; has no entries if the node is unknown
    */
   public record Confirmation(Optional<Placed> placed, Explanation explanation) {}
 
@@ -80,7 +80,7 @@ public final class Scheduler {
     return placeTogether(group.stream().sorted(BY_SLOT).toList());
   }
 
-  /** Places one task as {@link #place} does, and looks at all nodes, so that it can tell more. */
+  /** Places one task like {@link #place}, but ranks all nodes to find the runner-up. */
   Outcome placeWithRunnerUp(Task task) {
     return placeTogether(List.of(task));
   }
@@ -91,7 +91,7 @@ public final class Scheduler {
     return new GroupPlacement(ordered, failures.counts(sample, nowNanos), lone::charge).run(tree);
   }
 
-  /** Asks whether a task can run on the node it was made for, and charges it there if so. */
+  /** Checks that a preassigned task can run on its node, and reserves its resources if so. */
   public Confirmation confirm(Task preassigned) {
     Pipeline pipeline = new Pipeline(preassigned);
     Optional<NodeInfo> info = books.node(preassigned.getNodeId()).filter(pipeline::passes);

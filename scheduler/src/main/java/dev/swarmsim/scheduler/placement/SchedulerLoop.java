@@ -19,18 +19,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Places pending tasks (SwarmKit, {@code scheduler/scheduler.go}).
+ * Control loop that places pending tasks (SwarmKit, {@code scheduler/scheduler.go}).
  *
- * <p>A pass runs 50 ms after the last commit that followed a change of interest, and at latest 1 s
- * after the first. It decides about all that waits, then writes its decisions in as many
- * transactions as they need; what is committed meanwhile is for the next pass. Tasks that find no
- * node stay pending with the reason, and are tried again in every pass.
+ * <p>After a relevant change, a pass runs once there has been no commit for 50 ms, or after 1 s at
+ * the latest. It decides on all pending tasks, then writes the decisions in as many transactions as
+ * needed; commits in the meantime are left to the next pass. Tasks without a suitable node stay
+ * pending with the reason and are retried in every pass.
  */
 public final class SchedulerLoop implements ControlLoop {
   /** How long a pass waits for further commits, in virtual nanoseconds. */
   public static final long DEBOUNCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** How long commits can put a pass off, in virtual nanoseconds. */
+  /** How long commits can delay a pass, in virtual nanoseconds. */
   public static final long MOST_LATENCY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long NEVER = Long.MAX_VALUE;
@@ -39,10 +39,10 @@ public final class SchedulerLoop implements ControlLoop {
   private final Consumer<Placed> listener;
   private final RecentFailures failures = new RecentFailures();
 
-  /** Tasks without a confirmed node. A pass brings them into an order of its own. */
+  /** Tasks without a confirmed node. The order is irrelevant, because each pass sorts them. */
   private final Map<String, Task> waiting = new LinkedHashMap<>();
 
-  /** Tasks that had their node before they were placed: their failures are nobody's choice. */
+  /** Preassigned tasks, whose failures do not count against their node. */
   private final Set<String> preassigned = new LinkedHashSet<>();
 
   private Books books = Books.of(List.of());
@@ -53,16 +53,16 @@ public final class SchedulerLoop implements ControlLoop {
   private long firstCommitNanos = NEVER;
   private long deadlineNanos = NEVER;
 
-  /** A loop that tells nobody why it chose the nodes it chose. */
+  /** Creates a loop without a placement listener. */
   public SchedulerLoop(Transactor transactor) {
     this(transactor, placed -> {});
   }
 
   /**
-   * A loop that shows its decisions.
+   * Creates a loop with a placement listener.
    *
-   * @param listener given each placement in the order of writing, just before it is proposed; it
-   *     must not write to the store itself
+   * @param listener receives each placement in write order, just before it is proposed; must not
+   *     write to the store
    */
   public SchedulerLoop(Transactor transactor, Consumer<Placed> listener) {
     this.transactor = transactor;
@@ -114,7 +114,7 @@ public final class SchedulerLoop implements ControlLoop {
     return passing ? NEVER : deadlineNanos;
   }
 
-  /** Keeps the books, the queue and the failures; tells whether waiting tasks have new chances. */
+  /** Updates usage, queue and failures; returns whether the event calls for another pass. */
   private boolean noteTask(StoreEvent<Task> change) {
     books.taskChanged(change);
     if (change.after().isEmpty()) {
@@ -146,7 +146,7 @@ public final class SchedulerLoop implements ControlLoop {
     }
   }
 
-  /** Pending, or robbed of its node. */
+  /** Returns whether the task is pending, or is past that state but has no node. */
   private static boolean isWaiting(Task task) {
     int state = task.getStatus().getStateValue();
     return state == TaskState.PENDING_VALUE
@@ -179,7 +179,7 @@ public final class SchedulerLoop implements ControlLoop {
       case Transactor.Outcome.Committed() when !steps.isEmpty() ->
           submit(transaction -> writer.write(transaction, steps));
       case Transactor.Outcome.Committed() -> passing = false;
-      // The next leader finds the same work to do.
+      // The next leader picks up this work from the store.
       case Transactor.Outcome.LostLeadership() -> passing = false;
       case Transactor.Outcome.Failed(EntryRefusedException refused) -> {
         writer.undo(steps);

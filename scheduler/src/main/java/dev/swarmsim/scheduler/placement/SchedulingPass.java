@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Decides about all waiting tasks at once, as SwarmKit's tick does: preassigned ones first, then
- * the others by service and spec version. Version 0 is a version like any other: the one that a new
- * service begins with.
+ * One pass over all pending tasks, like SwarmKit's tick: preassigned tasks first, then the rest,
+ * grouped by service and spec version. Groups are sorted so that runs are reproducible. Version 0,
+ * which a new service starts with, gets no special treatment.
  */
 final class SchedulingPass {
   private static final Comparator<Task> BY_ID = Comparator.comparing(Task::getId);
@@ -31,7 +31,7 @@ final class SchedulingPass {
     this.scheduler = scheduler;
   }
 
-  /** What is to be written, in this order. */
+  /** Returns the decisions in the order in which they must be written. */
   Deque<Step> decide(Collection<Task> waiting) {
     List<Task> single = new ArrayList<>();
     TreeMap<String, TreeMap<Long, List<Task>>> unassigned = new TreeMap<>();
@@ -89,7 +89,10 @@ final class SchedulingPass {
     return task.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE;
   }
 
-  /** A pending task that nobody wants ends only if its service has moved on to a newer spec. */
+  /**
+   * Returns whether the service has a newer spec. Only then does the scheduler shut down a pending
+   * task that is no longer desired.
+   */
   private boolean isOutdated(Task task) {
     return view.get(ObjectKind.SERVICE, task.getServiceId())
         .map(Service::getSpecVersion)

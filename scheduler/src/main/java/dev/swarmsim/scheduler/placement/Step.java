@@ -2,15 +2,15 @@ package dev.swarmsim.scheduler.placement;
 
 import dev.swarmsim.scheduler.model.Task;
 
-/** One thing that a pass decided and has to write. */
+/** Decision of a scheduling pass about one task, yet to be written to the store. */
 sealed interface Step {
-  /** The task as it was when this was decided; if it has changed since, nothing is written. */
+  /** Returns the task at decision time. If it has changed since, the decision is dropped. */
   Task task();
 
   /**
-   * The task goes to a node; it is in the books already.
+   * Assigns the task to a node, whose usage already includes it.
    *
-   * @param message what the task's status will say
+   * @param message the task's new status message
    */
   record Assign(Placed placed, String message) implements Step {
     @Override
@@ -20,12 +20,12 @@ sealed interface Step {
   }
 
   /**
-   * The task stays pending.
+   * Leaves the task pending.
    *
-   * @param reason why, as its status will say
+   * @param reason the error for the task's status
    */
   record Refuse(Task task, String reason) implements Step {}
 
-  /** The task is not wanted any more and its service has moved on: it ends here. */
+  /** Shuts down a pending task that is outdated and no longer desired. */
   record GiveUp(Task task) implements Step {}
 }

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes what a pass decided, as much as goes into one transaction. A decision whose task has
- * changed since, or whose node has and would refuse the task now, is dropped: the change that
- * overtook it brings on another pass (SwarmKit, {@code applySchedulingDecisions}).
+ * Writes scheduling decisions, one transaction at a time. A decision is dropped if its task has
+ * changed or its node no longer passes the filters; that change triggers another pass (SwarmKit,
+ * {@code applySchedulingDecisions}).
  */
 final class StepWriter {
   private final Books books;
   private final Consumer<Placed> listener;
 
-  /** What the transaction in flight assigns. */
+  /** Placements in the transaction in flight. */
   private final List<Placed> inFlight = new ArrayList<>();
 
   StepWriter(Books books, Consumer<Placed> listener) {
@@ -27,7 +27,7 @@ final class StepWriter {
     this.listener = listener;
   }
 
-  /** Takes steps off the queue and writes them until the transaction is full. */
+  /** Dequeues and writes decisions until the transaction is full. */
   void write(Transaction transaction, Deque<Step> steps) {
     inFlight.clear();
     Batch batch = new Batch(transaction);
@@ -63,7 +63,7 @@ final class StepWriter {
     }
   }
 
-  /** The transaction came to nothing: its decisions and all that followed them are void. */
+  /** Reverts the decisions of a failed transaction and all decisions queued after them. */
   void undo(Deque<Step> rest) {
     inFlight.forEach(books::notWritten);
     inFlight.clear();
@@ -85,7 +85,7 @@ final class StepWriter {
     return fits;
   }
 
-  /** What becomes of tasks in one transaction. */
+  /** Task updates of one transaction. */
   private static final class Batch {
     private final Transaction transaction;
 

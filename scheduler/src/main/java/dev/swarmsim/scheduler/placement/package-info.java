@@ -1,16 +1,16 @@
 /**
- * Places tasks on nodes as a Swarm manager does: filters first, then the least loaded branch.
+ * The scheduler: filters the nodes for a task, then picks the least loaded branch and node.
  *
- * <p>{@link dev.swarmsim.scheduler.placement.SchedulerLoop} says when: it follows every commit in
- * its books, lets a pass decide about all that waits, and has the decisions written bit by bit. All
- * else is a function from a snapshot of the cluster to placements and reasons. Nothing is random:
- * where SwarmKit follows the order of a hash table, ties go to the lower slot among tasks and to
- * the lower id among nodes.
+ * <p>Start at {@link dev.swarmsim.scheduler.placement.Scheduler}. Each {@link
+ * dev.swarmsim.scheduler.placement.Filter} can explain its rejections, and {@link
+ * dev.swarmsim.scheduler.placement.PlacementExplainer} explains a whole placement.
  *
- * <p>Start at {@link dev.swarmsim.scheduler.placement.Scheduler}; each {@link
- * dev.swarmsim.scheduler.placement.Filter} can explain its refusals, and {@link
- * dev.swarmsim.scheduler.placement.PlacementExplainer} answers why a task is where it is. Cluster
- * (CSI) volumes are not part of it. Source: SwarmKit, {@code manager/scheduler} and {@code
- * manager/constraint}.
+ * <p>{@link dev.swarmsim.scheduler.placement.SchedulerLoop} tracks commits, triggers passes and
+ * writes their decisions in batches. Everything else is a function from a cluster snapshot to
+ * placements and reasons. Nothing is random: where SwarmKit depends on hash table order, ties go to
+ * the lower slot and the lower node id.
+ *
+ * <p>Cluster (CSI) volumes are not supported. Source: SwarmKit, {@code manager/scheduler} and
+ * {@code manager/constraint}.
  */
 package dev.swarmsim.scheduler.placement;

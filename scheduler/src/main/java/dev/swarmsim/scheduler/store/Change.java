@@ -10,10 +10,10 @@ import dev.swarmsim.scheduler.model.StoreAction;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.Optional;
 
-/** One change with its types, and its form in a Raft entry. */
+/** Typed change to one object, convertible to and from its form in a Raft entry. */
 record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object) {
 
-  /** What leads from one state of an object to another; empty if it is in neither. */
+  /** Returns the change between two states of an object; empty if it exists in neither. */
   static <T> Optional<Change<T>> between(
       ObjectKind<T> kind, Optional<T> before, Optional<T> after) {
     if (after.isPresent()) {
@@ -58,7 +58,7 @@ record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object) {
     return builder.build();
   }
 
-  /** Brings the change about; empty if there was nothing to delete. */
+  /** Applies the change and returns its event; empty if there was nothing to delete. */
   Optional<StoreEvent<T>> applyTo(Tables tables) {
     String id = kind.id(object);
     if (action == StoreAction.Kind.DELETE) {

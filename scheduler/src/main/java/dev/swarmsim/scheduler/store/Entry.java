@@ -3,8 +3,8 @@ package dev.swarmsim.scheduler.store;
 import java.util.Optional;
 
 /**
- * An object's place in its table. The indexes hold the same entry, so that a new state of the
- * object shows in all of them at once.
+ * Mutable holder of a stored object. A table and its indexes share the same holder, so an update is
+ * visible in all of them.
  */
 final class Entry<T> {
   final String id;

@@ -8,25 +8,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Entries that are read in the order of their ids. What is added waits at the end and is sorted in
- * when somebody reads, so that writing many objects costs no search for their places.
+ * List of rows ordered by id. New rows are appended and sorted on the next read, so bulk writes
+ * need no search for insertion points.
  */
 final class Listing<T> {
   private static final Comparator<Entry<?>> BY_ID = Comparator.comparing(entry -> entry.id);
   private static final int LEAST_ROOM = 4;
 
-  /** Not worth tidying up before this many are deleted. */
+  /** Number of deleted rows below which compaction is not worthwhile. */
   private static final int MANY_DELETED = 16;
 
   private Entry<T>[] entries = array(LEAST_ROOM);
   private int size;
 
-  /** How many at the front are in order. */
+  /** Length of the sorted prefix. */
   private int ordered;
 
   private int deleted;
 
-  /** The objects as a list, made when first asked for after a change. */
+  /** Cached list of the objects; cleared on every change. */
   private Optional<List<T>> listed = Optional.empty();
 
   void add(Entry<T> entry) {
@@ -37,12 +37,12 @@ final class Listing<T> {
     listed = Optional.empty();
   }
 
-  /** One of the entries has another object now. */
+  /** Invalidates the cache after a row was updated. */
   void changed() {
     listed = Optional.empty();
   }
 
-  /** One of the entries was deleted and holds no object any more. */
+  /** Counts a deleted row, and compacts the list if most rows are deleted. */
   void deleted() {
     deleted++;
     listed = Optional.empty();
@@ -51,7 +51,7 @@ final class Listing<T> {
     }
   }
 
-  /** The entry lives on, but not in this list. */
+  /** Removes a row from this list without deleting its object. */
   void withdraw(Entry<T> entry) {
     for (int i = 0; i < size; i++) {
       if (entries[i] == entry) {
@@ -68,7 +68,7 @@ final class Listing<T> {
     return size == deleted;
   }
 
-  /** All objects as they are now; later changes do not show in the list. */
+  /** Returns a snapshot of all objects, unaffected by later changes. */
   List<T> all() {
     if (listed.isEmpty()) {
       dropDeleted();
@@ -100,7 +100,7 @@ final class Listing<T> {
     deleted = 0;
   }
 
-  /** Sorts what waits at the end and merges it from behind, moving what is in order by blocks. */
+  /** Sorts the appended rows and merges them in from the back, using block copies. */
   private void bringInOrder() {
     if (ordered == size) {
       return;
@@ -118,7 +118,7 @@ final class Listing<T> {
     ordered = size;
   }
 
-  @SuppressWarnings("unchecked") // Filled with entries of this list alone.
+  @SuppressWarnings("unchecked") // The array holds only rows of type T.
   private static <T> Entry<T>[] array(int length) {
     return (Entry<T>[]) new Entry<?>[length];
   }

@@ -14,9 +14,9 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * A kind of object the store keeps, and how to reach the parts that every kind has.
+ * Kind of stored object, with accessors for the fields that all kinds share.
  *
- * @param <T> the model's class for it
+ * @param <T> the protobuf class of the objects
  */
 public final class ObjectKind<T> {
   /** Nodes; their name is the hostname they reported, and need not be unique. */
@@ -30,7 +30,7 @@ public final class ObjectKind<T> {
           (node, meta) -> node.toBuilder().setMeta(meta).build(),
           Node::getSerializedSize);
 
-  /** Services; names are unique, compared without case. */
+  /** Services; names are unique and case-insensitive. */
   public static final ObjectKind<Service> SERVICE =
       new ObjectKind<>(
           1,
@@ -52,7 +52,7 @@ public final class ObjectKind<T> {
           (task, meta) -> task.toBuilder().setMeta(meta).build(),
           Task::getSerializedSize);
 
-  /** The cluster; there is one, named «default». */
+  /** The cluster; there is one, named "default". */
   public static final ObjectKind<Cluster> CLUSTER =
       new ObjectKind<>(
           3,
@@ -63,7 +63,7 @@ public final class ObjectKind<T> {
           (cluster, meta) -> cluster.toBuilder().setMeta(meta).build(),
           Cluster::getSerializedSize);
 
-  /** Networks; names are unique, compared without case. */
+  /** Networks; names are unique and case-insensitive. */
   public static final ObjectKind<Network> NETWORK =
       new ObjectKind<>(
           4,
@@ -74,7 +74,7 @@ public final class ObjectKind<T> {
           (network, meta) -> network.toBuilder().setMeta(meta).build(),
           Network::getSerializedSize);
 
-  /** Secrets; names are unique, compared without case. */
+  /** Secrets; names are unique and case-insensitive. */
   public static final ObjectKind<Secret> SECRET =
       new ObjectKind<>(
           5,
@@ -85,7 +85,7 @@ public final class ObjectKind<T> {
           (secret, meta) -> secret.toBuilder().setMeta(meta).build(),
           Secret::getSerializedSize);
 
-  /** Configs; names are unique, compared without case. */
+  /** Configs; names are unique and case-insensitive. */
   public static final ObjectKind<Config> CONFIG =
       new ObjectKind<>(
           6,
@@ -128,42 +128,42 @@ public final class ObjectKind<T> {
     this.bytes = bytes;
   }
 
-  /** Where the kind is in {@link #ALL}. */
+  /** Returns the kind's index in {@link #ALL}. */
   int position() {
     return position;
   }
 
-  /** Whether no two objects of the kind may have the same name. */
+  /** Returns whether names must be unique within this kind. */
   boolean isUniquelyNamed() {
     return UNIQUELY_NAMED.contains(this);
   }
 
-  /** What error texts call the kind, in lower case. */
+  /** Returns the kind's lower-case name for error messages. */
   public String noun() {
     return noun;
   }
 
-  /** The object's id. */
+  /** Returns the object's id. */
   public String id(T object) {
     return id.apply(object);
   }
 
-  /** The object's name; empty if it has none. */
+  /** Returns the object's name; empty if it has none. */
   public String name(T object) {
     return name.apply(object);
   }
 
-  /** The object's version and times. */
+  /** Returns the object's version and timestamps. */
   public Meta meta(T object) {
     return meta.apply(object);
   }
 
-  /** The object with another version and times. */
+  /** Returns a copy of the object with the given version and timestamps. */
   public T withMeta(T object, Meta meta) {
     return withMeta.apply(object, meta);
   }
 
-  /** How long the object is in an entry. */
+  /** Returns the object's serialized size. */
   int bytes(T object) {
     return bytes.applyAsInt(object);
   }

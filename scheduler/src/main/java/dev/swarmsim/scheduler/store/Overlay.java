@@ -15,31 +15,30 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A transaction in the making: what it wrote, laid over the store it began on. The store below is
- * not touched. Each object that was written becomes one change, the difference between the store
- * and the last write, in the order of first writes; an object made and deleted in one transaction
- * leaves no trace.
+ * Open transaction that buffers writes on top of an unmodified store. Each written object yields
+ * one change, from its stored state to its last write, ordered by first write. An object created
+ * and deleted in the same transaction yields none.
  */
 final class Overlay implements Transaction {
   private final Tables base;
   private final long nowNanos;
   private final long commitIndex;
 
-  /** The writes of each kind by id, at the kind's position; made when first needed. */
+  /** Writes by kind position, then by id. The maps are created lazily. */
   private final List<Map<String, Write<?>>> byKind = new ArrayList<>();
 
   /** All writes, in the order in which their objects were first written. */
   private final List<Write<?>> order = new ArrayList<>();
 
-  /** How often something was written, and how much. */
+  /** Number of writes so far; {@code bytes} is their total size. */
   private int changes;
 
   private long bytes;
 
-  /** The last stamp; objects that were made together share theirs. */
+  /** Last metadata written, shared by objects that were created together. */
   private Meta stamp = Meta.getDefaultInstance();
 
-  /** What became of one object: as it was in the store, and as it is in this transaction. */
+  /** State of one object in the store and in this transaction. */
   private static final class Write<T> {
     private final ObjectKind<T> kind;
     private final String id;
@@ -143,7 +142,7 @@ final class Overlay implements Transaction {
     touch(kind, id).after = Optional.empty();
   }
 
-  /** What this transaction changed, as one entry. */
+  /** Returns this transaction's changes as one Raft entry. */
   StoreActions actions() {
     var actions = StoreActions.newBuilder();
     for (Write<?> write : order) {
@@ -216,7 +215,7 @@ final class Overlay implements Transaction {
     return (Map) byKind.get(kind.position());
   }
 
-  /** The objects below that satisfy the condition, as this transaction left them. */
+  /** Merges this transaction's writes into the stored objects that satisfy the condition. */
   private <T> List<T> merged(ObjectKind<T> kind, List<T> below, Predicate<T> condition) {
     List<Write<T>> relevant = new ArrayList<>();
     for (Write<T> write : writes(kind).values()) {

@@ -11,18 +11,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What one manager knows of the swarm: the objects as committed. Changes come in two steps, as in
- * SwarmKit's memory store: {@link #transact} works out what a transaction would change, and {@link
- * #apply} brings it about once Raft has committed it. Managers that applied the same entries hold
- * equal stores.
+ * One manager's replica of the swarm's committed objects. A write takes two steps, as in SwarmKit's
+ * memory store: {@link #transact} computes the changes, and {@link #apply} applies them once Raft
+ * has committed them. Managers that applied the same entries hold equal stores.
  */
 public final class Store implements StoreView {
   private final Tables tables = new Tables();
 
-  /** A store with nothing in it. */
+  /** Creates an empty store. */
   public Store() {}
 
-  /** The store that {@link #save} described. */
+  /** Restores a store from a snapshot made by {@link #save}. */
   public static Store restore(StoreSnapshot snapshot) {
     var store = new Store();
     snapshot.getNodesList().forEach(node -> store.tables.put(ObjectKind.NODE, node));
@@ -35,7 +34,7 @@ public final class Store implements StoreView {
     return store;
   }
 
-  /** All objects, each kind in the order of ids; equal stores give equal snapshots. */
+  /** Returns a snapshot with each kind ordered by id. Equal stores yield equal snapshots. */
   public StoreSnapshot save() {
     return StoreSnapshot.newBuilder()
         .addAllNodes(all(ObjectKind.NODE))
@@ -49,11 +48,11 @@ public final class Store implements StoreView {
   }
 
   /**
-   * Works out what a transaction changes. The store itself stays as it is. An exception from the
-   * body passes through, and nothing comes of the transaction.
+   * Computes a transaction's changes without modifying the store. An exception from the body aborts
+   * the transaction and propagates.
    *
-   * @param nowNanos the time stamped on what is written
-   * @param commitIndex the Raft commit index now: the version of all that is written
+   * @param nowNanos the timestamp for written objects
+   * @param commitIndex the current Raft commit index, used as the version of written objects
    * @return the changes, one for each object, in the order of first writes; empty if none
    */
   public StoreActions transact(long nowNanos, long commitIndex, Consumer<Transaction> body) {

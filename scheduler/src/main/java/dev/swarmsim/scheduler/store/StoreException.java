@@ -1,10 +1,10 @@
 package dev.swarmsim.scheduler.store;
 
-/** A write that the store refuses. */
+/** Signals that the store rejected a write. */
 public final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Which rule was broken. */
+  /** Cause of the rejection. */
   public enum Reason {
     /** The id is taken. */
     EXISTS,
@@ -23,7 +23,7 @@ public final class StoreException extends RuntimeException {
     this.reason = reason;
   }
 
-  /** Which rule was broken. */
+  /** Returns the cause of the rejection. */
   public Reason reason() {
     return reason;
   }

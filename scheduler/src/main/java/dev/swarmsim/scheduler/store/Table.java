@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Objects of one kind: found by id, read in the order of ids. */
+/** Objects of one kind, with lookup by id and listing in id order. */
 final class Table<T> {
-  // Looked up only, never walked.
+  // Used only for lookups; iteration order affects no result.
   private final Map<String, Entry<T>> byId = new LinkedHashMap<>();
   private final Listing<T> listing = new Listing<>();
 
@@ -16,12 +16,12 @@ final class Table<T> {
     return entry == null ? Optional.empty() : entry.object;
   }
 
-  /** The entry of an object that is in the table. */
+  /** Returns the row of an object, which must be in the table. */
   Entry<T> entry(String id) {
     return byId.get(id);
   }
 
-  /** Adds the object or takes the place of the one with its id, which is returned. */
+  /** Inserts or replaces an object and returns the previous one, if any. */
   Optional<T> put(String id, T object) {
     Entry<T> entry = byId.get(id);
     if (entry == null) {
@@ -36,7 +36,7 @@ final class Table<T> {
     return before;
   }
 
-  /** Takes the object out and returns it. */
+  /** Removes and returns an object. */
   Optional<T> remove(String id) {
     Entry<T> entry = byId.remove(id);
     if (entry == null) {
@@ -48,7 +48,7 @@ final class Table<T> {
     return before;
   }
 
-  /** All objects as they are now; later changes of the table do not show in the list. */
+  /** Returns a snapshot of all objects, unaffected by later changes. */
   List<T> all() {
     return listing.all();
   }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The objects of all kinds with their indexes: those with unique names by name, tasks by service
- * and by node. Puts and removes as told; the rules of writing are the {@link Overlay}'s.
+ * Tables of all kinds and their indexes: unique names, tasks by service and tasks by node. Writes
+ * are not validated here; {@link Overlay} does that.
  */
 final class Tables implements StoreView {
   /** A table for each kind, at the kind's position. */
@@ -27,7 +27,7 @@ final class Tables implements StoreView {
     }
   }
 
-  /** How names are compared: without case, in no language in particular. */
+  /** Normalizes a name for case-insensitive, locale-independent comparison. */
   static String nameKey(String name) {
     return name.toLowerCase(Locale.ROOT);
   }
@@ -57,7 +57,7 @@ final class Tables implements StoreView {
     return tasksByNode.of(nodeId);
   }
 
-  /** Adds the object or takes the place of the one with its id, which is returned. */
+  /** Inserts or replaces an object and returns the previous one, if any. */
   <T> Optional<T> put(ObjectKind<T> kind, T object) {
     String id = kind.id(object);
     var before = table(kind).put(id, object);
@@ -70,7 +70,7 @@ final class Tables implements StoreView {
     return before;
   }
 
-  /** Takes the object out and returns it. */
+  /** Removes and returns an object. */
   <T> Optional<T> remove(ObjectKind<T> kind, String id) {
     var before = table(kind).remove(id);
     before.ifPresent(
@@ -96,7 +96,7 @@ final class Tables implements StoreView {
     }
   }
 
-  /** Only its own entry: the name may have passed to another object in the same transaction. */
+  /** Unindexes a name, unless it passed to another object in the same transaction. */
   private <T> void forgetName(ObjectKind<T> kind, T object) {
     idByName.get(kind).remove(nameKey(kind.name(object)), kind.id(object));
   }

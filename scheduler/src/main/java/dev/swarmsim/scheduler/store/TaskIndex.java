@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Tasks by one of their properties; a task in which it is empty is in no list. */
+/** Index of tasks by one property. Tasks with an empty value are not indexed. */
 final class TaskIndex {
   private final Function<Task, String> key;
-  // Looked up only, never walked.
+  // Used only for lookups; iteration order affects no result.
   private final Map<String, Listing<Task>> byKey = new LinkedHashMap<>();
 
   TaskIndex(Function<Task, String> key) {

@@ -1,16 +1,16 @@
 package dev.swarmsim.scheduler.store;
 
 /**
- * Reads and writes; sees its own writes. What it wrote becomes one Raft entry, or nothing at all.
- * Versions and times are stamped by the store.
+ * Atomic read-write access to the store. A transaction sees its own writes, and they become a
+ * single Raft entry. The store sets versions and timestamps.
  */
 public interface Transaction extends StoreView {
-  /** The virtual time of this transaction. */
+  /** Returns the virtual time of this transaction. */
   long nowNanos();
 
   /**
-   * Whether it holds as much as {@link StoreLimits} say: who has more to write does so in the next
-   * one. Nothing is refused for that.
+   * Returns whether the transaction has reached the batch limits of {@link StoreLimits}. This is
+   * advisory: further writes succeed, but belong in the next transaction.
    */
   boolean isFull();
 
@@ -22,16 +22,17 @@ public interface Transaction extends StoreView {
   <T> void create(ObjectKind<T> kind, T object);
 
   /**
-   * Replaces an object. The one given must carry the version that is stored.
+   * Replaces an object. The argument must carry the stored version.
    *
-   * @throws StoreException «update out of sequence» if it does not; or if there is none
+   * @throws StoreException if the version differs ("update out of sequence") or the object does not
+   *     exist
    */
   <T> void update(ObjectKind<T> kind, T object);
 
   /**
    * Deletes an object.
    *
-   * @throws StoreException if there is none
+   * @throws StoreException if it does not exist
    */
   <T> void delete(ObjectKind<T> kind, String id);
 }
