@@ -62,8 +62,8 @@ public record RootCertificate(String digest) {
     try {
       return MessageDigest.getInstance("SHA-256")
           .digest(ByteString.copyFromUtf8(text).toByteArray());
-    } catch (NoSuchAlgorithmException everyJavaHasIt) {
-      throw new IllegalStateException(everyJavaHasIt);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
     }
   }
 }

@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
 public final class Agent {
   private final String nodeId;
   private final OptionalInt lostContainersExit;
-  private final SessionKeeper session;
+  private final DispatcherClient session;
   private final StatusReporter reporter = new StatusReporter();
   private final NodeTasks tasks;
   private final NodePayloads payloads = new NodePayloads();
@@ -62,7 +62,8 @@ public final class Agent {
     this.lostContainersExit = lostContainersExit;
     this.role = state.role();
     this.description = description;
-    this.session = new SessionKeeper(nodeId, description, state.managers(), random, this::effect);
+    this.session =
+        new DispatcherClient(nodeId, description, state.managers(), random, this::effect);
     this.tasks = new NodeTasks(state.tasks(), this::effect, reporter::changed);
   }
 
@@ -127,8 +128,8 @@ public final class Agent {
       case SESSION_UPDATE -> {
         var update = message.getSessionUpdate();
         if (session.isIn(update.getSessionId())) {
-          learn(update.getNode(), update.getManagersList());
-          renew(nowNanos, update.getRootDigest());
+          applyUpdate(update.getNode(), update.getManagersList());
+          renewCertificate(nowNanos, update.getRootDigest());
         }
       }
       case TASK_STATUS_REPLY -> onTaskStatusReply(nowNanos, message.getTaskStatusReply());
@@ -141,8 +142,8 @@ public final class Agent {
   private void onSessionReply(long nowNanos, String from, SessionReply reply) {
     if (session.replied(nowNanos, from, reply)) {
       sequence = 0;
-      learn(reply.getNode(), reply.getManagersList());
-      renew(nowNanos, reply.getRootDigest());
+      applyUpdate(reply.getNode(), reply.getManagersList());
+      renewCertificate(nowNanos, reply.getRootDigest());
       reporter.sessionOpened(nowNanos, tasks.tasks());
     }
   }
@@ -171,19 +172,19 @@ public final class Agent {
     if (!session.isIn(reply.getSessionId())) {
       return;
     }
-    boolean sessionRefused =
+    boolean sessionRejected =
         switch (reply.getError().getCode()) {
           case NOT_FOUND, INVALID_ARGUMENT -> true;
           default -> false;
         };
-    if (sessionRefused) {
+    if (sessionRejected) {
       session.fail(nowNanos);
     } else {
       reporter.replied(nowNanos, reply);
     }
   }
 
-  private void learn(Node update, List<Peer> managers) {
+  private void applyUpdate(Node update, List<Peer> managers) {
     if (!update.equals(node)) {
       node = update;
       effect(new AgentEffect.NodeUpdated(node));
@@ -202,10 +203,10 @@ public final class Agent {
    * Renews the node certificate if the managers request a different root. The first certificate is
    * issued on join; a renewal changes the node description and so opens a new session.
    */
-  private void renew(long nowNanos, String wantedRoot) {
-    boolean another = !rootDigest.isEmpty() && !wantedRoot.equals(rootDigest);
-    rootDigest = wantedRoot;
-    if (another) {
+  private void renewCertificate(long nowNanos, String desiredRoot) {
+    boolean rootChanged = !rootDigest.isEmpty() && !desiredRoot.equals(rootDigest);
+    rootDigest = desiredRoot;
+    if (rootChanged) {
       describe(nowNanos);
     }
   }

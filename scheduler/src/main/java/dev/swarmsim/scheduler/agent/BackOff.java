@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  */
 final class BackOff {
   private static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(8);
+  private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(8);
 
   private final RandomGenerator random;
   private long limitNanos;
@@ -20,7 +20,7 @@ final class BackOff {
 
   /** Records a failure and returns the delay before the retry, in nanoseconds. */
   long failed() {
-    limitNanos = Math.min(MOST_NANOS, FIRST_NANOS + 2 * limitNanos);
+    limitNanos = Math.min(MAX_NANOS, FIRST_NANOS + 2 * limitNanos);
     return random.nextLong(limitNanos);
   }
 

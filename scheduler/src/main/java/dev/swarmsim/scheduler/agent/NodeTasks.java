@@ -69,11 +69,11 @@ final class NodeTasks {
   void container(long nowNanos, ContainerEvent event) {
     TaskDriver driver = drivers.get(event.taskId());
     if (driver != null) {
-      change(nowNanos, driver, () -> tell(nowNanos, driver, event));
+      change(nowNanos, driver, () -> dispatch(nowNanos, driver, event));
     }
   }
 
-  private static void tell(long nowNanos, TaskDriver driver, ContainerEvent event) {
+  private static void dispatch(long nowNanos, TaskDriver driver, ContainerEvent event) {
     switch (event) {
       case ContainerEvent.Prepared prepared -> driver.prepared(nowNanos);
       case ContainerEvent.PrepareFailed failed -> driver.failed(nowNanos, failed.reason());

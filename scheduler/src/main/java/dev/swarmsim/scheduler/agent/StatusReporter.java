@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * every status.
  */
 final class StatusReporter {
-  private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,7 +35,7 @@ final class StatusReporter {
 
   void changed(long nowNanos, String taskId, TaskStatus status) {
     pending.put(taskId, status);
-    gather(nowNanos);
+    scheduleReport(nowNanos);
   }
 
   void sessionOpened(long nowNanos, List<Task> tasks) {
@@ -46,7 +46,7 @@ final class StatusReporter {
         pending.put(task.getId(), task.getStatus());
       }
     }
-    gather(nowNanos);
+    scheduleReport(nowNanos);
   }
 
   void sessionLost() {
@@ -88,12 +88,12 @@ final class StatusReporter {
       return;
     }
     sent.forEach(pending::remove);
-    gather(nowNanos);
+    scheduleReport(nowNanos);
   }
 
-  private void gather(long nowNanos) {
+  private void scheduleReport(long nowNanos) {
     if (open && !awaitsReply && !pending.isEmpty() && deadlineNanos == Long.MAX_VALUE) {
-      deadlineNanos = nowNanos + GATHER_NANOS;
+      deadlineNanos = nowNanos + BATCH_NANOS;
     }
   }
 }

@@ -58,7 +58,7 @@ final class TaskDriver {
     boolean lower = update.getDesiredState().getNumber() < task.getDesiredState().getNumber();
     var desired = lower ? task.getDesiredState() : update.getDesiredState();
     task = update.toBuilder().setStatus(task.getStatus()).setDesiredState(desired).build();
-    if (isToStop() && isWaiting()) {
+    if (shouldStop() && isWaiting()) {
       stop(nowNanos, RETRY_NANOS);
     } else {
       advance(nowNanos);
@@ -84,9 +84,9 @@ final class TaskDriver {
     boolean ran = isIn(TaskState.STARTING) || isIn(TaskState.RUNNING);
     if (ran && exitCode.isPresent()) {
       exited(nowNanos, exitCode.getAsInt(), "");
-    } else if (!isToStop() && isIn(TaskState.PREPARING)) {
+    } else if (!shouldStop() && isIn(TaskState.PREPARING)) {
       effects.accept(new AgentEffect.Prepare(task));
-    } else if (!isToStop() && isIn(TaskState.STARTING)) {
+    } else if (!shouldStop() && isIn(TaskState.STARTING)) {
       effects.accept(new AgentEffect.Start(task));
     }
     advance(nowNanos);
@@ -97,19 +97,19 @@ final class TaskDriver {
     if (isFinished()) {
       return;
     }
-    if (isToStop()) {
+    if (shouldStop()) {
       stop(nowNanos, 0);
       return;
     }
     while (isBelowDesired()) {
       switch (task.getStatus().getState()) {
-        case NEW, PENDING, ASSIGNED -> become(nowNanos, TaskState.ACCEPTED, "accepted");
+        case NEW, PENDING, ASSIGNED -> transition(nowNanos, TaskState.ACCEPTED, "accepted");
         case ACCEPTED -> {
-          become(nowNanos, TaskState.PREPARING, "preparing");
+          transition(nowNanos, TaskState.PREPARING, "preparing");
           effects.accept(new AgentEffect.Prepare(task));
         }
         case PREPARED -> {
-          become(nowNanos, TaskState.STARTING, "starting");
+          transition(nowNanos, TaskState.STARTING, "starting");
           effects.accept(new AgentEffect.Start(task));
         }
         default -> {
@@ -122,7 +122,7 @@ final class TaskDriver {
 
   void prepared(long nowNanos) {
     if (isIn(TaskState.PREPARING) && !stopping) {
-      become(nowNanos, TaskState.PREPARED, "prepared");
+      transition(nowNanos, TaskState.PREPARED, "prepared");
       advance(nowNanos);
     }
   }
@@ -134,15 +134,15 @@ final class TaskDriver {
               .setStatus(
                   task.getStatus().toBuilder()
                       .setContainerId(event.containerId())
-                      .addAllPorts(byAddress(event.ports())))
+                      .addAllPorts(perAddressFamily(event.ports())))
               .build();
-      become(nowNanos, TaskState.RUNNING, "started");
+      transition(nowNanos, TaskState.RUNNING, "started");
       advance(nowNanos);
     }
   }
 
   /** Lists each port twice, for IPv4 and IPv6, as Docker does. */
-  private static List<PortConfig> byAddress(List<PortConfig> ports) {
+  private static List<PortConfig> perAddressFamily(List<PortConfig> ports) {
     return ports.stream().flatMap(port -> Stream.of(port, port)).toList();
   }
 
@@ -160,10 +160,10 @@ final class TaskDriver {
       return;
     }
     exitCode(code);
-    if (isToStop()) {
+    if (shouldStop()) {
       shutDown(nowNanos);
     } else if (code == 0) {
-      become(nowNanos, TaskState.COMPLETE, "finished");
+      transition(nowNanos, TaskState.COMPLETE, "finished");
     } else {
       String detail = reason.isEmpty() ? "" : ": " + reason;
       end(nowNanos, TaskState.FAILED, "task: non-zero exit (" + code + ")" + detail);
@@ -188,7 +188,7 @@ final class TaskDriver {
   }
 
   private void shutDown(long nowNanos) {
-    become(nowNanos, TaskState.SHUTDOWN, "shutdown");
+    transition(nowNanos, TaskState.SHUTDOWN, "shutdown");
     removeIfGone();
   }
 
@@ -198,7 +198,7 @@ final class TaskDriver {
     }
   }
 
-  private boolean isToStop() {
+  private boolean shouldStop() {
     return stopping || leaving || task.getDesiredState().getNumber() >= TaskState.SHUTDOWN_VALUE;
   }
 
@@ -219,7 +219,7 @@ final class TaskDriver {
     return task.getStatus().getState() == state;
   }
 
-  private void become(long nowNanos, TaskState state, String message) {
+  private void transition(long nowNanos, TaskState state, String message) {
     put(task.getStatus().toBuilder().clearErr().setMessage(message), nowNanos, state);
   }
 

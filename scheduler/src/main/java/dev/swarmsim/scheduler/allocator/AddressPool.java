@@ -42,7 +42,7 @@ final class AddressPool {
   }
 
   /** Allocates the next free address, in CIDR notation; an empty string if none is left. */
-  String take() {
+  String allocate() {
     if (free == 0) {
       return "";
     }
@@ -66,7 +66,7 @@ final class AddressPool {
   }
 
   /** Allocates a specific address without moving the cursor; false if it is in use. */
-  boolean take(long address) {
+  boolean allocate(long address) {
     long offset = address - subnet.base();
     if (isSet(offset)) {
       return false;
@@ -75,7 +75,7 @@ final class AddressPool {
     return true;
   }
 
-  void giveBack(long address) {
+  void release(long address) {
     long offset = address - subnet.base();
     if (isSet(offset)) {
       taken[(int) (offset / Long.SIZE)] &= ~(1L << offset % Long.SIZE);

@@ -29,11 +29,11 @@ public final class AllocationExplanation {
           + " minutes after the last try";
 
   private final StoreView view;
-  private final Census census;
+  private final AllocationUsage usage;
 
   private AllocationExplanation(StoreView view) {
     this.view = view;
-    this.census = new Census(view);
+    this.usage = new AllocationUsage(view);
   }
 
   /** Returns the reasons why a task is still new; empty if it is not. */
@@ -68,22 +68,23 @@ public final class AllocationExplanation {
     if (service.filter(owner -> Networks.needsIngress(owner.getSpec())).isPresent()) {
       view.ingress().flatMap(this::full).ifPresent(reasons::add);
     }
-    for (NetworkAttachmentConfig wanted : task.getSpec().getNetworksList()) {
-      network(wanted.getTarget())
+    for (NetworkAttachmentConfig requested : task.getSpec().getNetworksList()) {
+      network(requested.getTarget())
           .or(
               () ->
-                  view.get(ObjectKind.NETWORK, wanted.getTarget()).flatMap(n -> address(n, wanted)))
+                  view.get(ObjectKind.NETWORK, requested.getTarget())
+                      .flatMap(n -> address(n, requested)))
           .ifPresent(reasons::add);
     }
     return reasons.isEmpty() ? List.of(new AllocationReason.NotYet()) : reasons;
   }
 
-  private Optional<AllocationReason> address(Network network, NetworkAttachmentConfig wanted) {
-    if (wanted.getAddressesCount() == 0 || Networks.isNodeLocal(network.getSpec())) {
+  private Optional<AllocationReason> address(Network network, NetworkAttachmentConfig requested) {
+    if (requested.getAddressesCount() == 0 || Networks.isNodeLocal(network.getSpec())) {
       return full(network);
     }
-    String address = wanted.getAddresses(0);
-    return census.isFree(network, address)
+    String address = requested.getAddresses(0);
+    return usage.isFree(network, address)
         ? Optional.empty()
         : Optional.of(new AllocationReason.AddressTaken(ObjectKind.NETWORK.name(network), address));
   }
@@ -133,21 +134,21 @@ public final class AllocationExplanation {
         continue;
       }
       String protocol = port.getProtocol().name().toLowerCase(Locale.ROOT);
-      if (!PortBook.exists(port)) {
+      if (!PortAllocator.isInRange(port)) {
         reasons.add(new AllocationReason.NoSuchPort(port.getPublishedPort()));
       } else if (port.getPublishedPort() != 0) {
         holder(service, port)
             .map(other -> new AllocationReason.PortTaken(port.getPublishedPort(), protocol, other))
             .ifPresent(reasons::add);
-      } else if (census.portsLeft(port.getProtocol()) == 0
+      } else if (usage.portsLeft(port.getProtocol()) == 0
           && has.getPortsList().stream().noneMatch(had -> sameTarget(had, port))) {
         reasons.add(new AllocationReason.NoPort(protocol));
       }
     }
   }
 
-  private static boolean sameTarget(PortConfig had, PortConfig wanted) {
-    return had.toBuilder().setPublishedPort(0).build().equals(wanted);
+  private static boolean sameTarget(PortConfig had, PortConfig requested) {
+    return had.toBuilder().setPublishedPort(0).build().equals(requested);
   }
 
   private Optional<String> holder(Service service, PortConfig port) {
@@ -178,10 +179,10 @@ public final class AllocationExplanation {
     }
     return Optional.of(
         new AllocationReason.NetworkWaits(
-            ObjectKind.NETWORK.name(network.get()), census.whyNoSubnet(network.get())));
+            ObjectKind.NETWORK.name(network.get()), usage.whyNoSubnet(network.get())));
   }
 
   private Optional<AllocationReason> full(Network network) {
-    return census.isFull(network) ? Optional.of(census.count(network)) : Optional.empty();
+    return usage.isFull(network) ? Optional.of(usage.count(network)) : Optional.empty();
   }
 }

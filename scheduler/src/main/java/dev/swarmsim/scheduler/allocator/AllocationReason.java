@@ -99,8 +99,8 @@ public sealed interface AllocationReason {
           Locale.ROOT,
           "every %s port from %d to %d is published",
           protocol,
-          PortBook.FIRST,
-          PortBook.LAST);
+          PortAllocator.FIRST,
+          PortAllocator.LAST);
     }
   }
 

@@ -2,7 +2,7 @@ package dev.swarmsim.scheduler.allocator;
 
 import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.leader.ControlLoop;
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Endpoint;
 import dev.swarmsim.scheduler.model.Network;
@@ -32,16 +32,16 @@ public final class Allocator implements ControlLoop {
   public static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Transactor transactor;
-  private final PortBook ports = new PortBook();
-  private final Waiting networks = new Waiting();
-  private final Waiting services = new Waiting();
-  private final Waiting tasks = new Waiting();
-  private AddressBook addresses;
+  private final PortAllocator ports = new PortAllocator();
+  private final AllocationQueue networks = new AllocationQueue();
+  private final AllocationQueue services = new AllocationQueue();
+  private final AllocationQueue tasks = new AllocationQueue();
+  private NetworkAllocator addresses;
   private ServiceEndpoints endpoints;
   private TaskAddresses taskAddresses;
   private NodeAddresses nodeAddresses;
   private long lastRetryNanos;
-  private boolean gaveBack;
+  private boolean released;
   private boolean queued;
 
   /** Creates the loop for one leader term. */
@@ -55,27 +55,27 @@ public final class Allocator implements ControlLoop {
   public void start(long nowNanos) {
     StoreView view = transactor.view();
     lastRetryNanos = nowNanos;
-    addresses = new AddressBook(view.cluster());
+    addresses = new NetworkAllocator(view.cluster());
     endpoints = new ServiceEndpoints(addresses, ports);
     taskAddresses = new TaskAddresses(addresses);
     nodeAddresses = new NodeAddresses(addresses);
-    takeOver(view);
+    restore(view);
     // Ingress comes first, so that it gets the first subnet of a new swarm.
-    view.ingress().ifPresent(this::look);
-    view.all(ObjectKind.NETWORK).forEach(this::look);
+    view.ingress().ifPresent(this::enqueue);
+    view.all(ObjectKind.NETWORK).forEach(this::enqueue);
     view.all(ObjectKind.SERVICE).forEach(service -> services.add(service.getId(), service.getId()));
-    view.all(ObjectKind.NODE).forEach(nodeAddresses::look);
-    view.all(ObjectKind.TASK).forEach(this::look);
+    view.all(ObjectKind.NODE).forEach(nodeAddresses::track);
+    view.all(ObjectKind.TASK).forEach(this::enqueue);
     submit();
   }
 
-  private void takeOver(StoreView view) {
-    view.all(ObjectKind.NETWORK).stream().filter(Networks::isAllocated).forEach(addresses::occupy);
-    view.all(ObjectKind.NODE).forEach(nodeAddresses::occupy);
-    view.all(ObjectKind.SERVICE).forEach(endpoints::occupy);
+  private void restore(StoreView view) {
+    view.all(ObjectKind.NETWORK).stream().filter(Networks::isAllocated).forEach(addresses::restore);
+    view.all(ObjectKind.NODE).forEach(nodeAddresses::restore);
+    view.all(ObjectKind.SERVICE).forEach(endpoints::restore);
     for (Task task : view.all(ObjectKind.TASK)) {
       if (!TaskAddresses.isDead(task)) {
-        taskAddresses.occupy(task);
+        taskAddresses.restore(task);
       }
       nodeAddresses.count(task);
     }
@@ -91,7 +91,7 @@ public final class Allocator implements ControlLoop {
       event.about(ObjectKind.NODE).ifPresent(this::onNode);
       event.about(ObjectKind.TASK).ifPresent(this::onTask);
     }
-    if (gaveBack) {
+    if (released) {
       retry(nowNanos);
     }
     submit();
@@ -99,15 +99,15 @@ public final class Allocator implements ControlLoop {
 
   private void onNetwork(StoreEvent<Network> event) {
     if (event.after().isPresent()) {
-      look(event.after().get());
+      enqueue(event.after().get());
     } else {
-      addresses.giveBack(event.object());
-      nodeAddresses.lookAtAll(transactor.view(), event.object());
-      gaveBack = true;
+      addresses.release(event.object());
+      nodeAddresses.trackAll(transactor.view(), event.object());
+      released = true;
     }
   }
 
-  private void look(Network network) {
+  private void enqueue(Network network) {
     if (!Networks.isAllocated(network)) {
       networks.add(network.getId(), network.getId());
     }
@@ -115,8 +115,8 @@ public final class Allocator implements ControlLoop {
 
   private void onService(StoreEvent<Service> event) {
     if (event.after().isEmpty()) {
-      endpoints.giveBack(event.object());
-      gaveBack = true;
+      endpoints.release(event.object());
+      released = true;
     } else if (!event.before().map(Service::getSpec).equals(event.after().map(Service::getSpec))) {
       services.add(event.object().getId(), event.object().getId());
     }
@@ -124,23 +124,23 @@ public final class Allocator implements ControlLoop {
 
   private void onNode(StoreEvent<Node> event) {
     if (event.after().isPresent()) {
-      nodeAddresses.look(transactor.view(), event.after().get());
+      nodeAddresses.track(transactor.view(), event.after().get());
     } else {
-      gaveBack |= nodeAddresses.giveBack(event.object());
+      released |= nodeAddresses.release(event.object());
     }
   }
 
   private void onTask(StoreEvent<Task> event) {
-    nodeAddresses.look(event);
+    nodeAddresses.track(event);
     boolean held = event.before().filter(task -> !TaskAddresses.isDead(task)).isPresent();
     boolean holds = event.after().filter(task -> !TaskAddresses.isDead(task)).isPresent();
     if (held && !holds) {
-      gaveBack |= taskAddresses.giveBack(event.before().orElseThrow());
+      released |= taskAddresses.release(event.before().orElseThrow());
     }
-    event.after().ifPresent(this::look);
+    event.after().ifPresent(this::enqueue);
   }
 
-  private void look(Task task) {
+  private void enqueue(Task task) {
     if (task.getStatus().getState() == TaskState.NEW) {
       tasks.add(group(task), task.getId());
     }
@@ -163,12 +163,12 @@ public final class Allocator implements ControlLoop {
 
   @Override
   public long deadlineNanos() {
-    boolean waits = networks.anyRefused() || services.anyRefused() || tasks.anyRefused();
+    boolean waits = networks.anyBlocked() || services.anyBlocked() || tasks.anyBlocked();
     return waits ? lastRetryNanos + RETRY_NANOS : Long.MAX_VALUE;
   }
 
   private void retry(long nowNanos) {
-    gaveBack = false;
+    released = false;
     lastRetryNanos = nowNanos;
     networks.retry();
     services.retry();
@@ -177,18 +177,21 @@ public final class Allocator implements ControlLoop {
 
   // ---- Allocation
 
-  private boolean anyToDo() {
-    return networks.any() || services.any() || tasks.any() || nodeAddresses.anyChanged();
+  private boolean hasWork() {
+    return networks.anyReady()
+        || services.anyReady()
+        || tasks.anyReady()
+        || nodeAddresses.anyChanged();
   }
 
   private void submit() {
-    if (!queued && anyToDo()) {
+    if (!queued && hasWork()) {
       queued = true;
       transactor.submit(
-          "allocator: give out addresses and ports",
+          "allocator: allocate addresses and ports",
           transaction -> {
             queued = false;
-            allocate(new Round(transaction));
+            allocate(new AllocationBatch(transaction));
           },
           this::ended);
     }
@@ -199,42 +202,42 @@ public final class Allocator implements ControlLoop {
       case Transactor.Outcome.Committed() -> submit();
       // The next leader picks up this work from the store.
       case Transactor.Outcome.LostLeadership() -> {}
-      case Transactor.Outcome.Failed(EntryRefusedException refused) -> {}
+      case Transactor.Outcome.Failed(EntryRejectedException rejected) -> {}
       case Transactor.Outcome.Failed(var cause) -> throw cause;
     }
   }
 
-  private void allocate(Round round) {
-    networks.each(round, id -> allocateNetwork(round, id));
-    services.each(round, id -> allocateService(round, id));
-    tasks.each(round, id -> allocateTask(round, id));
-    nodeAddresses.allocate(round);
-    gaveBack |= round.hasGivenBack();
+  private void allocate(AllocationBatch batch) {
+    networks.process(batch, id -> allocateNetwork(batch, id));
+    services.process(batch, id -> allocateService(batch, id));
+    tasks.process(batch, id -> allocateTask(batch, id));
+    nodeAddresses.allocate(batch);
+    released |= batch.hasReleased();
   }
 
-  private boolean allocateNetwork(Round round, String id) {
+  private boolean allocateNetwork(AllocationBatch batch, String id) {
     Optional<Network> network =
-        round.get(ObjectKind.NETWORK, id).filter(found -> !Networks.isAllocated(found));
-    if (network.isEmpty() || addresses.knows(id)) {
+        batch.get(ObjectKind.NETWORK, id).filter(found -> !Networks.isAllocated(found));
+    if (network.isEmpty() || addresses.isAllocated(id)) {
       return true;
     }
     Optional<Network> allocated = addresses.allocate(network.get());
     allocated.ifPresent(
         done -> {
-          round.update(ObjectKind.NETWORK, done);
+          batch.update(ObjectKind.NETWORK, done);
           if (Networks.isIngress(done)) {
-            nodeAddresses.lookAtAll(round.view(), done);
+            nodeAddresses.trackAll(batch.view(), done);
           }
         });
     return allocated.isPresent();
   }
 
-  private boolean allocateService(Round round, String id) {
-    Optional<Service> service = round.get(ObjectKind.SERVICE, id);
+  private boolean allocateService(AllocationBatch batch, String id) {
+    Optional<Service> service = batch.get(ObjectKind.SERVICE, id);
     if (service.isEmpty()) {
       return true;
     }
-    Optional<Endpoint> endpoint = endpoints.allocate(round.view(), service.get());
+    Optional<Endpoint> endpoint = endpoints.allocate(batch.view(), service.get());
     if (endpoint.isEmpty()) {
       return false;
     }
@@ -243,25 +246,25 @@ public final class Allocator implements ControlLoop {
           .get()
           .getVirtualIpsList()
           .containsAll(service.get().getEndpoint().getVirtualIpsList())) {
-        round.gaveBack();
+        batch.released();
       }
-      round.update(
+      batch.update(
           ObjectKind.SERVICE, service.get().toBuilder().setEndpoint(endpoint.get()).build());
     }
     tasks.retryService(id);
     return true;
   }
 
-  private boolean allocateTask(Round round, String id) {
+  private boolean allocateTask(AllocationBatch batch, String id) {
     Optional<Task> task =
-        round
+        batch
             .get(ObjectKind.TASK, id)
             .filter(found -> found.getStatus().getState() == TaskState.NEW);
     if (task.isEmpty()) {
       return true;
     }
     String serviceId = task.get().getServiceId();
-    Optional<Service> service = round.get(ObjectKind.SERVICE, serviceId);
+    Optional<Service> service = batch.get(ObjectKind.SERVICE, serviceId);
     if (!serviceId.isEmpty() && service.isEmpty()) {
       // The service was deleted, so the task will be deleted too.
       return true;
@@ -270,9 +273,9 @@ public final class Allocator implements ControlLoop {
       return false;
     }
     Optional<List<NetworkAttachment>> attachments =
-        taskAddresses.allocate(round.view(), task.get(), service);
+        taskAddresses.allocate(batch.view(), task.get(), service);
     attachments.ifPresent(
-        found -> round.update(ObjectKind.TASK, pending(round, task.get(), service, found)));
+        found -> batch.update(ObjectKind.TASK, pending(batch, task.get(), service, found)));
     return attachments.isPresent();
   }
 
@@ -281,13 +284,16 @@ public final class Allocator implements ControlLoop {
   }
 
   private static Task pending(
-      Round round, Task task, Optional<Service> service, List<NetworkAttachment> attachments) {
+      AllocationBatch batch,
+      Task task,
+      Optional<Service> service,
+      List<NetworkAttachment> attachments) {
     Task.Builder pending = task.toBuilder().clearNetworks().addAllNetworks(attachments);
     service.ifPresent(found -> pending.setEndpoint(found.getEndpoint()));
     pending
         .getStatusBuilder()
         .setState(TaskState.PENDING)
-        .setTimestamp(round.nowNanos())
+        .setTimestamp(batch.nowNanos())
         .setMessage("pending task scheduling");
     return pending.build();
   }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 final class Ipv4 {
   private static final int PARTS = 4;
   private static final int PART_BITS = 8;
-  private static final int MOST_PER_PART = 255;
+  private static final int MAX_OCTET = 255;
   private static final int NO_DIGIT = -1;
 
   private Ipv4() {}
@@ -24,7 +24,7 @@ final class Ipv4 {
         parts++;
       } else if (character >= '0' && character <= '9' && part != 0) {
         part = Math.max(part, 0) * 10 + character - '0';
-        if (part > MOST_PER_PART) {
+        if (part > MAX_OCTET) {
           return OptionalLong.empty();
         }
       } else {
@@ -37,12 +37,12 @@ final class Ipv4 {
   }
 
   static String format(long address) {
-    return ((address >> (3 * PART_BITS)) & MOST_PER_PART)
+    return ((address >> (3 * PART_BITS)) & MAX_OCTET)
         + "."
-        + ((address >> (2 * PART_BITS)) & MOST_PER_PART)
+        + ((address >> (2 * PART_BITS)) & MAX_OCTET)
         + "."
-        + ((address >> PART_BITS) & MOST_PER_PART)
+        + ((address >> PART_BITS) & MAX_OCTET)
         + "."
-        + (address & MOST_PER_PART);
+        + (address & MAX_OCTET);
   }
 }

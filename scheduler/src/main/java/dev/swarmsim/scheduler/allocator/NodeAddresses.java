@@ -24,14 +24,14 @@ import java.util.TreeSet;
  * no error is reported.
  */
 final class NodeAddresses {
-  private final AddressBook addresses;
+  private final NetworkAllocator addresses;
 
   /** Task counts by node id, then by network id. */
   private final Map<String, TreeMap<String, Integer>> inUse = new TreeMap<>();
 
   private final TreeSet<String> changed = new TreeSet<>();
 
-  NodeAddresses(AddressBook addresses) {
+  NodeAddresses(NetworkAllocator addresses) {
     this.addresses = addresses;
   }
 
@@ -43,21 +43,21 @@ final class NodeAddresses {
   }
 
   /** Restores the allocations of a stored node. */
-  void occupy(Node node) {
+  void restore(Node node) {
     for (NetworkAttachment attachment : node.getAttachmentsList()) {
       for (String address : attachment.getAddressesList()) {
-        var unused = addresses.take(attachment.getNetwork().getId(), address);
+        var unused = addresses.allocateAddress(attachment.getNetwork().getId(), address);
       }
     }
   }
 
   /** Queues a node unconditionally. */
-  void look(Node node) {
+  void track(Node node) {
     changed.add(node.getId());
   }
 
   /** Queues a created or updated node if it lacks an ingress address. */
-  void look(StoreView view, Node node) {
+  void track(StoreView view, Node node) {
     Optional<String> ingress = ingress(view).map(Network::getId);
     if (ingress.isPresent() && !has(node, ingress.get())) {
       changed.add(node.getId());
@@ -65,7 +65,7 @@ final class NodeAddresses {
   }
 
   /** Queues the nodes that are, or should be, attached to a created or deleted network. */
-  void lookAtAll(StoreView view, Network network) {
+  void trackAll(StoreView view, Network network) {
     for (Node node : view.all(ObjectKind.NODE)) {
       if (Networks.isIngress(network) || has(node, network.getId())) {
         changed.add(node.getId());
@@ -79,19 +79,19 @@ final class NodeAddresses {
   }
 
   /** Updates the task counts after a task event. */
-  void look(StoreEvent<Task> event) {
-    event.before().filter(NodeAddresses::isThere).ifPresent(task -> count(task, -1));
-    event.after().filter(NodeAddresses::isThere).ifPresent(task -> count(task, 1));
+  void track(StoreEvent<Task> event) {
+    event.before().filter(NodeAddresses::isAttached).ifPresent(task -> count(task, -1));
+    event.after().filter(NodeAddresses::isAttached).ifPresent(task -> count(task, 1));
   }
 
   /** Counts a stored task at leader startup. */
   void count(Task task) {
-    if (isThere(task)) {
+    if (isAttached(task)) {
       count(task, 1);
     }
   }
 
-  private static boolean isThere(Task task) {
+  private static boolean isAttached(Task task) {
     return !task.getNodeId().isEmpty()
         && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE
         && task.getNetworksCount() > 0;
@@ -122,63 +122,66 @@ final class NodeAddresses {
   }
 
   /** Releases the addresses of a deleted node and returns whether it had any. */
-  boolean giveBack(Node node) {
+  boolean release(Node node) {
     changed.remove(node.getId());
-    node.getAttachmentsList().forEach(this::giveBack);
+    node.getAttachmentsList().forEach(this::release);
     return node.getAttachmentsCount() > 0;
   }
 
-  private void giveBack(NetworkAttachment attachment) {
+  private void release(NetworkAttachment attachment) {
     attachment
         .getAddressesList()
-        .forEach(address -> addresses.giveBack(attachment.getNetwork().getId(), address));
+        .forEach(address -> addresses.release(attachment.getNetwork().getId(), address));
   }
 
   // ---- Allocation
 
   /** Updates the addresses of queued nodes until the batch is full. */
-  void allocate(Round round) {
-    while (!changed.isEmpty() && !round.isFull()) {
+  void allocate(AllocationBatch batch) {
+    while (!changed.isEmpty() && !batch.isFull()) {
       String nodeId = changed.pollFirst();
-      round.get(ObjectKind.NODE, nodeId).ifPresent(node -> allocate(round, node));
+      batch.get(ObjectKind.NODE, nodeId).ifPresent(node -> allocate(batch, node));
     }
   }
 
-  private void allocate(Round round, Node node) {
-    List<Network> wanted = wanted(round.view(), node.getId());
+  private void allocate(AllocationBatch batch, Node node) {
+    List<Network> requested = requested(batch.view(), node.getId());
     var attachments = new ArrayList<NetworkAttachment>();
     for (NetworkAttachment had : node.getAttachmentsList()) {
-      boolean kept = wanted.removeIf(network -> network.getId().equals(had.getNetwork().getId()));
+      boolean kept =
+          requested.removeIf(network -> network.getId().equals(had.getNetwork().getId()));
       if (kept) {
         attachments.add(had);
       } else {
-        giveBack(had);
-        round.gaveBack();
+        release(had);
+        batch.released();
       }
     }
-    for (Network network : wanted) {
+    for (Network network : requested) {
       addresses
-          .take(network.getId())
+          .allocateAddress(network.getId())
           .map(address -> NetworkAttachment.newBuilder().setNetwork(network).addAddresses(address))
           .ifPresent(attachment -> attachments.add(attachment.build()));
     }
     if (!attachments.equals(node.getAttachmentsList())) {
-      round.update(
+      batch.update(
           ObjectKind.NODE,
           node.toBuilder().clearAttachments().addAllAttachments(attachments).build());
     }
   }
 
-  private List<Network> wanted(StoreView view, String nodeId) {
-    var wanted = new ArrayList<Network>();
-    ingress(view).ifPresent(wanted::add);
+  private List<Network> requested(StoreView view, String nodeId) {
+    var requested = new ArrayList<Network>();
+    ingress(view).ifPresent(requested::add);
     for (String id : inUse.getOrDefault(nodeId, new TreeMap<>()).keySet()) {
-      view.get(ObjectKind.NETWORK, id).filter(found -> addresses.knows(id)).ifPresent(wanted::add);
+      view.get(ObjectKind.NETWORK, id)
+          .filter(found -> addresses.isAllocated(id))
+          .ifPresent(requested::add);
     }
-    return wanted;
+    return requested;
   }
 
   private Optional<Network> ingress(StoreView view) {
-    return view.ingress().filter(network -> addresses.knows(network.getId()));
+    return view.ingress().filter(network -> addresses.isAllocated(network.getId()));
   }
 }

@@ -19,30 +19,30 @@ import java.util.TreeSet;
  * including ingress if a port is published there.
  */
 final class ServiceEndpoints {
-  private final AddressBook addresses;
-  private final PortBook ports;
+  private final NetworkAllocator addresses;
+  private final PortAllocator ports;
 
-  ServiceEndpoints(AddressBook addresses, PortBook ports) {
+  ServiceEndpoints(NetworkAllocator addresses, PortAllocator ports) {
     this.addresses = addresses;
     this.ports = ports;
   }
 
   /** Restores the allocations of a stored service. */
-  void occupy(Service service) {
-    ports.occupy(service.getEndpoint());
+  void restore(Service service) {
+    ports.restore(service.getEndpoint());
     for (VirtualIp vip : service.getEndpoint().getVirtualIpsList()) {
-      var unused = addresses.take(vip.getNetworkId(), vip.getAddress());
+      var unused = addresses.allocateAddress(vip.getNetworkId(), vip.getAddress());
     }
   }
 
   /** Releases the ports and virtual IPs of a deleted service. */
-  void giveBack(Service service) {
-    ports.giveBack(service.getEndpoint());
-    service.getEndpoint().getVirtualIpsList().forEach(this::giveBack);
+  void release(Service service) {
+    ports.release(service.getEndpoint());
+    service.getEndpoint().getVirtualIpsList().forEach(this::release);
   }
 
-  private void giveBack(VirtualIp vip) {
-    addresses.giveBack(vip.getNetworkId(), vip.getAddress());
+  private void release(VirtualIp vip) {
+    addresses.release(vip.getNetworkId(), vip.getAddress());
   }
 
   /**
@@ -61,13 +61,13 @@ final class ServiceEndpoints {
       return Optional.empty();
     }
     Optional<List<PortConfig>> given =
-        ports.exchange(service.getSpec().getEndpoint(), service.getEndpoint());
+        ports.reallocate(service.getSpec().getEndpoint(), service.getEndpoint());
     List<VirtualIp> had = service.getEndpoint().getVirtualIpsList();
     if (given.isEmpty()) {
-      vips.get().stream().filter(vip -> !had.contains(vip)).forEach(this::giveBack);
+      vips.get().stream().filter(vip -> !had.contains(vip)).forEach(this::release);
       return Optional.empty();
     }
-    had.stream().filter(vip -> !vips.get().contains(vip)).forEach(this::giveBack);
+    had.stream().filter(vip -> !vips.get().contains(vip)).forEach(this::release);
     return Optional.of(
         Endpoint.newBuilder()
             .setSpec(service.getSpec().getEndpoint())
@@ -89,7 +89,9 @@ final class ServiceEndpoints {
     if (spec.getEndpoint().getMode() == EndpointSpec.Mode.VIP) {
       networks.addAll(Networks.targets(spec));
     }
-    return networks.stream().allMatch(addresses::knows) ? Optional.of(networks) : Optional.empty();
+    return networks.stream().allMatch(addresses::isAllocated)
+        ? Optional.of(networks)
+        : Optional.empty();
   }
 
   /** Allocates one virtual IP per network, all or nothing. Existing ones are listed first. */
@@ -106,9 +108,9 @@ final class ServiceEndpoints {
       if (missing.contains(network)) {
         VirtualIp.Builder vip = VirtualIp.newBuilder().setNetworkId(network);
         if (!addresses.isNodeLocal(network)) {
-          Optional<String> address = addresses.take(network);
+          Optional<String> address = addresses.allocateAddress(network);
           if (address.isEmpty()) {
-            taken.forEach(this::giveBack);
+            taken.forEach(this::release);
             return Optional.empty();
           }
           vip.setAddress(address.get());

@@ -31,11 +31,11 @@ final class SubnetPools {
   }
 
   /** Allocates the next subnet that overlaps none in use; empty if the pools are exhausted. */
-  Optional<Subnet> cut() {
-    long count = pools.stream().mapToLong(this::cuts).sum();
+  Optional<Subnet> allocateNext() {
+    long count = pools.stream().mapToLong(this::subnetCount).sum();
     for (long tried = 0; tried < count; tried++) {
       Subnet candidate = candidate((cursor + tried) % count);
-      if (take(candidate)) {
+      if (allocate(candidate)) {
         cursor = (cursor + tried + 1) % count;
         return Optional.of(candidate);
       }
@@ -43,23 +43,23 @@ final class SubnetPools {
     return Optional.empty();
   }
 
-  private long cuts(Subnet pool) {
+  private long subnetCount(Subnet pool) {
     return pool.prefix() > prefix ? 0 : 1L << (prefix - pool.prefix());
   }
 
   private Subnet candidate(long index) {
     long left = index;
     for (Subnet pool : pools) {
-      if (left < cuts(pool)) {
+      if (left < subnetCount(pool)) {
         return new Subnet(pool.base() + (left << (32 - prefix)), prefix);
       }
-      left -= cuts(pool);
+      left -= subnetCount(pool);
     }
     throw new IllegalArgumentException("there is no subnet " + index + " in " + pools);
   }
 
   /** Allocates a specific subnet; false if it overlaps one in use. */
-  boolean take(Subnet subnet) {
+  boolean allocate(Subnet subnet) {
     Map.Entry<Long, Subnet> below = inUse.floorEntry(subnet.base());
     Map.Entry<Long, Subnet> above = inUse.ceilingEntry(subnet.base());
     if ((below != null && below.getValue().overlaps(subnet))
@@ -70,7 +70,7 @@ final class SubnetPools {
     return true;
   }
 
-  void giveBack(Subnet subnet) {
+  void release(Subnet subnet) {
     inUse.remove(subnet.base(), subnet);
   }
 }

@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /** Allocates one address per task and network, including ingress if the service needs it. */
 final class TaskAddresses {
-  private final AddressBook addresses;
+  private final NetworkAllocator addresses;
 
-  TaskAddresses(AddressBook addresses) {
+  TaskAddresses(NetworkAllocator addresses) {
     this.addresses = addresses;
   }
 
@@ -31,24 +31,24 @@ final class TaskAddresses {
   }
 
   /** Restores the allocations of a stored task. */
-  void occupy(Task task) {
+  void restore(Task task) {
     for (NetworkAttachment attachment : task.getNetworksList()) {
       for (String address : attachment.getAddressesList()) {
-        var unused = addresses.take(attachment.getNetwork().getId(), address);
+        var unused = addresses.allocateAddress(attachment.getNetwork().getId(), address);
       }
     }
   }
 
   /** Releases a task's addresses and returns whether it had any. */
-  boolean giveBack(Task task) {
-    giveBack(task.getNetworksList());
+  boolean release(Task task) {
+    release(task.getNetworksList());
     return task.getNetworksList().stream().anyMatch(had -> had.getAddressesCount() > 0);
   }
 
-  private void giveBack(List<NetworkAttachment> attachments) {
+  private void release(List<NetworkAttachment> attachments) {
     for (NetworkAttachment attachment : attachments) {
       for (String address : attachment.getAddressesList()) {
-        addresses.giveBack(attachment.getNetwork().getId(), address);
+        addresses.release(attachment.getNetwork().getId(), address);
       }
     }
   }
@@ -69,11 +69,12 @@ final class TaskAddresses {
       }
       attachments.add(ingress.get());
     }
-    for (NetworkAttachmentConfig wanted : task.getSpec().getNetworksList()) {
+    for (NetworkAttachmentConfig requested : task.getSpec().getNetworksList()) {
       Optional<NetworkAttachment> attachment =
-          view.get(ObjectKind.NETWORK, wanted.getTarget()).flatMap(found -> attach(found, wanted));
+          view.get(ObjectKind.NETWORK, requested.getTarget())
+              .flatMap(found -> attach(found, requested));
       if (attachment.isEmpty()) {
-        giveBack(attachments);
+        release(attachments);
         return Optional.empty();
       }
       attachments.add(attachment.get());
@@ -81,22 +82,22 @@ final class TaskAddresses {
     return Optional.of(attachments);
   }
 
-  private Optional<NetworkAttachment> attach(Network network, NetworkAttachmentConfig wanted) {
-    if (!addresses.knows(network.getId())) {
+  private Optional<NetworkAttachment> attach(Network network, NetworkAttachmentConfig requested) {
+    if (!addresses.isAllocated(network.getId())) {
       return Optional.empty();
     }
     NetworkAttachment.Builder attachment =
         NetworkAttachment.newBuilder()
             .setNetwork(network)
-            .addAllAliases(wanted.getAliasesList())
-            .putAllDriverOptions(wanted.getDriverOptionsMap());
+            .addAllAliases(requested.getAliasesList())
+            .putAllDriverOptions(requested.getDriverOptionsMap());
     if (addresses.isNodeLocal(network.getId())) {
       return Optional.of(attachment.build());
     }
     Optional<String> address =
-        wanted.getAddressesCount() == 0
-            ? addresses.take(network.getId())
-            : addresses.take(network.getId(), wanted.getAddresses(0));
+        requested.getAddressesCount() == 0
+            ? addresses.allocateAddress(network.getId())
+            : addresses.allocateAddress(network.getId(), requested.getAddresses(0));
     return address.map(given -> attachment.addAddresses(given).build());
   }
 }

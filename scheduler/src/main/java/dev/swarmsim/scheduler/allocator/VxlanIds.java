@@ -14,7 +14,7 @@ final class VxlanIds {
   private int cursor = FIRST;
 
   /** Allocates the next id; 0 if none is left. */
-  int take() {
+  int allocate() {
     for (long tried = 0; tried <= LAST - FIRST; tried++) {
       int candidate = cursor;
       cursor = cursor == LAST ? FIRST : cursor + 1;
@@ -26,11 +26,11 @@ final class VxlanIds {
   }
 
   /** Allocates a specific id; false if it is in use. */
-  boolean take(int id) {
+  boolean allocate(int id) {
     return taken.add(id);
   }
 
-  void giveBack(int id) {
+  void release(int id) {
     taken.remove(id);
   }
 }

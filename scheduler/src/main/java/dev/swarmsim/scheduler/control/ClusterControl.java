@@ -80,7 +80,8 @@ final class ClusterControl {
   private String rotated(String token) {
     String digest =
         JoinToken.parse(token)
-            .orElseThrow(() -> new IllegalStateException("the store holds no join token: " + token))
+            .orElseThrow(
+                () -> new IllegalStateException("malformed join token in the store: " + token))
             .digest();
     return JoinToken.draw(digest, random).toString();
   }

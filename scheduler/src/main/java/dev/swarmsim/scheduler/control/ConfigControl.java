@@ -43,20 +43,20 @@ final class ConfigControl {
   /** Updates the labels, the only mutable part. Omitted data counts as unchanged. */
   Write update(UpdateConfig request) {
     String id = request.getId();
-    ConfigSpec wanted = request.getSpec();
+    ConfigSpec requested = request.getSpec();
     return new Write(
         "update config " + id,
         tx -> {
           Config stored = stored(tx, id);
           PayloadRules.requireLabelsOnly(
               stored.getSpec().getAnnotations(),
-              wanted.getAnnotations(),
+              requested.getAnnotations(),
               stored.getSpec().getData(),
-              wanted.getData());
+              requested.getData());
           var changed = stored.toBuilder();
           changed.getMetaBuilder().setVersion(request.getVersion());
           PayloadRules.relabel(
-              changed.getSpecBuilder().getAnnotationsBuilder(), wanted.getAnnotations());
+              changed.getSpecBuilder().getAnnotationsBuilder(), requested.getAnnotations());
           tx.update(ObjectKind.CONFIG, changed.build());
         },
         view -> config(view, id));

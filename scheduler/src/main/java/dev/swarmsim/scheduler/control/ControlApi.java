@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.control;
 
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.Leader;
 import dev.swarmsim.scheduler.leader.MemberList;
 import dev.swarmsim.scheduler.leader.RequestDesk;
@@ -52,8 +52,8 @@ public final class ControlApi implements RequestDesk {
   public void handle(ControlRequest request, Consumer<ControlReply> reply) {
     try {
       dispatch(request, reply);
-    } catch (ControlException refusal) {
-      reply.accept(error(refusal.toError()));
+    } catch (ControlException rejection) {
+      reply.accept(error(rejection.toError()));
     }
   }
 
@@ -93,24 +93,24 @@ public final class ControlApi implements RequestDesk {
 
   private void write(Write write, Consumer<ControlReply> reply) {
     transactor.submit(
-        "control: " + write.name(), write.body(), outcome -> reply.accept(answer(write, outcome)));
+        "control: " + write.name(), write.body(), outcome -> reply.accept(toReply(write, outcome)));
   }
 
-  private ControlReply answer(Write write, Outcome outcome) {
+  private ControlReply toReply(Write write, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed() -> write.reply().apply(transactor.view());
-      case Outcome.Failed(RuntimeException cause) -> error(refusal(cause));
+      case Outcome.Failed(RuntimeException cause) -> error(rejection(cause));
       case Outcome.LostLeadership() -> error(Leader.LOST_LEADERSHIP);
     };
   }
 
   /** Converts a rejection to a client error. Any other exception is a bug and is rethrown. */
-  private static ControlError refusal(RuntimeException cause) {
+  private static ControlError rejection(RuntimeException cause) {
     return switch (cause) {
-      case ControlException refused -> refused.toError();
-      case StoreException refused -> ControlException.of(refused).toError();
-      case EntryRefusedException refused ->
-          new ControlException(ControlError.Code.UNKNOWN, refused.getMessage()).toError();
+      case ControlException rejected -> rejected.toError();
+      case StoreException rejected -> ControlException.of(rejected).toError();
+      case EntryRejectedException rejected ->
+          new ControlException(ControlError.Code.UNKNOWN, rejected.getMessage()).toError();
       default -> throw cause;
     };
   }

@@ -27,15 +27,15 @@ final class ControlException extends RuntimeException {
   }
 
   /** Converts a store error to a client error with the same message. */
-  static ControlException of(StoreException refusal) {
+  static ControlException of(StoreException rejection) {
     var code =
-        switch (refusal.reason()) {
+        switch (rejection.reason()) {
           case EXISTS, NAME_CONFLICT -> ControlError.Code.ALREADY_EXISTS;
           case NOT_FOUND -> ControlError.Code.NOT_FOUND;
           // Docker sets no gRPC status for this error, so clients see it as unknown.
           case OUT_OF_SEQUENCE -> ControlError.Code.UNKNOWN;
         };
-    return new ControlException(code, refusal.getMessage());
+    return new ControlException(code, rejection.getMessage());
   }
 
   ControlError toError() {

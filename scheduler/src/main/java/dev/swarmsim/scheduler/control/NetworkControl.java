@@ -32,7 +32,7 @@ final class NetworkControl {
         "create network " + request.getSpec().getAnnotations().getName(),
         tx -> {
           if (request.getSpec().getIngress()) {
-            refuseSecondIngress(tx);
+            requireNoIngress(tx);
           }
           tx.create(
               ObjectKind.NETWORK,
@@ -41,7 +41,7 @@ final class NetworkControl {
         view -> ControlReply.newBuilder().setNetwork(stored(view, id)).build());
   }
 
-  private static void refuseSecondIngress(StoreView view) {
+  private static void requireNoIngress(StoreView view) {
     view.ingress()
         .ifPresent(
             present -> {

@@ -47,7 +47,7 @@ final class PayloadReferences {
         missing.add(reference.getSecretName());
       }
     }
-    refuse("secret", missing);
+    requireNoneMissing("secret", missing);
     missing.clear();
     for (ConfigReference reference : container.getConfigsList()) {
       var stored = view.get(ObjectKind.CONFIG, reference.getConfigId());
@@ -55,10 +55,10 @@ final class PayloadReferences {
         missing.add(reference.getConfigName());
       }
     }
-    refuse("config", missing);
+    requireNoneMissing("config", missing);
   }
 
-  private static void refuse(String noun, List<String> missing) {
+  private static void requireNoneMissing(String noun, List<String> missing) {
     if (!missing.isEmpty()) {
       throw ControlException.invalid(
           noun + (missing.size() == 1 ? "" : "s") + " not found: " + String.join(", ", missing));

@@ -53,15 +53,15 @@ record PayloadRules(String noun, int tooLargeBytes) {
   }
 
   static void requireLabelsOnly(
-      Annotations stored, Annotations wanted, ByteString storedData, ByteString wantedData) {
-    boolean sameData = wantedData.isEmpty() || wantedData.equals(storedData);
-    if (!stored.getName().equals(wanted.getName()) || !sameData) {
+      Annotations stored, Annotations requested, ByteString storedData, ByteString requestedData) {
+    boolean sameData = requestedData.isEmpty() || requestedData.equals(storedData);
+    if (!stored.getName().equals(requested.getName()) || !sameData) {
       throw ControlException.invalid("only updates to Labels are allowed");
     }
   }
 
-  static void relabel(Annotations.Builder annotations, Annotations wanted) {
-    annotations.clearLabels().putAllLabels(wanted.getLabelsMap());
+  static void relabel(Annotations.Builder annotations, Annotations requested) {
+    annotations.clearLabels().putAllLabels(requested.getLabelsMap());
   }
 
   void requireUnused(StoreView view, String name, Predicate<ContainerSpec> uses) {

@@ -25,16 +25,16 @@ final class PortConflicts {
 
   /** Rejects a spec with a port that another service has requested or been allocated. */
   static void check(StoreView view, ServiceSpec spec, String ownId) {
-    List<PortConfig> wanted =
+    List<PortConfig> requested =
         spec.getEndpoint().getPortsList().stream()
             .filter(port -> port.getPublishedPort() != 0)
             .toList();
-    if (wanted.isEmpty()) {
+    if (requested.isEmpty()) {
       return;
     }
     for (Service other : view.all(ObjectKind.SERVICE)) {
       if (!other.getId().equals(ownId)) {
-        published(other).forEach(taken -> requireApart(wanted, taken, other));
+        published(other).forEach(taken -> requireApart(requested, taken, other));
       }
     }
   }
@@ -46,11 +46,11 @@ final class PortConflicts {
         .filter(port -> port.getPublishedPort() != 0);
   }
 
-  private static void requireApart(List<PortConfig> wanted, PortConfig taken, Service holder) {
+  private static void requireApart(List<PortConfig> requested, PortConfig taken, Service holder) {
     boolean takenByIngress = taken.getPublishMode() == PublishMode.INGRESS;
-    for (PortConfig port : wanted) {
-      boolean wantedByIngress = port.getPublishMode() == PublishMode.INGRESS;
-      if (key(port).equals(key(taken)) && (takenByIngress || wantedByIngress)) {
+    for (PortConfig port : requested) {
+      boolean requestedByIngress = port.getPublishMode() == PublishMode.INGRESS;
+      if (key(port).equals(key(taken)) && (takenByIngress || requestedByIngress)) {
         throw ControlException.invalid(
             String.format(
                 Locale.ROOT,

@@ -51,20 +51,20 @@ final class SecretControl {
   /** Updates the labels, the only mutable part. Omitted data counts as unchanged. */
   Write update(UpdateSecret request) {
     String id = request.getId();
-    SecretSpec wanted = request.getSpec();
+    SecretSpec requested = request.getSpec();
     return new Write(
         "update secret " + id,
         tx -> {
           Secret stored = stored(tx, id);
           PayloadRules.requireLabelsOnly(
               stored.getSpec().getAnnotations(),
-              wanted.getAnnotations(),
+              requested.getAnnotations(),
               stored.getSpec().getData(),
-              wanted.getData());
+              requested.getData());
           var changed = stored.toBuilder();
           changed.getMetaBuilder().setVersion(request.getVersion());
           PayloadRules.relabel(
-              changed.getSpecBuilder().getAnnotationsBuilder(), wanted.getAnnotations());
+              changed.getSpecBuilder().getAnnotationsBuilder(), requested.getAnnotations());
           tx.update(ObjectKind.SECRET, changed.build());
         },
         view -> secret(view, id));

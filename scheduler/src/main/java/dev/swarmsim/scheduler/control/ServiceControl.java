@@ -69,7 +69,7 @@ final class ServiceControl {
                   ? rolledBack(stored, tx.nowNanos())
                   : updated(tx, stored, request.getSpec(), request.getVersion());
           runAgain(changed, tx.nowNanos());
-          tx.update(ObjectKind.SERVICE, presenting(changed, request.getVersion()));
+          tx.update(ObjectKind.SERVICE, withVersion(changed, request.getVersion()));
         },
         view -> service(view, id));
   }
@@ -143,7 +143,7 @@ final class ServiceControl {
   }
 
   /** Sets the version that the client read, so that the store rejects a stale update. */
-  private static Service presenting(Service.Builder service, long version) {
+  private static Service withVersion(Service.Builder service, long version) {
     return service.setMeta(Meta.newBuilder(service.getMeta()).setVersion(version)).build();
   }
 
@@ -160,7 +160,7 @@ final class ServiceControl {
     long desired =
         switch (service.getSpec().getModeCase()) {
           case REPLICATED -> service.getSpec().getReplicated().getReplicas();
-          case GLOBAL -> tasks.stream().filter(ServiceControl::isWantedRunning).count();
+          case GLOBAL -> tasks.stream().filter(ServiceControl::isDesiredRunning).count();
           case REPLICATED_JOB -> Defaults.maxConcurrent(service.getSpec().getReplicatedJob());
           case GLOBAL_JOB -> tasks.stream().filter(ServiceControl::isStillToComplete).count();
           case MODE_NOT_SET -> 0;
@@ -187,7 +187,7 @@ final class ServiceControl {
         && task.getStatus().getState() != TaskState.COMPLETE;
   }
 
-  private static boolean isWantedRunning(Task task) {
+  private static boolean isDesiredRunning(Task task) {
     return task.getDesiredState() == TaskState.RUNNING;
   }
 

@@ -26,15 +26,15 @@ final class ServiceNetworks {
       return spec;
     }
     ServiceSpec.Builder resolved = spec.toBuilder();
-    for (NetworkAttachmentConfig.Builder wanted :
+    for (NetworkAttachmentConfig.Builder requested :
         resolved.getTaskBuilder().getNetworksBuilderList()) {
-      Network network = find(view, wanted.getTarget());
+      Network network = find(view, requested.getTarget());
       if (Networks.isIngress(network)) {
         throw ControlException.invalid(
             "Service cannot be explicitly attached to the ingress network \"%s\""
                 .formatted(ObjectKind.NETWORK.name(network)));
       }
-      wanted.setTarget(network.getId());
+      requested.setTarget(network.getId());
     }
     return resolved.build();
   }

@@ -54,8 +54,8 @@ final class TaskSpecRules {
   private static void checkConstraints(List<String> constraints) {
     try {
       var unused = Constraint.parse(constraints);
-    } catch (ConstraintException unreadable) {
-      throw new ControlException(ControlError.Code.UNKNOWN, unreadable.getMessage());
+    } catch (ConstraintException malformed) {
+      throw new ControlException(ControlError.Code.UNKNOWN, malformed.getMessage());
     }
   }
 

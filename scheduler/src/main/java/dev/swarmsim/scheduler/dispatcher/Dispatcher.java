@@ -30,11 +30,11 @@ import java.util.random.RandomGenerator;
  * happens only after leadership is lost, so the write fails. No recorded swarm shows it either.
  */
 public final class Dispatcher implements ControlLoop {
-  private final Outbox outbox = new Outbox();
+  private final DispatcherOutbox outbox = new DispatcherOutbox();
   private final WriteBatch batch;
   private final Liveness liveness;
-  private final TaskDesk tasks;
-  private final Sessions sessions;
+  private final TaskHandler tasks;
+  private final AgentSessions sessions;
 
   /**
    * Creates the dispatcher for one leader term.
@@ -48,9 +48,9 @@ public final class Dispatcher implements ControlLoop {
     this.batch = new WriteBatch(transactor, leaderNodeId);
     this.liveness =
         new Liveness(transactor, batch, new HeartbeatPeriods(transactor.view(), random));
-    this.tasks = new TaskDesk(transactor, batch, outbox);
+    this.tasks = new TaskHandler(transactor, batch, outbox);
     this.sessions =
-        new Sessions(members, transactor, random, batch, liveness, outbox, tasks::opened);
+        new AgentSessions(members, transactor, random, batch, liveness, outbox, tasks::opened);
   }
 
   /** Returns the sorted ids of the nodes with an open session. */
@@ -85,13 +85,13 @@ public final class Dispatcher implements ControlLoop {
       clusterChanged |= event.kind() == ObjectKind.CLUSTER;
     }
     if (clusterChanged) {
-      sessions.newsChanged();
+      sessions.clusterInfoChanged();
     }
   }
 
   /** Notifies all agents if the list of managers changed. */
   public void managersChanged() {
-    sessions.newsChanged();
+    sessions.clusterInfoChanged();
   }
 
   @Override
@@ -134,11 +134,14 @@ public final class Dispatcher implements ControlLoop {
    */
   public void taskStatus(long nowNanos, String from, TaskStatusRequest request) {
     tasks.reported(
-        nowNanos, from, request, sessions.invalid(request.getNodeId(), request.getSessionId()));
+        nowNanos,
+        from,
+        request,
+        sessions.sessionError(request.getNodeId(), request.getSessionId()));
   }
 
   /** Handles an agent's acknowledgement of an assignments message. */
   public void acknowledged(long nowNanos, AssignmentsAck ack) {
-    sessions.open(ack.getNodeId()).ifPresent(session -> TaskDesk.acknowledged(session, ack));
+    sessions.open(ack.getNodeId()).ifPresent(session -> TaskHandler.acknowledged(session, ack));
   }
 }

@@ -27,8 +27,8 @@ final class Liveness {
   private final Transactor transactor;
   private final WriteBatch batch;
   private final HeartbeatPeriods periods;
-  private final Alarms expiries = new Alarms();
-  private final Alarms orphanings = new Alarms();
+  private final NodeTimers expiries = new NodeTimers();
+  private final NodeTimers orphanings = new NodeTimers();
   private final TreeSet<String> unknown = new TreeSet<>();
 
   Liveness(Transactor transactor, WriteBatch batch, HeartbeatPeriods periods) {
@@ -56,7 +56,7 @@ final class Liveness {
    *
    * @return the time until the next heartbeat is due, in nanoseconds
    */
-  long heard(long nowNanos, String nodeId) {
+  long recordHeartbeat(long nowNanos, String nodeId) {
     long period = periods.draw();
     unknown.remove(nodeId);
     orphanings.cancel(nodeId);

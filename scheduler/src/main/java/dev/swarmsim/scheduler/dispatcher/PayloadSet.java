@@ -63,8 +63,8 @@ final class PayloadSet<T> {
   /** Emits and clears the pending changes. Payloads no longer in the store are not sent. */
   void drain(Consumer<T> update, Consumer<String> remove) {
     changes.forEach(
-        (id, wanted) -> {
-          if (wanted) {
+        (id, desired) -> {
+          if (desired) {
             view.get(kind, id).ifPresent(update);
           } else {
             remove.accept(id);

@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.dispatcher;
 
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.leader.Transactor.Outcome;
 import dev.swarmsim.scheduler.model.Node;
@@ -89,17 +89,17 @@ final class WriteBatch {
     var writes = new ArrayDeque<Consumer<Transaction>>(nodes.size() + tasks.size());
     nodes.forEach((nodeId, change) -> writes.add(tx -> writeNode(tx, nodeId, change)));
     tasks.forEach((taskId, status) -> writes.add(tx -> writeTask(tx, taskId, status)));
-    var told = List.copyOf(waiting);
+    var callbacks = List.copyOf(waiting);
     nodes.clear();
     tasks.clear();
     waiting.clear();
-    submit(writes, written -> told.forEach(done -> done.accept(written)));
+    submit(writes, written -> callbacks.forEach(done -> done.accept(written)));
   }
 
   /** Submits the writes in as many transactions as they need. */
   private void submit(Queue<Consumer<Transaction>> writes, Consumer<Boolean> done) {
     transactor.submit(
-        "dispatcher: write what agents reported",
+        "dispatcher: write agent reports",
         tx -> {
           while (!writes.isEmpty() && !tx.isFull()) {
             writes.remove().accept(tx);
@@ -120,9 +120,9 @@ final class WriteBatch {
     return switch (outcome) {
       case Outcome.Committed() -> true;
       case Outcome.LostLeadership() -> false;
-      case Outcome.Failed(EntryRefusedException refused) -> false;
+      case Outcome.Failed(EntryRejectedException rejected) -> false;
       case Outcome.Failed(var cause) ->
-          throw new IllegalStateException("the dispatcher's own write was refused", cause);
+          throw new IllegalStateException("the store rejected a dispatcher write", cause);
     };
   }
 

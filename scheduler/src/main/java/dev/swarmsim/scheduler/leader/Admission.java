@@ -42,11 +42,11 @@ final class Admission {
 
   /** Issues an identity to a new node, and replies once its node object is committed. */
   void join(JoinRequest request, Consumer<JoinReply> reply) {
-    var answer = JoinReply.newBuilder().setRequest(request.getRequest());
+    var builder = JoinReply.newBuilder().setRequest(request.getRequest());
     var cluster = transactor.view().cluster();
     var role = cluster.flatMap(found -> roleOf(found, request.getToken()));
     if (cluster.isEmpty() || role.isEmpty()) {
-      reply.accept(answer.setError(tokenRefusal(cluster, request.getToken())).build());
+      reply.accept(builder.setError(tokenError(cluster, request.getToken())).build());
       return;
     }
     String nodeId = Ids.next(random);
@@ -59,20 +59,20 @@ final class Admission {
                     .setDesiredRole(role.get())
                     .setAvailability(request.getAvailability()))
             .build();
-    answer.setNodeId(nodeId).setClusterId(cluster.get().getId()).setRole(role.get());
+    builder.setNodeId(nodeId).setClusterId(cluster.get().getId()).setRole(role.get());
     transactor.submit(
-        "admission: let in " + nodeId,
+        "admission: admit node " + nodeId,
         tx -> tx.create(ObjectKind.NODE, node),
-        outcome -> reply.accept(joined(answer, outcome)));
+        outcome -> reply.accept(joined(builder, outcome)));
   }
 
   /** Adds a manager to the Raft group, or updates its address if it is already a member. */
   void raftJoin(RaftJoinRequest request, Consumer<RaftJoinReply> reply) {
-    var answer = RaftJoinReply.newBuilder().setRequest(request.getRequest());
+    var builder = RaftJoinReply.newBuilder().setRequest(request.getRequest());
     String nodeId = request.getNodeId();
     if (!isManager(nodeId)) {
       reply.accept(
-          answer
+          builder
               .setError(
                   error(
                       ControlError.Code.PERMISSION_DENIED,
@@ -80,7 +80,7 @@ final class Admission {
               .build());
       return;
     }
-    Consumer<Result> done = result -> reply.accept(raftJoined(answer, result));
+    Consumer<Result> done = result -> reply.accept(raftJoined(builder, result));
     var member = members.onNode(nodeId);
     if (member.isEmpty()) {
       membership.add(nodeId, request.getAddress(), done);
@@ -91,26 +91,26 @@ final class Admission {
     }
   }
 
-  private JoinReply joined(JoinReply.Builder answer, Outcome outcome) {
+  private JoinReply joined(JoinReply.Builder builder, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed() -> {
-        members.members().forEach(member -> answer.addManagers(member.peer()));
-        yield answer.build();
+        members.members().forEach(member -> builder.addManagers(member.peer()));
+        yield builder.build();
       }
       case Outcome.Failed(RuntimeException cause) ->
-          refused(answer, error(ControlError.Code.UNKNOWN, String.valueOf(cause.getMessage())));
-      case Outcome.LostLeadership() -> refused(answer, Leader.LOST_LEADERSHIP);
+          rejected(builder, error(ControlError.Code.UNKNOWN, String.valueOf(cause.getMessage())));
+      case Outcome.LostLeadership() -> rejected(builder, Leader.LOST_LEADERSHIP);
     };
   }
 
-  private static JoinReply refused(JoinReply.Builder answer, ControlError error) {
-    return JoinReply.newBuilder().setRequest(answer.getRequest()).setError(error).build();
+  private static JoinReply rejected(JoinReply.Builder builder, ControlError error) {
+    return JoinReply.newBuilder().setRequest(builder.getRequest()).setError(error).build();
   }
 
-  private static RaftJoinReply raftJoined(RaftJoinReply.Builder answer, Result result) {
+  private static RaftJoinReply raftJoined(RaftJoinReply.Builder builder, Result result) {
     return switch (result) {
-      case Result.Changed(long raftId) -> answer.setRaftId(raftId).build();
-      case Result.Refused(ControlError error) -> answer.setError(error).build();
+      case Result.Changed(long raftId) -> builder.setRaftId(raftId).build();
+      case Result.Rejected(ControlError error) -> builder.setError(error).build();
     };
   }
 
@@ -131,7 +131,7 @@ final class Admission {
         : Optional.empty();
   }
 
-  private static ControlError tokenRefusal(Optional<Cluster> cluster, String text) {
+  private static ControlError tokenError(Optional<Cluster> cluster, String text) {
     var shown = JoinToken.parse(text);
     var ours = cluster.flatMap(found -> JoinToken.parse(found.getJoinTokens().getWorker()));
     if (shown.isPresent()

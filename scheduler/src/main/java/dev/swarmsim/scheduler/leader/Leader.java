@@ -34,10 +34,10 @@ public final class Leader {
           .setMessage("raft: failed to process the request: node lost leader status")
           .build();
 
-  private final Incumbent incumbent;
-  private final Inauguration inauguration;
+  private final Incumbent settings;
+  private final LeaderBootstrap bootstrap;
   private final TransactionQueue queue;
-  private final MembershipDesk membership;
+  private final MembershipTracker membership;
   private final Admission admission;
   private final RequestDesk requests;
   private final List<ControlLoop> loops = new ArrayList<>();
@@ -65,24 +65,24 @@ public final class Leader {
   /**
    * Creates the leader and its loops. They do nothing until {@link #start} is called.
    *
-   * @param desk creates the handler for control requests
+   * @param handlerFactory creates the handler for control requests
    * @param factories the loops, in the order in which they are notified of commits; the leader adds
    *     the role manager before them and the root rotation after them
    */
   public Leader(
-      Incumbent incumbent,
-      Surroundings surroundings,
-      RequestDesk.Factory desk,
+      Incumbent settings,
+      Surroundings context,
+      RequestDesk.Factory handlerFactory,
       List<LoopFactory> factories) {
-    var random = surroundings.random();
-    var members = surroundings.members();
-    this.incumbent = incumbent;
-    this.queue = new TransactionQueue(surroundings.store(), surroundings.commitIndex());
-    this.membership = new MembershipDesk(effects::add);
-    this.inauguration = new Inauguration(incumbent, split(random));
+    var random = context.random();
+    var members = context.members();
+    this.settings = settings;
+    this.queue = new TransactionQueue(context.store(), context.commitIndex());
+    this.membership = new MembershipTracker(effects::add);
+    this.bootstrap = new LeaderBootstrap(settings, split(random));
     this.admission = new Admission(queue, members, membership, split(random));
-    this.requests = desk.make(queue, members, split(random));
-    loops.add(new RoleManager(incumbent.nodeId(), queue, members, membership));
+    this.requests = handlerFactory.make(queue, members, split(random));
+    loops.add(new RoleManager(settings.nodeId(), queue, members, membership));
     for (LoopFactory factory : factories) {
       loops.add(factory.make(queue, split(random)));
     }
@@ -95,7 +95,7 @@ public final class Leader {
    */
   public List<LeaderEffect> start(long now) {
     nowNanos = now;
-    queue.submit("leader: take office on " + incumbent.nodeId(), inauguration, this::begin);
+    queue.submit("leader: bootstrap on " + settings.nodeId(), bootstrap, this::startLoops);
     return drain(now);
   }
 
@@ -123,7 +123,7 @@ public final class Leader {
    */
   public List<LeaderEffect> proposalFailed(long now, long proposal, String reason) {
     nowNanos = now;
-    queue.failed(proposal, new EntryRefusedException(reason));
+    queue.failed(proposal, new EntryRejectedException(reason));
     return drain(now);
   }
 
@@ -161,14 +161,14 @@ public final class Leader {
    */
   public List<LeaderEffect> memberChanged(long now, long change, long raftId) {
     nowNanos = now;
-    membership.settle(change, new Result.Changed(raftId));
+    membership.complete(change, new Result.Changed(raftId));
     return drain(now);
   }
 
   /** Handles a membership change that failed: address unreachable, or quorum at risk. */
   public List<LeaderEffect> memberChangeFailed(long now, long change, ControlError error) {
     nowNanos = now;
-    membership.settle(change, new Result.Refused(error));
+    membership.complete(change, new Result.Rejected(error));
     return drain(now);
   }
 
@@ -231,14 +231,14 @@ public final class Leader {
     effects.add(new LeaderEffect.Reply(token, reply));
   }
 
-  private void begin(Outcome outcome) {
+  private void startLoops(Outcome outcome) {
     switch (outcome) {
       case Outcome.Committed() -> {
         running = true;
         loops.forEach(loop -> loop.start(nowNanos));
       }
       case Outcome.Failed(RuntimeException cause) ->
-          throw new IllegalStateException("a manager could not take office", cause);
+          throw new IllegalStateException("the leader's bootstrap transaction failed", cause);
       case Outcome.LostLeadership() -> running = false;
     }
   }

@@ -16,7 +16,7 @@ interface RaftMembership {
   void remove(Member member, Consumer<Result> done);
 
   /** Transfers leadership to the first of these members that can take over, if any. */
-  void transferLeadership(List<Member> heirs);
+  void transferLeadership(List<Member> targets);
 
   /** Outcome of a membership change. */
   sealed interface Result {
@@ -24,6 +24,6 @@ interface RaftMembership {
     record Changed(long raftId) implements Result {}
 
     /** The change was rejected, or leadership was lost. */
-    record Refused(ControlError error) implements Result {}
+    record Rejected(ControlError error) implements Result {}
   }
 }

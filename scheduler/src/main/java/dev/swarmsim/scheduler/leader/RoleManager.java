@@ -29,7 +29,7 @@ final class RoleManager implements ControlLoop {
   private final SortedSet<String> pending = new TreeSet<>();
 
   /** Nodes with a change in flight. */
-  private final SortedSet<String> underWay = new TreeSet<>();
+  private final SortedSet<String> inFlight = new TreeSet<>();
 
   private long deadlineNanos = Long.MAX_VALUE;
 
@@ -89,7 +89,7 @@ final class RoleManager implements ControlLoop {
   }
 
   private void reconcile(String nodeId) {
-    if (underWay.contains(nodeId)) {
+    if (inFlight.contains(nodeId)) {
       return;
     }
     var node = transactor.view().get(ObjectKind.NODE, nodeId);
@@ -114,9 +114,9 @@ final class RoleManager implements ControlLoop {
     String nodeId = member.nodeId();
     if (nodeId.equals(self)) {
       // A membership change needs a leader throughout, so the next leader does the removal.
-      membership.transferLeadership(heirs());
+      membership.transferLeadership(transferTargets());
     } else if (members.canRemove(nodeId)) {
-      underWay.add(nodeId);
+      inFlight.add(nodeId);
       membership.remove(member, result -> removed(nodeId, result));
     }
   }
@@ -125,7 +125,7 @@ final class RoleManager implements ControlLoop {
    * Returns the other members that remain managers. Without this filter, which SwarmKit lacks, two
    * demoted managers that cannot be removed would pass leadership back and forth forever.
    */
-  private List<Member> heirs() {
+  private List<Member> transferTargets() {
     return members.members().stream()
         .filter(member -> !member.nodeId().equals(self))
         .filter(
@@ -139,9 +139,9 @@ final class RoleManager implements ControlLoop {
   }
 
   private void removed(String nodeId, Result result) {
-    underWay.remove(nodeId);
+    inFlight.remove(nodeId);
     switch (result) {
-      case Result.Refused refused -> pending.add(nodeId);
+      case Result.Rejected rejected -> pending.add(nodeId);
       case Result.Changed changed -> {
         if (transactor.view().get(ObjectKind.NODE, nodeId).filter(this::isDemoted).isPresent()) {
           setRole(nodeId, Role.WORKER);
@@ -157,7 +157,7 @@ final class RoleManager implements ControlLoop {
   }
 
   private void setRole(String nodeId, Role role) {
-    underWay.add(nodeId);
+    inFlight.add(nodeId);
     transactor.submit(
         "role manager: make " + nodeId + " a " + (role == Role.MANAGER ? "manager" : "worker"),
         tx ->
@@ -169,7 +169,7 @@ final class RoleManager implements ControlLoop {
   }
 
   private void roleSet(String nodeId, Outcome outcome) {
-    underWay.remove(nodeId);
+    inFlight.remove(nodeId);
     // The desired role may have changed in the meantime. Failures are retried by the timer.
     if (outcome instanceof Outcome.Committed) {
       reconcile(nodeId);

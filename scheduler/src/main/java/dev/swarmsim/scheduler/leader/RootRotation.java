@@ -18,11 +18,11 @@ import java.util.random.RandomGenerator;
  */
 final class RootRotation implements ControlLoop {
   /** Interval between checks of the nodes. */
-  static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(3);
+  static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Transactor transactor;
   private final RandomGenerator random;
-  private long nextLookNanos = Long.MAX_VALUE;
+  private long nextPollNanos = Long.MAX_VALUE;
 
   RootRotation(Transactor transactor, RandomGenerator random) {
     this.transactor = transactor;
@@ -31,29 +31,29 @@ final class RootRotation implements ControlLoop {
 
   @Override
   public void start(long nowNanos) {
-    lookLater(nowNanos);
+    schedulePoll(nowNanos);
   }
 
   @Override
   public void committed(long nowNanos, List<StoreEvent<?>> events) {
     if (events.stream().anyMatch(event -> event.about(ObjectKind.CLUSTER).isPresent())) {
-      lookLater(nowNanos);
+      schedulePoll(nowNanos);
     }
   }
 
   /** Starts polling if a rotation is in progress, and stops otherwise. */
-  private void lookLater(long nowNanos) {
+  private void schedulePoll(long nowNanos) {
     if (rotation(transactor.view()).isEmpty()) {
-      nextLookNanos = Long.MAX_VALUE;
-    } else if (nextLookNanos == Long.MAX_VALUE) {
-      nextLookNanos = nowNanos + LOOK_NANOS;
+      nextPollNanos = Long.MAX_VALUE;
+    } else if (nextPollNanos == Long.MAX_VALUE) {
+      nextPollNanos = nowNanos + POLL_NANOS;
     }
   }
 
   private void finishIfDone() {
     if (isDone(transactor.view())) {
       transactor.submit(
-          "certificates: the new root takes its place",
+          "certificates: complete root rotation",
           tx -> {
             if (isDone(tx)) {
               tx.update(ObjectKind.CLUSTER, finished(tx.cluster().orElseThrow()));
@@ -67,10 +67,10 @@ final class RootRotation implements ControlLoop {
   }
 
   private static boolean isDone(StoreView view) {
-    String wanted = rotation(view);
-    return !wanted.isEmpty()
+    String desired = rotation(view);
+    return !desired.isEmpty()
         && view.all(ObjectKind.NODE).stream()
-            .allMatch(node -> node.getDescription().getRootDigest().equals(wanted));
+            .allMatch(node -> node.getDescription().getRootDigest().equals(desired));
   }
 
   private Cluster finished(Cluster cluster) {
@@ -86,14 +86,14 @@ final class RootRotation implements ControlLoop {
 
   @Override
   public void wake(long nowNanos) {
-    if (nowNanos >= nextLookNanos) {
-      nextLookNanos = nowNanos + LOOK_NANOS;
+    if (nowNanos >= nextPollNanos) {
+      nextPollNanos = nowNanos + POLL_NANOS;
       finishIfDone();
     }
   }
 
   @Override
   public long deadlineNanos() {
-    return nextLookNanos;
+    return nextPollNanos;
   }
 }

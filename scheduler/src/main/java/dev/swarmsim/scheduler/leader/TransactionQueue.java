@@ -38,7 +38,7 @@ final class TransactionQueue implements Transactor {
 
   @Override
   public void submit(String name, Consumer<Transaction> body) {
-    submit(name, body, TransactionQueue::forgive);
+    submit(name, body, TransactionQueue::ignoreRejection);
   }
 
   @Override
@@ -75,12 +75,12 @@ final class TransactionQueue implements Transactor {
 
   /** Completes the proposal in flight after it was applied. Other ids are ignored. */
   void committed(long proposal) {
-    settle(proposal, new Outcome.Committed());
+    complete(proposal, new Outcome.Committed());
   }
 
   /** Fails the proposal in flight, which will never be committed. Other ids are ignored. */
   void failed(long proposal, RuntimeException cause) {
-    settle(proposal, new Outcome.Failed(cause));
+    complete(proposal, new Outcome.Failed(cause));
   }
 
   /** Fails all transactions after leadership is lost, starting with the one in flight. */
@@ -96,7 +96,7 @@ final class TransactionQueue implements Transactor {
     }
   }
 
-  private void settle(long proposal, Outcome outcome) {
+  private void complete(long proposal, Outcome outcome) {
     if (inFlight.isEmpty() || proposal != lastProposal) {
       return;
     }
@@ -107,15 +107,15 @@ final class TransactionQueue implements Transactor {
 
   private static void requireSmallEnough(StoreActions actions) {
     if (actions.getSerializedSize() > StoreLimits.MAX_ENTRY_BYTES) {
-      throw new EntryRefusedException(StoreLimits.TOO_LARGE_TEXT);
+      throw new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT);
     }
   }
 
   /** Default callback: ignores rejections, which loops tolerate, and rethrows bugs. */
-  private static void forgive(Outcome outcome) {
+  private static void ignoreRejection(Outcome outcome) {
     if (outcome instanceof Outcome.Failed(RuntimeException cause)
         && !(cause instanceof StoreException)
-        && !(cause instanceof EntryRefusedException)) {
+        && !(cause instanceof EntryRejectedException)) {
       throw cause;
     }
   }

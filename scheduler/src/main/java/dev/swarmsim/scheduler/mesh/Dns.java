@@ -27,15 +27,15 @@ public final class Dns {
    * Resolves a name for a container.
    *
    * @param known the running tasks known to its node, in the order used for the result
-   * @param asker the container's own task
+   * @param client the container's own task
    * @param name the name; case-insensitive
    * @return addresses without prefix length; empty if the name is unknown
    */
-  public static List<String> resolve(List<Task> known, Task asker, String name) {
-    String wanted = name.toLowerCase(Locale.ROOT);
-    for (NetworkAttachment attachment : asker.getNetworksList()) {
-      if (carriesNames(attachment.getNetwork())) {
-        List<String> found = onNetwork(known, attachment.getNetwork().getId(), wanted);
+  public static List<String> resolve(List<Task> known, Task client, String name) {
+    String query = name.toLowerCase(Locale.ROOT);
+    for (NetworkAttachment attachment : client.getNetworksList()) {
+      if (hasDns(attachment.getNetwork())) {
+        List<String> found = onNetwork(known, attachment.getNetwork().getId(), query);
         if (!found.isEmpty()) {
           return found;
         }
@@ -44,29 +44,29 @@ public final class Dns {
     return List.of();
   }
 
-  private static boolean carriesNames(Network network) {
+  private static boolean hasDns(Network network) {
     return !Networks.isIngress(network) && !Networks.isNodeLocal(network.getSpec());
   }
 
-  private static List<String> onNetwork(List<Task> known, String networkId, String wanted) {
-    boolean each = wanted.startsWith(TASKS);
-    String service = each ? wanted.substring(TASKS.length()) : wanted;
+  private static List<String> onNetwork(List<Task> known, String networkId, String query) {
+    boolean each = query.startsWith(TASKS);
+    String service = each ? query.substring(TASKS.length()) : query;
     List<Task> tasks =
         known.stream()
             .filter(task -> attachment(task, networkId).isPresent())
-            .filter(task -> answersTo(task, networkId, service) || isContainer(task, wanted))
+            .filter(task -> hasName(task, networkId, service) || isContainer(task, query))
             .toList();
     return tasks.stream()
         .map(
             task ->
-                each || isContainer(task, wanted)
+                each || isContainer(task, query)
                     ? address(task, networkId)
                     : vip(task, networkId).orElseGet(() -> address(task, networkId)))
         .distinct()
         .toList();
   }
 
-  private static boolean answersTo(Task task, String networkId, String name) {
+  private static boolean hasName(Task task, String networkId, String name) {
     return task.getServiceAnnotations().getName().toLowerCase(Locale.ROOT).equals(name)
         || attachment(task, networkId).stream()
             .flatMap(attachment -> attachment.getAliasesList().stream())

@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.orchestrator;
 
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
@@ -46,7 +46,7 @@ final class Changes {
             case Transactor.Outcome.Committed() -> then.run();
             // The next leader picks up this work from the store.
             case Transactor.Outcome.LostLeadership() -> {}
-            case Transactor.Outcome.Failed(EntryRefusedException refused) -> {}
+            case Transactor.Outcome.Failed(EntryRejectedException rejected) -> {}
             case Transactor.Outcome.Failed(var cause) -> throw cause;
           }
         });
@@ -108,7 +108,7 @@ final class Changes {
   }
 
   /** Raises a task's desired state, which never decreases. */
-  void desire(Task task, TaskState state) {
+  void raiseDesiredState(Task task, TaskState state) {
     if (task.getDesiredStateValue() < state.getNumber()) {
       update(task.toBuilder().setDesiredState(state).build());
     }

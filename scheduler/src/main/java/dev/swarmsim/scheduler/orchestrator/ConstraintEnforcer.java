@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.scheduler.placement.Available;
+import dev.swarmsim.scheduler.placement.AvailableResources;
 import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
@@ -59,7 +59,7 @@ public final class ConstraintEnforcer implements ControlLoop {
   private void submit(String nodeId) {
     Changes.submit(
         transactor,
-        "constraint enforcer: look at node " + nodeId,
+        "constraint enforcer: check node " + nodeId,
         changes ->
             changes
                 .node(nodeId)
@@ -84,7 +84,7 @@ public final class ConstraintEnforcer implements ControlLoop {
   }
 
   private static List<Task> noncompliant(Changes changes, Node node) {
-    Available available = new Available(node.getDescription().getResources());
+    AvailableResources available = new AvailableResources(node.getDescription().getResources());
     List<Task> rejected = new ArrayList<>();
     for (Task task : changes.view().tasksOfNode(node.getId())) {
       if (!isAlive(task)) {
@@ -96,11 +96,11 @@ public final class ConstraintEnforcer implements ControlLoop {
           || held.getMemoryBytes() > available.memoryBytes()
           || held.getNanoCpus() > available.nanoCpus()) {
         rejected.add(task);
-      } else if (!available.hasPieces(held)) {
+      } else if (!available.hasUnits(held)) {
         rejected.add(task);
         break;
       } else {
-        available.take(held);
+        available.reserve(held);
       }
     }
     return rejected;

@@ -17,11 +17,11 @@ import java.util.TreeSet;
  * marked for removal; unfinished tasks on deleted, down or drained nodes are shut down.
  */
 final class GlobalJobs extends Jobs {
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
 
-  GlobalJobs(Orchestrator.Crew crew) {
-    super(crew);
-    this.maker = crew.maker();
+  GlobalJobs(Orchestrator.Context context) {
+    super(context);
+    this.taskFactory = context.taskFactory();
   }
 
   @Override
@@ -43,7 +43,7 @@ final class GlobalJobs extends Jobs {
     for (Task task : changes.view().tasksOfService(service.getId())) {
       if (!isCurrent(service, task)) {
         superseded.add(task);
-      } else if (Tasks.isWanted(task)) {
+      } else if (Tasks.isDesired(task)) {
         served.add(task.getNodeId());
         if (hasFailed(task)) {
           failed.add(task);
@@ -54,7 +54,7 @@ final class GlobalJobs extends Jobs {
     }
     for (Node node : changes.view().all(ObjectKind.NODE)) {
       if (takesPart(service, node) && !served.contains(node.getId()) && !changes.isFull()) {
-        maker.create(changes, service, 0, node.getId());
+        taskFactory.create(changes, service, 0, node.getId());
       }
     }
     restartAll(changes, service, failed);
@@ -65,6 +65,6 @@ final class GlobalJobs extends Jobs {
   private static boolean takesPart(Service service, Node node) {
     return node.getStatus().getState() == NodeStatus.State.READY
         && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
-        && Tasks.suits(service, node);
+        && Tasks.meetsConstraints(service, node);
   }
 }

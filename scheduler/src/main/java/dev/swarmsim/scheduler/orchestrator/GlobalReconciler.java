@@ -16,15 +16,15 @@ import java.util.function.BiConsumer;
 /** Reconciles global services with the nodes that should run them. */
 final class GlobalReconciler {
   private final Transactor transactor;
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
   private final RestartSupervisor restarts;
   private final UpdateSupervisor updates;
 
-  GlobalReconciler(Orchestrator.Crew crew) {
-    this.transactor = crew.transactor();
-    this.maker = crew.maker();
-    this.restarts = crew.restarts();
-    this.updates = crew.updates();
+  GlobalReconciler(Orchestrator.Context context) {
+    this.transactor = context.transactor();
+    this.taskFactory = context.taskFactory();
+    this.restarts = context.restarts();
+    this.updates = context.updates();
   }
 
   /** Reconciles one service on all nodes. Outdated tasks are left to a rolling update. */
@@ -63,7 +63,9 @@ final class GlobalReconciler {
         "global: empty node " + nodeId,
         changes ->
             eachGlobalTask(
-                changes, nodeId, (service, task) -> changes.desire(task, TaskState.SHUTDOWN)));
+                changes,
+                nodeId,
+                (service, task) -> changes.raiseDesiredState(task, TaskState.SHUTDOWN)));
   }
 
   /** Deletes the global tasks of a node that was removed. */
@@ -91,11 +93,11 @@ final class GlobalReconciler {
       if (changes.isFull()) {
         continue;
       }
-      if (!Tasks.suits(service, node)) {
+      if (!Tasks.meetsConstraints(service, node)) {
         shutDown(changes, tasks);
       } else if (!Tasks.isPaused(node)) {
         if (tasks.isEmpty()) {
-          maker.create(changes, service, 0, node.getId());
+          taskFactory.create(changes, service, 0, node.getId());
         } else {
           slots.add(tasks);
         }
@@ -108,7 +110,7 @@ final class GlobalReconciler {
 
   private Map<String, List<Task>> updatableByNode(Changes changes, Service service) {
     TreeMap<String, List<Task>> byNode = new TreeMap<>();
-    Leftovers.slots(service, changes.view().tasksOfService(service.getId()))
+    TaskInit.slots(service, changes.view().tasksOfService(service.getId()))
         .forEach(
             (instance, slot) -> {
               List<Task> updatable = restarts.updatable(service, slot);
@@ -125,7 +127,7 @@ final class GlobalReconciler {
       if (changes.isFull()) {
         return;
       }
-      if (service.getSpec().hasGlobal() && Tasks.suits(service, node)) {
+      if (service.getSpec().hasGlobal() && Tasks.meetsConstraints(service, node)) {
         List<Task> slot =
             onNode.stream().filter(task -> task.getServiceId().equals(service.getId())).toList();
         reconcileOne(changes, service, node, restarts.updatable(service, slot));
@@ -144,14 +146,14 @@ final class GlobalReconciler {
       }
     }
     if (!covered) {
-      maker.create(changes, service, 0, node.getId());
+      taskFactory.create(changes, service, 0, node.getId());
     }
     shutDown(changes, surplus);
   }
 
   private static void shutDown(Changes changes, List<Task> tasks) {
     if (!changes.isFull()) {
-      tasks.forEach(task -> changes.desire(task, TaskState.SHUTDOWN));
+      tasks.forEach(task -> changes.raiseDesiredState(task, TaskState.SHUTDOWN));
     }
   }
 

@@ -20,9 +20,9 @@ final class GlobalServices implements ServiceMode {
   private final RestartSupervisor restarts;
   private final GlobalReconciler reconciler;
 
-  GlobalServices(Orchestrator.Crew crew) {
-    this.restarts = crew.restarts();
-    this.reconciler = new GlobalReconciler(crew);
+  GlobalServices(Orchestrator.Context context) {
+    this.restarts = context.restarts();
+    this.reconciler = new GlobalReconciler(context);
   }
 
   @Override
@@ -54,7 +54,7 @@ final class GlobalServices implements ServiceMode {
 
   @Override
   public Reaction taskSeen(Task task) {
-    return Tasks.isWanted(task) && Tasks.hasEnded(task) ? Reaction.RESTART : Reaction.NONE;
+    return Tasks.isDesired(task) && Tasks.hasEnded(task) ? Reaction.RESTART : Reaction.NONE;
   }
 
   @Override
@@ -68,8 +68,8 @@ final class GlobalServices implements ServiceMode {
     if (Tasks.isLost(node)) {
       return;
     }
-    if (Tasks.isPaused(node.get()) || !Tasks.suits(service, node.get())) {
-      changes.desire(task, TaskState.SHUTDOWN);
+    if (Tasks.isPaused(node.get()) || !Tasks.meetsConstraints(service, node.get())) {
+      changes.raiseDesiredState(task, TaskState.SHUTDOWN);
     } else {
       restarts.restart(changes, service, task);
     }

@@ -21,9 +21,9 @@ abstract class Jobs implements ServiceMode {
   private final Transactor transactor;
   private final RestartSupervisor restarts;
 
-  Jobs(Orchestrator.Crew crew) {
-    this.transactor = crew.transactor();
-    this.restarts = crew.restarts();
+  Jobs(Orchestrator.Context context) {
+    this.transactor = context.transactor();
+    this.restarts = context.restarts();
   }
 
   /** Reconciles a job with its tasks until the transaction is full. */
@@ -86,7 +86,7 @@ abstract class Jobs implements ServiceMode {
   static void desireAll(Changes changes, List<Task> tasks, TaskState state) {
     for (Task task : tasks) {
       if (!changes.isFull()) {
-        changes.desire(task, state);
+        changes.raiseDesiredState(task, state);
       }
     }
   }

@@ -27,56 +27,59 @@ final class Orchestrator implements ControlLoop {
   private final TreeSet<String> toRestart = new TreeSet<>();
   private final TreeSet<String> toReconcile = new TreeSet<>();
 
-  private Orchestrator(Crew crew, ServiceMode mode) {
-    this.transactor = crew.transactor;
+  private Orchestrator(Context context, ServiceMode mode) {
+    this.transactor = context.transactor;
     this.mode = mode;
-    this.restarts = crew.restarts;
-    this.updates = crew.updates;
+    this.restarts = context.restarts;
+    this.updates = context.updates;
   }
 
   /** Collaborators of one orchestrator; each orchestrator has its own set. */
-  record Crew(
+  record Context(
       Transactor transactor,
-      TaskMaker maker,
+      TaskFactory taskFactory,
       RestartSupervisor restarts,
       UpdateSupervisor updates) {
-    static Crew of(Transactor transactor, RandomGenerator ids) {
-      TaskMaker maker = new TaskMaker(ids);
-      RestartSupervisor restarts = new RestartSupervisor(transactor, maker);
-      return new Crew(
-          transactor, maker, restarts, new UpdateSupervisor(transactor, maker, restarts));
+    static Context of(Transactor transactor, RandomGenerator ids) {
+      TaskFactory taskFactory = new TaskFactory(ids);
+      RestartSupervisor restarts = new RestartSupervisor(transactor, taskFactory);
+      return new Context(
+          transactor,
+          taskFactory,
+          restarts,
+          new UpdateSupervisor(transactor, taskFactory, restarts));
     }
   }
 
   /** Creates the orchestrator for replicated services. */
   static Orchestrator replicated(Transactor transactor, RandomGenerator ids) {
-    Crew crew = Crew.of(transactor, ids);
-    return new Orchestrator(crew, new ReplicatedServices(crew));
+    Context context = Context.of(transactor, ids);
+    return new Orchestrator(context, new ReplicatedServices(context));
   }
 
   /** Creates the orchestrator for global services. */
   static Orchestrator global(Transactor transactor, RandomGenerator ids) {
-    Crew crew = Crew.of(transactor, ids);
-    return new Orchestrator(crew, new GlobalServices(crew));
+    Context context = Context.of(transactor, ids);
+    return new Orchestrator(context, new GlobalServices(context));
   }
 
   /** Creates the orchestrator for replicated jobs. */
   static Orchestrator replicatedJobs(Transactor transactor, RandomGenerator ids) {
-    Crew crew = Crew.of(transactor, ids);
-    return new Orchestrator(crew, new ReplicatedJobs(crew));
+    Context context = Context.of(transactor, ids);
+    return new Orchestrator(context, new ReplicatedJobs(context));
   }
 
   /** Creates the orchestrator for global jobs. */
   static Orchestrator globalJobs(Transactor transactor, RandomGenerator ids) {
-    Crew crew = Crew.of(transactor, ids);
-    return new Orchestrator(crew, new GlobalJobs(crew));
+    Context context = Context.of(transactor, ids);
+    return new Orchestrator(context, new GlobalJobs(context));
   }
 
   @Override
   public void start(long nowNanos) {
-    Leftovers.resume(transactor.view(), restarts, mode::covers, nowNanos);
+    TaskInit.resume(transactor.view(), restarts, mode::covers, nowNanos);
     Changes.submit(
-        transactor, mode.noun() + ": delete tasks of no service", Leftovers::deleteOrphans);
+        transactor, mode.noun() + ": delete tasks of deleted services", TaskInit::deleteOrphans);
     for (Service service : transactor.view().all(ObjectKind.SERVICE)) {
       if (mode.covers(service)) {
         transactor
@@ -176,7 +179,7 @@ final class Orchestrator implements ControlLoop {
       if (changes.isFull()) {
         return;
       }
-      Optional<Task> task = changes.task(taskId).filter(Tasks::isWanted);
+      Optional<Task> task = changes.task(taskId).filter(Tasks::isDesired);
       Optional<Service> service = task.flatMap(found -> changes.service(found.getServiceId()));
       if (service.isPresent()) {
         mode.restart(changes, service.get(), task.get());

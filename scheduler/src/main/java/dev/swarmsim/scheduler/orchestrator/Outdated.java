@@ -25,24 +25,24 @@ final class Outdated {
     if (service.getSpecVersion() == task.getSpecVersion()) {
       return false;
     }
-    TaskSpec wanted = service.getSpec().getTask();
-    if (differsInPlacementOnly(wanted, task.getSpec())
-        && node.filter(found -> satisfies(wanted, found)).isPresent()) {
+    TaskSpec desired = service.getSpec().getTask();
+    if (differsInPlacementOnly(desired, task.getSpec())
+        && node.filter(found -> satisfies(desired, found)).isPresent()) {
       return false;
     }
-    return !wanted.equals(task.getSpec())
+    return !desired.equals(task.getSpec())
         || !service.getSpec().getEndpoint().equals(task.getEndpoint().getSpec());
   }
 
-  private static boolean differsInPlacementOnly(TaskSpec wanted, TaskSpec own) {
-    return !wanted.getPlacement().equals(own.getPlacement())
-        && wanted.toBuilder()
+  private static boolean differsInPlacementOnly(TaskSpec desired, TaskSpec own) {
+    return !desired.getPlacement().equals(own.getPlacement())
+        && desired.toBuilder()
             .clearPlacement()
             .build()
             .equals(own.toBuilder().clearPlacement().build());
   }
 
-  private static boolean satisfies(TaskSpec wanted, Node node) {
-    return Constraint.allMatch(Constraint.parseOrNone(wanted.getPlacement()), node);
+  private static boolean satisfies(TaskSpec desired, Node node) {
+    return Constraint.allMatch(Constraint.parseOrNone(desired.getPlacement()), node);
   }
 }

@@ -18,11 +18,11 @@ import java.util.TreeSet;
  * tasks of earlier iterations are marked for removal; finished ones remain as history.
  */
 final class ReplicatedJobs extends Jobs {
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
 
-  ReplicatedJobs(Orchestrator.Crew crew) {
-    super(crew);
-    this.maker = crew.maker();
+  ReplicatedJobs(Orchestrator.Context context) {
+    super(context);
+    this.taskFactory = context.taskFactory();
   }
 
   @Override
@@ -50,7 +50,7 @@ final class ReplicatedJobs extends Jobs {
       } else if (task.getStatus().getState() == TaskState.COMPLETE) {
         completed++;
         taken.add(task.getSlot());
-      } else if (Tasks.isWanted(task)) {
+      } else if (Tasks.isDesired(task)) {
         // A failed task counts too, because it is about to be restarted in its slot.
         live++;
         taken.add(task.getSlot());
@@ -59,9 +59,9 @@ final class ReplicatedJobs extends Jobs {
         }
       }
     }
-    ReplicatedJob wanted = service.getSpec().getReplicatedJob();
-    long room = Defaults.maxConcurrent(wanted) - live;
-    long missing = wanted.getTotalCompletions() - completed - live;
+    ReplicatedJob desired = service.getSpec().getReplicatedJob();
+    long room = Defaults.maxConcurrent(desired) - live;
+    long missing = desired.getTotalCompletions() - completed - live;
     add(changes, service, taken, Math.min(room, missing));
     restartAll(changes, service, failed);
     desireAll(changes, superseded, TaskState.REMOVE);
@@ -73,7 +73,7 @@ final class ReplicatedJobs extends Jobs {
       while (!taken.add(slot)) {
         slot++;
       }
-      maker.create(changes, service, slot, "");
+      taskFactory.create(changes, service, slot, "");
     }
   }
 }

@@ -13,15 +13,15 @@ import java.util.TreeMap;
 /** Reconciles a replicated service with its tasks: scales up or down, then starts updates. */
 final class ReplicatedReconciler {
   private final Transactor transactor;
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
   private final RestartSupervisor restarts;
   private final UpdateSupervisor updates;
 
-  ReplicatedReconciler(Orchestrator.Crew crew) {
-    this.transactor = crew.transactor();
-    this.maker = crew.maker();
-    this.restarts = crew.restarts();
-    this.updates = crew.updates();
+  ReplicatedReconciler(Orchestrator.Context context) {
+    this.transactor = context.transactor();
+    this.taskFactory = context.taskFactory();
+    this.restarts = context.restarts();
+    this.updates = context.updates();
   }
 
   void submit(String serviceId) {
@@ -45,7 +45,7 @@ final class ReplicatedReconciler {
   private Plan run(Changes changes, Service service, Optional<Plan> earlier) {
     TreeMap<Long, List<Task>> live = new TreeMap<>();
     TreeMap<Long, List<Task>> dead = new TreeMap<>();
-    Leftovers.slots(service, changes.view().tasksOfService(service.getId()))
+    TaskInit.slots(service, changes.view().tasksOfService(service.getId()))
         .forEach(
             (instance, slot) -> {
               List<Task> updatable = restarts.updatable(service, slot);
@@ -66,13 +66,13 @@ final class ReplicatedReconciler {
     }
     // Only the first round picks tasks to delete: slots that it scaled down look dead to later
     // rounds while their tasks are still running.
-    List<String> doomed =
+    List<String> toDelete =
         earlier
-            .map(Plan::doomed)
+            .map(Plan::toDelete)
             .orElseGet(
                 () -> dead.values().stream().flatMap(List::stream).map(Task::getId).toList());
-    changes.deleteAll(doomed);
-    return new Plan(service, survivors, doomed, changes.nowNanos());
+    changes.deleteAll(toDelete);
+    return new Plan(service, survivors, toDelete, changes.nowNanos());
   }
 
   /** Fills the lowest slots that have no live task, keeping their old tasks as history. */
@@ -89,7 +89,7 @@ final class ReplicatedReconciler {
       } while (live.containsKey(slot));
       dead.remove(slot);
       if (!changes.isFull()) {
-        maker.create(changes, service, slot, "");
+        taskFactory.create(changes, service, slot, "");
       }
     }
   }
@@ -99,7 +99,7 @@ final class ReplicatedReconciler {
       if (changes.isFull()) {
         return;
       }
-      slot.forEach(task -> changes.desire(task, TaskState.REMOVE));
+      slot.forEach(task -> changes.raiseDesiredState(task, TaskState.REMOVE));
     }
   }
 
@@ -107,8 +107,8 @@ final class ReplicatedReconciler {
    * Result of one reconciliation round.
    *
    * @param survivors the live slots that stay
-   * @param doomed the tasks of dead slots, by id
+   * @param toDelete the tasks of dead slots, by id
    */
   private record Plan(
-      Service service, List<List<Task>> survivors, List<String> doomed, long nowNanos) {}
+      Service service, List<List<Task>> survivors, List<String> toDelete, long nowNanos) {}
 }

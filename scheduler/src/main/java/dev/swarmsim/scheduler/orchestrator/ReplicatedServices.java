@@ -18,10 +18,10 @@ final class ReplicatedServices implements ServiceMode {
   private final RestartSupervisor restarts;
   private final ReplicatedReconciler reconciler;
 
-  ReplicatedServices(Orchestrator.Crew crew) {
-    this.transactor = crew.transactor();
-    this.restarts = crew.restarts();
-    this.reconciler = new ReplicatedReconciler(crew);
+  ReplicatedServices(Orchestrator.Context context) {
+    this.transactor = context.transactor();
+    this.restarts = context.restarts();
+    this.reconciler = new ReplicatedReconciler(context);
   }
 
   @Override
@@ -49,12 +49,12 @@ final class ReplicatedServices implements ServiceMode {
   @Override
   public Reaction taskSeen(Task task) {
     boolean cannotStay = Tasks.hasEnded(task) || hasLostNode(task);
-    return Tasks.isWanted(task) && cannotStay ? Reaction.RESTART : Reaction.NONE;
+    return Tasks.isDesired(task) && cannotStay ? Reaction.RESTART : Reaction.NONE;
   }
 
   @Override
   public Reaction taskDeleted(Task task) {
-    return Tasks.isWanted(task) ? Reaction.RECONCILE : Reaction.NONE;
+    return Tasks.isDesired(task) ? Reaction.RECONCILE : Reaction.NONE;
   }
 
   @Override

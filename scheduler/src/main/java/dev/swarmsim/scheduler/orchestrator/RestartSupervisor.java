@@ -31,13 +31,13 @@ final class RestartSupervisor {
   static final long WAIT_FOR_OLD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Transactor transactor;
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
   private final RestartHistory history = new RestartHistory();
   private final DelayedStarts starts = new DelayedStarts();
 
-  RestartSupervisor(Transactor transactor, TaskMaker maker) {
+  RestartSupervisor(Transactor transactor, TaskFactory taskFactory) {
     this.transactor = transactor;
-    this.maker = maker;
+    this.taskFactory = taskFactory;
   }
 
   /** Shuts down a task and replaces it if its restart policy allows. */
@@ -46,16 +46,16 @@ final class RestartSupervisor {
       starts.restartAfterwards(task.getId());
       return;
     }
-    if (!Tasks.isWanted(task)) {
+    if (!Tasks.isDesired(task)) {
       return;
     }
-    changes.desire(task, TaskState.SHUTDOWN);
+    changes.raiseDesiredState(task, TaskState.SHUTDOWN);
     if (!shouldRestart(service, task)) {
       return;
     }
     long now = changes.nowNanos();
     String nodeId = Tasks.isPerNode(service) ? task.getNodeId() : "";
-    Task replacement = maker.createWaiting(changes, service, task.getSlot(), nodeId);
+    Task replacement = taskFactory.createWaiting(changes, service, task.getSlot(), nodeId);
     history.record(service, replacement, now);
     Optional<Node> node = changes.node(task.getNodeId());
     boolean drained = node.filter(Tasks::isDrained).isPresent();
@@ -91,11 +91,11 @@ final class RestartSupervisor {
    * policy forbids a restart.
    */
   List<Task> updatable(Service service, List<Task> slot) {
-    List<Task> wanted = slot.stream().filter(Tasks::isWanted).toList();
+    List<Task> desired = slot.stream().filter(Tasks::isDesired).toList();
     boolean rollingBack =
         service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
-    if (!wanted.isEmpty() || rollingBack) {
-      return wanted;
+    if (!desired.isEmpty() || rollingBack) {
+      return desired;
     }
     return slot.stream()
         .max(Tasks.BY_STATUS_TIME)
@@ -185,7 +185,9 @@ final class RestartSupervisor {
       if (changes.isFull()) {
         return;
       }
-      changes.task(start.taskId()).ifPresent(task -> changes.desire(task, Tasks.goal(task)));
+      changes
+          .task(start.taskId())
+          .ifPresent(task -> changes.raiseDesiredState(task, Tasks.goal(task)));
       if (start.restartAfterwards()) {
         restartStarted(changes, start.taskId());
       }

@@ -18,7 +18,7 @@ final class ServiceRemoval {
             if (changes.isFull()) {
               return;
             }
-            changes.desire(task, TaskState.REMOVE);
+            changes.raiseDesiredState(task, TaskState.REMOVE);
           }
         });
   }

@@ -31,7 +31,7 @@ public final class TaskReaper implements ControlLoop {
   public static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** Number of pending items above which the reaper runs immediately. */
-  public static final int MOST_WAITING = 1000;
+  public static final int MAX_PENDING = 1000;
 
   private final Transactor transactor;
   private final TreeMap<String, TreeSet<RestartHistory.Instance>> dirty = new TreeMap<>();
@@ -59,7 +59,7 @@ public final class TaskReaper implements ControlLoop {
       change.ifPresent(this::noteTask);
       ofInterest |= change.isPresent() || event.about(ObjectKind.CLUSTER).isPresent();
     }
-    if (removable.size() + dirtySlots() > MOST_WAITING) {
+    if (removable.size() + dirtySlots() > MAX_PENDING) {
       reap();
     } else if (ofInterest && deadlineNanos == Long.MAX_VALUE) {
       deadlineNanos = nowNanos + BATCH_NANOS;
@@ -112,10 +112,10 @@ public final class TaskReaper implements ControlLoop {
   private static boolean isRemovable(Task task) {
     int state = task.getStatus().getStateValue();
     boolean serviceless = task.getServiceId().isEmpty() && state >= TaskState.ORPHANED_VALUE;
-    boolean unwanted =
+    boolean markedForRemoval =
         task.getDesiredState() == TaskState.REMOVE
             && (state < TaskState.ASSIGNED_VALUE || state >= TaskState.COMPLETE_VALUE);
-    return serviceless || unwanted;
+    return serviceless || markedForRemoval;
   }
 
   private void reap() {
@@ -123,12 +123,13 @@ public final class TaskReaper implements ControlLoop {
     if (removable.isEmpty() && dirty.isEmpty()) {
       return;
     }
-    TreeSet<String> doomed = new TreeSet<>(removable);
+    TreeSet<String> toDelete = new TreeSet<>(removable);
     removable.clear();
     StoreView view = transactor.view();
-    dirty.entrySet().removeIf(entry -> prune(view, entry.getKey(), entry.getValue(), doomed));
-    if (!doomed.isEmpty()) {
-      Changes.submit(transactor, "reaper: delete old tasks", changes -> changes.deleteAll(doomed));
+    dirty.entrySet().removeIf(entry -> prune(view, entry.getKey(), entry.getValue(), toDelete));
+    if (!toDelete.isEmpty()) {
+      Changes.submit(
+          transactor, "reaper: delete old tasks", changes -> changes.deleteAll(toDelete));
     }
   }
 
@@ -137,14 +138,14 @@ public final class TaskReaper implements ControlLoop {
       StoreView view,
       String serviceId,
       SortedSet<RestartHistory.Instance> instances,
-      SortedSet<String> doomed) {
+      SortedSet<String> toDelete) {
     Optional<Service> service = view.get(ObjectKind.SERVICE, serviceId);
     long limit = service.map(found -> limit(view, found)).orElse(-1L);
     if (limit < 0) {
       return true;
     }
-    var slots = Leftovers.slots(service.orElseThrow(), view.tasksOfService(serviceId));
-    instances.removeIf(instance -> prune(slots.getOrDefault(instance, List.of()), limit, doomed));
+    var slots = TaskInit.slots(service.orElseThrow(), view.tasksOfService(serviceId));
+    instances.removeIf(instance -> prune(slots.getOrDefault(instance, List.of()), limit, toDelete));
     return instances.isEmpty();
   }
 
@@ -152,7 +153,7 @@ public final class TaskReaper implements ControlLoop {
    * Selects for deletion the oldest tasks of a slot that have ended or will never run. A slot with
    * several unfinished tasks stays dirty, so that the next round checks it again.
    */
-  private static boolean prune(List<Task> slot, long limit, SortedSet<String> doomed) {
+  private static boolean prune(List<Task> slot, long limit, SortedSet<String> toDelete) {
     long surplus = slot.size() - limit;
     int unfinished = 0;
     for (Task task : slot.stream().sorted(Tasks.BY_STATUS_TIME).toList()) {
@@ -160,7 +161,7 @@ public final class TaskReaper implements ControlLoop {
         break;
       }
       if (Tasks.hasEnded(task) || willNeverRun(task)) {
-        doomed.add(task.getId());
+        toDelete.add(task.getId());
         surplus--;
       } else {
         unfinished++;
@@ -170,7 +171,7 @@ public final class TaskReaper implements ControlLoop {
   }
 
   private static boolean willNeverRun(Task task) {
-    return task.getStatus().getStateValue() < TaskState.ASSIGNED_VALUE && !Tasks.isWanted(task);
+    return task.getStatus().getStateValue() < TaskState.ASSIGNED_VALUE && !Tasks.isDesired(task);
   }
 
   /**

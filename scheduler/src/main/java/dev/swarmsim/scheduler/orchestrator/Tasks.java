@@ -21,7 +21,7 @@ final class Tasks {
   private Tasks() {}
 
   /** Returns whether the task is still desired to run or, for jobs, to complete. */
-  static boolean isWanted(Task task) {
+  static boolean isDesired(Task task) {
     return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
   }
 
@@ -36,7 +36,7 @@ final class Tasks {
   }
 
   /** Returns whether a node meets a service's constraints. */
-  static boolean suits(Service service, Node node) {
+  static boolean meetsConstraints(Service service, Node node) {
     return Constraint.allMatch(
         Constraint.parseOrNone(service.getSpec().getTask().getPlacement()), node);
   }

@@ -39,7 +39,7 @@ final class UpdateProgress {
     write(
         "completed",
         (service, now) -> {
-          boolean rollback = UpdateSettings.isRollingBack(service);
+          boolean rollback = RollingUpdateConfig.isRollingBack(service);
           UpdateStatus.State state =
               rollback ? UpdateStatus.State.ROLLBACK_COMPLETED : UpdateStatus.State.COMPLETED;
           String message = rollback ? "rollback completed" : "update completed";
@@ -59,7 +59,7 @@ final class UpdateProgress {
         (service, now) ->
             inState(
                 service,
-                UpdateSettings.isRollingBack(service)
+                RollingUpdateConfig.isRollingBack(service)
                     ? UpdateStatus.State.ROLLBACK_PAUSED
                     : UpdateStatus.State.PAUSED,
                 message));

@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Runs at most one {@link Update} per service. */
+/** Runs at most one {@link RollingUpdate} per service. */
 final class UpdateSupervisor {
   private final Transactor transactor;
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
   private final RestartSupervisor restarts;
-  private final TreeMap<String, Update> updates = new TreeMap<>();
+  private final TreeMap<String, RollingUpdate> updates = new TreeMap<>();
 
-  UpdateSupervisor(Transactor transactor, TaskMaker maker, RestartSupervisor restarts) {
+  UpdateSupervisor(Transactor transactor, TaskFactory taskFactory, RestartSupervisor restarts) {
     this.transactor = transactor;
-    this.maker = maker;
+    this.taskFactory = taskFactory;
     this.restarts = restarts;
   }
 
@@ -31,12 +31,12 @@ final class UpdateSupervisor {
    * @param slots the tasks of each slot, in update order
    */
   void update(Service service, List<List<Task>> slots, long nowNanos) {
-    Update going = updates.get(service.getId());
-    if (going != null && !going.isDone()) {
-      if (going.aimsAt(service)) {
+    RollingUpdate running = updates.get(service.getId());
+    if (running != null && !running.isDone()) {
+      if (running.targetsSpecOf(service)) {
         return;
       }
-      going.cancel();
+      running.cancel();
     }
     updates.remove(service.getId());
     UpdateStatus.State state = service.getUpdateStatus().getState();
@@ -45,7 +45,8 @@ final class UpdateSupervisor {
     }
     List<List<Task>> outdated = outdated(service, slots);
     if (!outdated.isEmpty()) {
-      Update update = new Update(transactor, maker, restarts, service, outdated, nowNanos);
+      RollingUpdate update =
+          new RollingUpdate(transactor, taskFactory, restarts, service, outdated, nowNanos);
       updates.put(service.getId(), update);
       update.begin();
     } else if (state == UpdateStatus.State.UPDATING
@@ -61,30 +62,30 @@ final class UpdateSupervisor {
           .filter(change -> change.after().isEmpty())
           .ifPresent(change -> forget(change.object().getId()));
     }
-    going().forEach(update -> update.committed(nowNanos, events));
+    running().forEach(update -> update.committed(nowNanos, events));
   }
 
   void wake(long nowNanos) {
-    going().forEach(update -> update.advance(nowNanos));
+    running().forEach(update -> update.advance(nowNanos));
   }
 
   long deadlineNanos() {
     long earliest = Long.MAX_VALUE;
-    for (Update update : updates.values()) {
+    for (RollingUpdate update : updates.values()) {
       earliest = Math.min(earliest, update.deadlineNanos());
     }
     return earliest;
   }
 
   private void forget(String serviceId) {
-    Update going = updates.remove(serviceId);
-    if (going != null) {
-      going.cancel();
+    RollingUpdate running = updates.remove(serviceId);
+    if (running != null) {
+      running.cancel();
     }
   }
 
-  private List<Update> going() {
-    updates.values().removeIf(Update::isDone);
+  private List<RollingUpdate> running() {
+    updates.values().removeIf(RollingUpdate::isDone);
     return new ArrayList<>(updates.values());
   }
 

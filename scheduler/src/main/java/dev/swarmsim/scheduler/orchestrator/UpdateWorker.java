@@ -16,10 +16,10 @@ import java.util.Optional;
  */
 final class UpdateWorker {
   private final Transactor transactor;
-  private final TaskMaker maker;
+  private final TaskFactory taskFactory;
   private final RestartSupervisor restarts;
-  private final UpdateSettings settings;
-  private final UpdateWatch watch;
+  private final RollingUpdateConfig settings;
+  private final UpdateMonitor watch;
   private Phase phase = Phase.IDLE;
   // Phase to enter once the transaction in flight is committed.
   private Phase afterWriting = Phase.IDLE;
@@ -29,12 +29,12 @@ final class UpdateWorker {
 
   UpdateWorker(
       Transactor transactor,
-      TaskMaker maker,
+      TaskFactory taskFactory,
       RestartSupervisor restarts,
-      UpdateSettings settings,
-      UpdateWatch watch) {
+      RollingUpdateConfig settings,
+      UpdateMonitor watch) {
     this.transactor = transactor;
-    this.maker = maker;
+    this.taskFactory = taskFactory;
     this.restarts = restarts;
     this.settings = settings;
     this.watch = watch;
@@ -48,7 +48,7 @@ final class UpdateWorker {
     /** Waiting for the delayed start of an existing task. */
     STARTING,
     /** Waiting for the new task to run. */
-    RISING,
+    AWAITING_RUNNING,
     /** Waiting for the update delay after a slot. */
     PAUSING
   }
@@ -85,7 +85,7 @@ final class UpdateWorker {
           pause(nowNanos);
         }
       }
-      case RISING -> whileRising(nowNanos, view.get(ObjectKind.TASK, taskId));
+      case AWAITING_RUNNING -> checkRunning(nowNanos, view.get(ObjectKind.TASK, taskId));
       case PAUSING -> {}
     }
     if (phase == Phase.PAUSING && nowNanos >= pauseEndNanos) {
@@ -93,13 +93,13 @@ final class UpdateWorker {
     }
   }
 
-  private void whileRising(long nowNanos, Optional<Task> task) {
+  private void checkRunning(long nowNanos, Optional<Task> task) {
     if (task.isEmpty()) {
       // A scale-down deleted the task before it ran, so there is nothing to wait for.
       pause(nowNanos);
     } else if (task.get().getStatus().getStateValue() >= TaskState.RUNNING_VALUE
         && !restarts.isWaiting(taskId)) {
-      watch.cameUp(taskId, nowNanos);
+      watch.started(taskId, nowNanos);
       boolean running = task.get().getStatus().getState() == TaskState.RUNNING;
       if (settings.order() == UpdateConfig.Order.START_FIRST && running) {
         List<Task> old = slot;
@@ -107,7 +107,8 @@ final class UpdateWorker {
             transactor,
             "update: stop replaced tasks",
             changes ->
-                current(changes, old).forEach(one -> changes.desire(one, TaskState.SHUTDOWN)));
+                current(changes, old)
+                    .forEach(one -> changes.raiseDesiredState(one, TaskState.SHUTDOWN)));
       }
       pause(nowNanos);
     }
@@ -142,7 +143,7 @@ final class UpdateWorker {
   private static Optional<Task> fresh(Changes changes, Service service, List<Task> tasks) {
     List<Task> upToDate =
         tasks.stream()
-            .filter(Tasks::isWanted)
+            .filter(Tasks::isDesired)
             .filter(task -> !Outdated.isOutdated(service, task, changes.node(task.getNodeId())))
             .toList();
     return upToDate.stream()
@@ -152,24 +153,25 @@ final class UpdateWorker {
   }
 
   private void keep(Changes changes, Task fresh, List<Task> tasks) {
-    List<Task> others = tasks.stream().filter(task -> !task.getId().equals(fresh.getId())).toList();
-    others.forEach(task -> changes.desire(task, TaskState.SHUTDOWN));
+    List<Task> siblings =
+        tasks.stream().filter(task -> !task.getId().equals(fresh.getId())).toList();
+    siblings.forEach(task -> changes.raiseDesiredState(task, TaskState.SHUTDOWN));
     taskId = fresh.getId();
     if (fresh.getDesiredState() == TaskState.RUNNING) {
       pauseAfterWriting(changes.nowNanos());
       return;
     }
-    if (others.isEmpty()) {
+    if (siblings.isEmpty()) {
       restarts.startAt(taskId, changes.nowNanos());
     } else {
-      restarts.startAfter(changes, others.get(others.size() - 1), taskId, changes.nowNanos());
+      restarts.startAfter(changes, siblings.get(siblings.size() - 1), taskId, changes.nowNanos());
     }
     afterWriting = Phase.STARTING;
   }
 
   private void replace(Changes changes, Service service, List<Task> tasks) {
-    List<Task> stillWanted = tasks.stream().filter(Tasks::isWanted).toList();
-    if (stillWanted.isEmpty() && slot.stream().anyMatch(Tasks::isWanted)) {
+    List<Task> stillDesired = tasks.stream().filter(Tasks::isDesired).toList();
+    if (stillDesired.isEmpty() && slot.stream().anyMatch(Tasks::isDesired)) {
       // The task was shut down in the meantime, either by a restart or permanently.
       pauseAfterWriting(changes.nowNanos());
       return;
@@ -177,17 +179,17 @@ final class UpdateWorker {
     Task first = tasks.get(0);
     String nodeId = Tasks.isPerNode(service) ? first.getNodeId() : "";
     long now = changes.nowNanos();
-    Task updated = maker.createWaiting(changes, service, first.getSlot(), nodeId);
+    Task updated = taskFactory.createWaiting(changes, service, first.getSlot(), nodeId);
     taskId = updated.getId();
     watch.created(taskId);
     if (settings.order() == UpdateConfig.Order.START_FIRST) {
       restarts.startAt(taskId, now);
     } else {
-      stillWanted.forEach(task -> changes.desire(task, TaskState.SHUTDOWN));
-      Task last = stillWanted.isEmpty() ? tasks.getLast() : stillWanted.getLast();
+      stillDesired.forEach(task -> changes.raiseDesiredState(task, TaskState.SHUTDOWN));
+      Task last = stillDesired.isEmpty() ? tasks.getLast() : stillDesired.getLast();
       restarts.startAfter(changes, last, taskId, now);
     }
-    afterWriting = Phase.RISING;
+    afterWriting = Phase.AWAITING_RUNNING;
   }
 
   private static List<Task> current(Changes changes, List<Task> slot) {

@@ -25,18 +25,18 @@ final class AddressMatch {
   }
 
   /** Evaluates a {@code node.ip} constraint. A malformed value never matches. */
-  static boolean holds(String wanted, String actual, boolean equal) {
-    if (equal && !actual.isEmpty() && wanted.equalsIgnoreCase(actual)) {
+  static boolean holds(String requested, String actual, boolean equal) {
+    if (equal && !actual.isEmpty() && requested.equalsIgnoreCase(actual)) {
       return true;
     }
     Optional<byte[]> own = parse(actual);
-    Optional<byte[]> single = parse(wanted);
+    Optional<byte[]> single = parse(requested);
     if (single.isPresent()) {
       return equal == (own.isPresent() && Arrays.equals(single.get(), own.get()));
     }
-    int slash = wanted.indexOf('/');
-    Optional<byte[]> subnet = slash < 0 ? Optional.empty() : parse(wanted.substring(0, slash));
-    int bits = slash < 0 ? -1 : prefixLength(wanted.substring(slash + 1));
+    int slash = requested.indexOf('/');
+    Optional<byte[]> subnet = slash < 0 ? Optional.empty() : parse(requested.substring(0, slash));
+    int bits = slash < 0 ? -1 : prefixLength(requested.substring(slash + 1));
     if (subnet.isEmpty() || bits < 0 || bits > 8 * subnet.get().length) {
       return false;
     }

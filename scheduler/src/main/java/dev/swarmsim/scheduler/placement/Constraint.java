@@ -46,7 +46,7 @@ public record Constraint(String key, boolean equal, String value) {
     }
     try {
       return parse(placement.getConstraintsList());
-    } catch (ConstraintException unreadable) {
+    } catch (ConstraintException malformed) {
       return List.of();
     }
   }

@@ -14,7 +14,7 @@ final class ConstraintFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
     List<Constraint> constraints = Constraint.parseOrNone(task.getSpec().getPlacement());
     if (constraints.isEmpty()) {
       return Optional.empty();
@@ -23,7 +23,7 @@ final class ConstraintFilter implements Filter {
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
+  public String detail(Task task, NodeUsage info) {
     return Constraint.parseOrNone(task.getSpec().getPlacement()).stream()
         .filter(constraint -> !constraint.matches(info.node()))
         .map(constraint -> constraint + " does not hold")

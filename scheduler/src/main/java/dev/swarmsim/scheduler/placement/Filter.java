@@ -13,7 +13,7 @@ public interface Filter {
    * Returns the node predicate for a task; empty if this filter does not apply to it. The predicate
    * reads the node's current usage, so it stays valid while tasks are being placed.
    */
-  Optional<Predicate<NodeInfo>> forTask(Task task);
+  Optional<Predicate<NodeUsage>> forTask(Task task);
 
   /**
    * Returns Docker's message for the nodes that this filter rejected.
@@ -23,7 +23,7 @@ public interface Filter {
   String explain(int nodes);
 
   /** Explains why this filter rejects a node, such as "needs 2 CPUs, 0.5 left". */
-  String detail(Task task, NodeInfo info);
+  String detail(Task task, NodeUsage info);
 
   /** Appends a node count: "text on 1 node", "text on 3 nodes". */
   static String onNodes(String text, int nodes) {

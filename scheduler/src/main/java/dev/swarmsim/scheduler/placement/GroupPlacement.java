@@ -13,7 +13,7 @@ import java.util.function.ToIntFunction;
 /** Places one group of identical tasks. Each instance is used once. */
 final class GroupPlacement {
   private final Task sample;
-  private final Pipeline pipeline;
+  private final FilterPipeline pipeline;
   private final ToIntFunction<String> failures;
   private final Deque<Task> waiting;
   private final List<Placed> placements = new ArrayList<>();
@@ -28,7 +28,7 @@ final class GroupPlacement {
    */
   GroupPlacement(List<Task> group, ToIntFunction<String> failures, Consumer<Placed> charge) {
     this.sample = group.get(0);
-    this.pipeline = new Pipeline(sample);
+    this.pipeline = new FilterPipeline(sample);
     this.failures = failures;
     this.waiting = new ArrayDeque<>(group);
     this.charge = charge;
@@ -77,18 +77,18 @@ final class GroupPlacement {
 
   /** Fills the best node to the level of the next best, and so on, then goes round-robin. */
   private int onLeaf(int count, PreferenceTree leaf) {
-    List<Candidate> passing = passing(leaf.nodes());
-    List<Candidate> nodes = best(count, passing);
+    List<CandidateNode> passing = passing(leaf.nodes());
+    List<CandidateNode> nodes = best(count, passing);
     if (nodes.isEmpty()) {
       return 0;
     }
-    var field = new Placed.Field(passing.size(), leaf.path());
+    var field = new Placed.Candidates(passing.size(), leaf.path());
     var full = new BitSet(nodes.size());
     int placed = 0;
     int at = 0;
     while (placed < count && !waiting.isEmpty()) {
-      Candidate node = nodes.get(at % nodes.size());
-      Candidate next = nodes.get((at + 1) % nodes.size());
+      CandidateNode node = nodes.get(at % nodes.size());
+      CandidateNode next = nodes.get((at + 1) % nodes.size());
       boolean lastOfBest = at + 1 == nodes.size() && passing.size() > nodes.size();
       assign(waiting.removeFirst(), node, lastOfBest ? passing.get(at + 1) : next, field);
       placed++;
@@ -110,27 +110,28 @@ final class GroupPlacement {
     return placed;
   }
 
-  private List<Candidate> passing(List<NodeInfo> nodes) {
-    List<Candidate> passing = new ArrayList<>();
-    for (NodeInfo info : nodes) {
+  private List<CandidateNode> passing(List<NodeUsage> nodes) {
+    List<CandidateNode> passing = new ArrayList<>();
+    for (NodeUsage info : nodes) {
       if (pipeline.passes(info)) {
-        passing.add(new Candidate(info, failures.applyAsInt(info.id()), sample.getServiceId()));
+        passing.add(new CandidateNode(info, failures.applyAsInt(info.id()), sample.getServiceId()));
       }
     }
     return passing;
   }
 
   /** Returns up to {@code count} candidates, best first. */
-  private static List<Candidate> best(int count, List<Candidate> passing) {
+  private static List<CandidateNode> best(int count, List<CandidateNode> passing) {
     Collections.sort(passing);
     return passing.size() <= count ? passing : passing.subList(0, count);
   }
 
-  private void assign(Task task, Candidate node, Candidate runnerUp, Placed.Field field) {
-    var pieces = node.info().available().choose(task.getSpec().getReservations());
-    Placed placed = new Placed(task, node.info(), pieces).because(node, runnerUp, field);
+  private void assign(
+      Task task, CandidateNode node, CandidateNode runnerUp, Placed.Candidates field) {
+    var units = node.info().available().choose(task.getSpec().getReservations());
+    Placed placed = new Placed(task, node.info(), units).withRanking(node, runnerUp, field);
     charge.accept(placed);
-    node.grow();
+    node.addTask();
     placements.add(placed);
   }
 }

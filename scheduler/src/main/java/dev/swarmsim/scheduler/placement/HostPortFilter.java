@@ -14,16 +14,16 @@ final class HostPortFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
-    List<HostPort> wanted = HostPort.of(task);
-    if (wanted.isEmpty()) {
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
+    List<HostPort> requested = HostPort.of(task);
+    if (requested.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(info -> wanted.stream().noneMatch(info::usesHostPort));
+    return Optional.of(info -> requested.stream().noneMatch(info::usesHostPort));
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
+  public String detail(Task task, NodeUsage info) {
     return HostPort.of(task).stream()
         .filter(info::usesHostPort)
         .map(port -> "host port " + port + " is taken")

@@ -11,20 +11,20 @@ import java.util.function.ToLongFunction;
  * least loaded nodes are found without a full scan.
  */
 final class LoadLevels {
-  private final List<NodeInfo> nodes;
-  private final ToLongFunction<NodeInfo> load;
+  private final List<NodeUsage> nodes;
+  private final ToLongFunction<NodeUsage> load;
   private final TreeMap<Long, BitSet> levels = new TreeMap<>();
 
   /**
    * Indexes the nodes that accept tasks.
    *
-   * @param nodes ordered by id, each at its {@link NodeInfo#position()}
+   * @param nodes ordered by id, each at its {@link NodeUsage#position()}
    * @param load the load function; lower is better
    */
-  LoadLevels(List<NodeInfo> nodes, ToLongFunction<NodeInfo> load) {
+  LoadLevels(List<NodeUsage> nodes, ToLongFunction<NodeUsage> load) {
     this.nodes = nodes;
     this.load = load;
-    for (NodeInfo info : nodes) {
+    for (NodeUsage info : nodes) {
       if (info.takesTasks()) {
         level(load.applyAsLong(info)).set(info.position());
       }
@@ -32,12 +32,12 @@ final class LoadLevels {
   }
 
   /** Returns a node's current load. Save it before a change, to pass to {@link #moved}. */
-  long load(NodeInfo info) {
+  long load(NodeUsage info) {
     return load.applyAsLong(info);
   }
 
   /** Moves a node to the bucket for its new load. */
-  void moved(NodeInfo info, long before) {
+  void moved(NodeUsage info, long before) {
     long now = load.applyAsLong(info);
     BitSet left = levels.get(before);
     if (now == before || left == null || !left.get(info.position())) {
@@ -55,7 +55,7 @@ final class LoadLevels {
    *
    * @return its index in the list, or −1
    */
-  int first(Predicate<NodeInfo> condition) {
+  int first(Predicate<NodeUsage> condition) {
     for (BitSet level : levels.values()) {
       for (int at = level.nextSetBit(0); at >= 0; at = level.nextSetBit(at + 1)) {
         if (condition.test(nodes.get(at))) {

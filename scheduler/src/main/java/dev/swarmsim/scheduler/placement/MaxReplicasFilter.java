@@ -12,16 +12,16 @@ final class MaxReplicasFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
-    long most = task.getSpec().getPlacement().getMaxReplicas();
-    if (most == 0) {
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
+    long max = task.getSpec().getPlacement().getMaxReplicas();
+    if (max == 0) {
       return Optional.empty();
     }
-    return Optional.of(info -> info.activeTasksOf(task.getServiceId()) < most);
+    return Optional.of(info -> info.activeTasksOf(task.getServiceId()) < max);
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
+  public String detail(Task task, NodeUsage info) {
     return "has "
         + info.activeTasksOf(task.getServiceId())
         + " tasks of the service, "

@@ -66,13 +66,13 @@ public record NodeVerdict(
   }
 
   static NodeVerdict of(
-      NodeInfo info,
+      NodeUsage info,
       List<Refusal> refusals,
       String serviceId,
       int failures,
       List<PortHolder> holders) {
     Node node = info.node();
-    Available left = info.available();
+    AvailableResources left = info.available();
     return new NodeVerdict(
         node.getId(),
         node.getDescription().getHostname(),

@@ -11,14 +11,14 @@ import java.util.Optional;
  */
 public final class Placed {
   private final Task task;
-  private final NodeInfo info;
-  private final List<GenericResource> pieces;
-  private final int edition;
-  private Field field = Field.NONE;
+  private final NodeUsage info;
+  private final List<GenericResource> units;
+  private final int revision;
+  private Candidates field = Candidates.NONE;
   private int failures;
   private int serviceTasks;
   private int totalTasks;
-  private NodeInfo runnerUp;
+  private NodeUsage runnerUp;
   private int runnerUpFailures;
   private int runnerUpServiceTasks;
   private int runnerUpTotalTasks;
@@ -29,8 +29,8 @@ public final class Placed {
    * @param passed how many nodes passed all filters, 0 if it was not counted
    * @param branch the values of the spread preferences, outermost first
    */
-  record Field(int passed, List<String> branch) {
-    static final Field NONE = new Field(0, List.of());
+  record Candidates(int passed, List<String> branch) {
+    static final Candidates NONE = new Candidates(0, List.of());
   }
 
   /**
@@ -48,12 +48,12 @@ public final class Placed {
     }
   }
 
-  Placed(Task task, NodeInfo info, List<GenericResource> pieces) {
+  Placed(Task task, NodeUsage info, List<GenericResource> units) {
     this.task = task;
     this.info = info;
     this.runnerUp = info;
-    this.pieces = pieces;
-    this.edition = info.edition();
+    this.units = units;
+    this.revision = info.revision();
   }
 
   /**
@@ -61,7 +61,7 @@ public final class Placed {
    *
    * @param next the next best; the winner itself if there is none
    */
-  Placed because(Candidate winner, Candidate next, Field among) {
+  Placed withRanking(CandidateNode winner, CandidateNode next, Candidates among) {
     field = among;
     failures = winner.failures();
     serviceTasks = winner.serviceTasks();
@@ -90,7 +90,7 @@ public final class Placed {
 
   /** Returns the assigned generic resources, by name if the node names them. */
   public List<GenericResource> assignedGeneric() {
-    return List.copyOf(pieces);
+    return List.copyOf(units);
   }
 
   /** Returns the reasons for this placement. */
@@ -103,22 +103,22 @@ public final class Placed {
         field.branch());
   }
 
-  NodeInfo info() {
+  NodeUsage info() {
     return info;
   }
 
   /** Returns whether the node has had no outside change since the decision. */
   boolean isUpToDate() {
-    return info.edition() == edition;
+    return info.revision() == revision;
   }
 
   /** Adds the task to the node's usage. */
   void charge() {
-    info.expect(task, pieces);
+    info.expect(task, units);
   }
 
   /** Removes the task from the node's usage. */
-  void giveBack() {
-    info.abandon(task, pieces);
+  void release() {
+    info.abandon(task, units);
   }
 }

@@ -43,15 +43,15 @@ public final class PlacementExplainer {
 
   /** Returns the filter results for every node, and the node that the task would get. */
   public PlacementExplanation explain(Task task) {
-    Books books = Books.of(view);
-    books.forget(task);
+    NodeSet nodeSet = NodeSet.of(view);
+    nodeSet.forget(task);
     boolean preassigned = isPreassigned(task);
-    List<NodeInfo> nodes =
-        preassigned ? books.node(task.getNodeId()).stream().toList() : books.nodes();
+    List<NodeUsage> nodes =
+        preassigned ? nodeSet.node(task.getNodeId()).stream().toList() : nodeSet.nodes();
     List<NodeVerdict> verdicts = verdicts(task, nodes);
     List<Rank> ranking = ranking(verdicts);
     List<BranchShare> branches = preassigned ? List.of() : branches(task, nodes);
-    Scheduler scheduler = new Scheduler(books, failures, nowNanos);
+    Scheduler scheduler = new Scheduler(nodeSet, failures, nowNanos);
     if (preassigned) {
       Scheduler.Confirmation confirmation = scheduler.confirm(task);
       String refusal = confirmation.placed().isPresent() ? "" : confirmation.explanation().bare();
@@ -75,8 +75,8 @@ public final class PlacementExplainer {
         outcome.placements().stream().findFirst().map(Placed::why));
   }
 
-  private List<NodeVerdict> verdicts(Task task, List<NodeInfo> nodes) {
-    Pipeline pipeline = new Pipeline(task);
+  private List<NodeVerdict> verdicts(Task task, List<NodeUsage> nodes) {
+    FilterPipeline pipeline = new FilterPipeline(task);
     ToIntFunction<String> counts = failures.counts(task, nowNanos);
     return nodes.stream()
         .map(
@@ -92,16 +92,16 @@ public final class PlacementExplainer {
         .toList();
   }
 
-  private static NodeVerdict.Refusal refusal(Filter filter, Task task, NodeInfo info) {
+  private static NodeVerdict.Refusal refusal(Filter filter, Task task, NodeUsage info) {
     return new NodeVerdict.Refusal(filter.name(), filter.detail(task, info));
   }
 
-  private List<PortHolder> holders(Task task, NodeInfo info) {
+  private List<PortHolder> holders(Task task, NodeUsage info) {
     List<PortHolder> holders = new ArrayList<>();
     for (HostPort port : HostPort.of(task)) {
       if (info.usesHostPort(port)) {
         view.tasksOfNode(info.id()).stream()
-            .filter(other -> !other.getId().equals(task.getId()) && NodeInfo.isCharged(other))
+            .filter(other -> !other.getId().equals(task.getId()) && NodeUsage.isCharged(other))
             .filter(other -> HostPort.of(other).contains(port))
             .forEach(other -> holders.add(new PortHolder(port, other.getId())));
       }
@@ -123,18 +123,18 @@ public final class PlacementExplainer {
         .toList();
   }
 
-  private List<BranchShare> branches(Task task, List<NodeInfo> nodes) {
-    if (!PreferenceTree.isWanted(task)) {
+  private List<BranchShare> branches(Task task, List<NodeUsage> nodes) {
+    if (!PreferenceTree.appliesTo(task)) {
       return List.of();
     }
     List<BranchShare> shares = new ArrayList<>();
-    share(PreferenceTree.of(nodes, task), groupSize(task), new Pipeline(task), shares);
+    share(PreferenceTree.of(nodes, task), groupSize(task), new FilterPipeline(task), shares);
     return shares;
   }
 
   /** Returns how many tasks would be placed together with this one, itself included. */
   private int groupSize(Task task) {
-    long others =
+    long siblings =
         view.tasksOfService(task.getServiceId()).stream()
             .filter(other -> !other.getId().equals(task.getId()))
             .filter(other -> other.getSpecVersion() == task.getSpecVersion())
@@ -142,12 +142,12 @@ public final class PlacementExplainer {
             .filter(other -> other.getNodeId().isEmpty())
             .filter(other -> other.getDesiredStateValue() < TaskState.SHUTDOWN_VALUE)
             .count();
-    return Math.toIntExact(others + 1);
+    return Math.toIntExact(siblings + 1);
   }
 
   /** Computes the first round of {@link GroupPlacement}, assuming that every share fits. */
   private static void share(
-      PreferenceTree tree, int count, Pipeline pipeline, List<BranchShare> shares) {
+      PreferenceTree tree, int count, FilterPipeline pipeline, List<BranchShare> shares) {
     if (tree.branches().isEmpty()) {
       return;
     }
@@ -157,7 +157,7 @@ public final class PlacementExplainer {
     for (PreferenceTree branch : tree.branches()) {
       int missing = Math.max(0, share - branch.tasks() + (remainder > 0 ? 1 : 0));
       remainder -= missing > 0 && remainder > 0 ? 1 : 0;
-      List<NodeInfo> below = branch.nodesBelow();
+      List<NodeUsage> below = branch.nodesBelow();
       int passing = Math.toIntExact(below.stream().filter(pipeline::passes).count());
       shares.add(
           new BranchShare(

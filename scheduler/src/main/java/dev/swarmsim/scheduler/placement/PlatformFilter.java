@@ -20,16 +20,16 @@ final class PlatformFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
-    List<Platform> wanted = task.getSpec().getPlacement().getPlatformsList();
-    if (wanted.isEmpty()) {
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
+    List<Platform> requested = task.getSpec().getPlacement().getPlatformsList();
+    if (requested.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(info -> isOneOf(wanted, info.node()));
+    return Optional.of(info -> isOneOf(requested, info.node()));
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
+  public String detail(Task task, NodeUsage info) {
     if (!info.node().getDescription().hasPlatform()) {
       return "the node has not said its platform";
     }
@@ -42,18 +42,18 @@ final class PlatformFilter implements Filter {
     return Filter.onNodes("unsupported platform", nodes);
   }
 
-  private static boolean isOneOf(List<Platform> wanted, Node node) {
+  private static boolean isOneOf(List<Platform> requested, Node node) {
     if (!node.getDescription().hasPlatform()) {
       return false;
     }
     Platform own = node.getDescription().getPlatform();
-    return wanted.stream().anyMatch(platform -> matches(platform, own));
+    return requested.stream().anyMatch(platform -> matches(platform, own));
   }
 
-  private static boolean matches(Platform wanted, Platform own) {
-    return (wanted.getOs().isEmpty() || wanted.getOs().equalsIgnoreCase(own.getOs()))
-        && (wanted.getArchitecture().isEmpty()
-            || canonical(wanted.getArchitecture()).equals(canonical(own.getArchitecture())));
+  private static boolean matches(Platform requested, Platform own) {
+    return (requested.getOs().isEmpty() || requested.getOs().equalsIgnoreCase(own.getOs()))
+        && (requested.getArchitecture().isEmpty()
+            || canonical(requested.getArchitecture()).equals(canonical(own.getArchitecture())));
   }
 
   private static String canonical(String architecture) {

@@ -46,7 +46,7 @@ final class PluginFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
     List<Need> needs = needs(task);
     if (needs.isEmpty()) {
       return Optional.empty();
@@ -55,7 +55,7 @@ final class PluginFilter implements Filter {
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
+  public String detail(Task task, NodeUsage info) {
     List<Plugin> plugins = info.node().getDescription().getPluginsList();
     return needs(task).stream()
         .filter(need -> !need.isMetBy(plugins))

@@ -24,10 +24,10 @@ final class PreferenceTree {
   private final List<String> path;
 
   private final TreeMap<String, PreferenceTree> branches = new TreeMap<>();
-  private final List<NodeInfo> nodes;
+  private final List<NodeUsage> nodes;
   private int tasks;
 
-  private PreferenceTree(List<String> path, List<NodeInfo> nodes) {
+  private PreferenceTree(List<String> path, List<NodeUsage> nodes) {
     this.path = path;
     this.nodes = nodes;
   }
@@ -37,7 +37,7 @@ final class PreferenceTree {
    *
    * @param nodes ordered by id
    */
-  static PreferenceTree of(List<NodeInfo> nodes, Task task) {
+  static PreferenceTree of(List<NodeUsage> nodes, Task task) {
     List<Function<Node, String>> levels = levels(task);
     if (levels.isEmpty()) {
       PreferenceTree leaf = new PreferenceTree(List.of(), nodes);
@@ -45,12 +45,12 @@ final class PreferenceTree {
       return leaf;
     }
     PreferenceTree root = new PreferenceTree(List.of(), new ArrayList<>());
-    for (NodeInfo info : nodes) {
+    for (NodeUsage info : nodes) {
       int own = info.activeTasksOf(task.getServiceId());
       PreferenceTree tree = root;
       tree.tasks += own;
       for (Function<Node, String> level : levels) {
-        tree = tree.grown(level.apply(info.node()));
+        tree = tree.getOrCreateBranch(level.apply(info.node()));
         tree.tasks += own;
       }
       tree.nodes.add(info);
@@ -59,7 +59,7 @@ final class PreferenceTree {
   }
 
   /** Returns whether the task has a supported spread preference. */
-  static boolean isWanted(Task task) {
+  static boolean appliesTo(Task task) {
     return task.getSpec().getPlacement().getSpreadCount() > 0 && !levels(task).isEmpty();
   }
 
@@ -79,12 +79,12 @@ final class PreferenceTree {
   }
 
   /** Returns the nodes of a leaf, ordered by id. */
-  List<NodeInfo> nodes() {
+  List<NodeUsage> nodes() {
     return nodes;
   }
 
   /** Returns all nodes in this subtree, ordered by branch and then by id. */
-  List<NodeInfo> nodesBelow() {
+  List<NodeUsage> nodesBelow() {
     if (branches.isEmpty()) {
       return nodes;
     }
@@ -96,7 +96,7 @@ final class PreferenceTree {
     return tasks;
   }
 
-  private PreferenceTree grown(String value) {
+  private PreferenceTree getOrCreateBranch(String value) {
     PreferenceTree branch = branches.get(value);
     if (branch == null) {
       List<String> longer = new ArrayList<>(path);

@@ -40,6 +40,6 @@ public record Rank(int failures, int serviceTasks, int totalTasks, String nodeId
 
   /** Returns the failure count used for ranking: 0 below the threshold. */
   static int decisive(int failures) {
-    return failures < RecentFailures.MANY ? 0 : failures;
+    return failures < RecentFailures.THRESHOLD ? 0 : failures;
   }
 }

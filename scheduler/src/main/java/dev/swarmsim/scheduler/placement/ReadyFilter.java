@@ -13,12 +13,12 @@ final class ReadyFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
-    return Optional.of(NodeInfo::takesTasks);
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
+    return Optional.of(NodeUsage::takesTasks);
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
+  public String detail(Task task, NodeUsage info) {
     return "the node is "
         + info.node().getStatus().getState().name().toLowerCase(Locale.ROOT)
         + ", its availability "

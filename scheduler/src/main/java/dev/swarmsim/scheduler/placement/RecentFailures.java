@@ -20,10 +20,10 @@ import java.util.function.ToIntFunction;
  */
 public final class RecentFailures {
   /** Number of failures at which a node is avoided. */
-  public static final int MANY = 5;
+  public static final int THRESHOLD = 5;
 
   /** How long a failure counts, in virtual nanoseconds: five minutes. */
-  public static final long MEMORY_NANOS = TimeUnit.MINUTES.toNanos(5);
+  public static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Map<Key, Map<String, Deque<Long>>> failures = new LinkedHashMap<>();
 
@@ -41,7 +41,7 @@ public final class RecentFailures {
     }
     view.tasksOfService(serviceId).stream()
         .filter(RecentFailures::isFailure)
-        .filter(task -> nowNanos - task.getStatus().getTimestamp() <= MEMORY_NANOS)
+        .filter(task -> nowNanos - task.getStatus().getTimestamp() <= WINDOW_NANOS)
         .sorted(Comparator.comparingLong(task -> task.getStatus().getTimestamp()))
         .forEach(task -> known.record(task, task.getStatus().getTimestamp()));
     return known;
@@ -65,7 +65,7 @@ public final class RecentFailures {
 
   /** Records that the task failed or was rejected on its node. */
   public void record(Task task, long nowNanos) {
-    if (nowNanos - lastSweepNanos > MEMORY_NANOS) {
+    if (nowNanos - lastSweepNanos > WINDOW_NANOS) {
       sweep(nowNanos);
     }
     failures
@@ -110,7 +110,7 @@ public final class RecentFailures {
   }
 
   private static void forget(Deque<Long> times, long nowNanos) {
-    while (!times.isEmpty() && nowNanos - times.peekFirst() > MEMORY_NANOS) {
+    while (!times.isEmpty() && nowNanos - times.peekFirst() > WINDOW_NANOS) {
       times.removeFirst();
     }
   }

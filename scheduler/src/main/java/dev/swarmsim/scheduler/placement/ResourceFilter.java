@@ -22,35 +22,35 @@ final class ResourceFilter implements Filter {
   }
 
   @Override
-  public Optional<Predicate<NodeInfo>> forTask(Task task) {
-    Resources wanted = task.getSpec().getReservations();
-    if (wanted.getNanoCpus() == 0
-        && wanted.getMemoryBytes() == 0
-        && wanted.getGenericCount() == 0) {
+  public Optional<Predicate<NodeUsage>> forTask(Task task) {
+    Resources requested = task.getSpec().getReservations();
+    if (requested.getNanoCpus() == 0
+        && requested.getMemoryBytes() == 0
+        && requested.getGenericCount() == 0) {
       return Optional.empty();
     }
-    return Optional.of(info -> info.available().covers(wanted));
+    return Optional.of(info -> info.available().covers(requested));
   }
 
   @Override
-  public String detail(Task task, NodeInfo info) {
-    Resources wanted = task.getSpec().getReservations();
-    Available left = info.available();
+  public String detail(Task task, NodeUsage info) {
+    Resources requested = task.getSpec().getReservations();
+    AvailableResources left = info.available();
     List<String> missing = new ArrayList<>();
-    if (wanted.getNanoCpus() != 0 && wanted.getNanoCpus() > left.nanoCpus()) {
-      missing.add("needs " + cpus(wanted.getNanoCpus()) + " CPUs, " + cpus(left.nanoCpus()));
+    if (requested.getNanoCpus() != 0 && requested.getNanoCpus() > left.nanoCpus()) {
+      missing.add("needs " + cpus(requested.getNanoCpus()) + " CPUs, " + cpus(left.nanoCpus()));
     }
-    if (wanted.getMemoryBytes() != 0 && wanted.getMemoryBytes() > left.memoryBytes()) {
+    if (requested.getMemoryBytes() != 0 && requested.getMemoryBytes() > left.memoryBytes()) {
       missing.add(
           "needs "
-              + memory(wanted.getMemoryBytes(), RoundingMode.CEILING)
+              + memory(requested.getMemoryBytes(), RoundingMode.CEILING)
               + " of memory, "
               + memory(left.memoryBytes(), RoundingMode.FLOOR));
     }
-    for (GenericResource want : wanted.getGenericList()) {
-      long generic = left.generic(want.getKind());
-      if (want.getCount() > generic) {
-        missing.add("needs " + want.getCount() + " " + want.getKind() + ", " + generic);
+    for (GenericResource request : requested.getGenericList()) {
+      long generic = left.generic(request.getKind());
+      if (request.getCount() > generic) {
+        missing.add("needs " + request.getCount() + " " + request.getKind() + ", " + generic);
       }
     }
     return missing.stream().map(text -> text + " left").collect(Collectors.joining("; "));

@@ -19,10 +19,10 @@ public final class Scheduler {
   static final Comparator<Task> BY_SLOT =
       Comparator.comparingLong(Task::getSlot).thenComparing(Task::getId);
 
-  private final Books books;
+  private final NodeSet nodeSet;
   private final RecentFailures failures;
   private final long nowNanos;
-  private final LonePlacement lone;
+  private final SingleTaskPlacement single;
 
   /**
    * Creates a scheduler for one pass.
@@ -31,15 +31,15 @@ public final class Scheduler {
    * @param failures which nodes to avoid
    * @param nowNanos the virtual time of the pass
    */
-  public Scheduler(List<NodeInfo> nodes, RecentFailures failures, long nowNanos) {
-    this(Books.of(nodes), failures, nowNanos);
+  public Scheduler(List<NodeUsage> nodes, RecentFailures failures, long nowNanos) {
+    this(NodeSet.of(nodes), failures, nowNanos);
   }
 
-  Scheduler(Books books, RecentFailures failures, long nowNanos) {
-    this.books = books;
+  Scheduler(NodeSet nodeSet, RecentFailures failures, long nowNanos) {
+    this.nodeSet = nodeSet;
     this.failures = failures;
     this.nowNanos = nowNanos;
-    this.lone = new LonePlacement(books);
+    this.single = new SingleTaskPlacement(nodeSet);
   }
 
   /**
@@ -49,7 +49,8 @@ public final class Scheduler {
    * @param unplaced the tasks without a suitable node
    * @param explanation why no node was suitable; meaningless if all tasks were placed
    */
-  public record Outcome(List<Placed> placements, List<Task> unplaced, Explanation explanation) {
+  public record Outcome(
+      List<Placed> placements, List<Task> unplaced, FilterRejections explanation) {
     public Outcome {
       placements = List.copyOf(placements);
       unplaced = List.copyOf(unplaced);
@@ -62,7 +63,7 @@ public final class Scheduler {
    * @param placed the task on its node; empty if it cannot run there
    * @param explanation why it cannot run there; has no entries if the node is unknown
    */
-  public record Confirmation(Optional<Placed> placed, Explanation explanation) {}
+  public record Confirmation(Optional<Placed> placed, FilterRejections explanation) {}
 
   /**
    * Places tasks that share service and spec version.
@@ -71,10 +72,10 @@ public final class Scheduler {
    */
   public Outcome place(List<Task> group) {
     Task sample = group.get(0);
-    if (group.size() == 1 && !PreferenceTree.isWanted(sample)) {
+    if (group.size() == 1 && !PreferenceTree.appliesTo(sample)) {
       Optional<Placed> placed = placeAlone(sample);
       if (placed.isPresent()) {
-        return new Outcome(List.of(placed.get()), List.of(), Explanation.NONE);
+        return new Outcome(List.of(placed.get()), List.of(), FilterRejections.NONE);
       }
     }
     return placeTogether(group.stream().sorted(BY_SLOT).toList());
@@ -87,14 +88,14 @@ public final class Scheduler {
 
   private Outcome placeTogether(List<Task> ordered) {
     Task sample = ordered.get(0);
-    PreferenceTree tree = PreferenceTree.of(books.nodes(), sample);
-    return new GroupPlacement(ordered, failures.counts(sample, nowNanos), lone::charge).run(tree);
+    PreferenceTree tree = PreferenceTree.of(nodeSet.nodes(), sample);
+    return new GroupPlacement(ordered, failures.counts(sample, nowNanos), single::charge).run(tree);
   }
 
   /** Checks that a preassigned task can run on its node, and reserves its resources if so. */
   public Confirmation confirm(Task preassigned) {
-    Pipeline pipeline = new Pipeline(preassigned);
-    Optional<NodeInfo> info = books.node(preassigned.getNodeId()).filter(pipeline::passes);
+    FilterPipeline pipeline = new FilterPipeline(preassigned);
+    Optional<NodeUsage> info = nodeSet.node(preassigned.getNodeId()).filter(pipeline::passes);
     return new Confirmation(
         info.map(node -> charged(preassigned, node, failures.counts(preassigned, nowNanos))),
         pipeline.explain());
@@ -104,15 +105,18 @@ public final class Scheduler {
     ToIntFunction<String> counts = failures.counts(task, nowNanos);
     Optional<ToIntFunction<String>> known =
         failures.knowsAny(task) ? Optional.of(counts) : Optional.empty();
-    return lone.best(task, new Pipeline(task), known).map(node -> charged(task, node, counts));
+    return single
+        .best(task, new FilterPipeline(task), known)
+        .map(node -> charged(task, node, counts));
   }
 
-  private Placed charged(Task task, NodeInfo node, ToIntFunction<String> counts) {
-    Candidate winner = new Candidate(node, counts.applyAsInt(node.id()), task.getServiceId());
+  private Placed charged(Task task, NodeUsage node, ToIntFunction<String> counts) {
+    CandidateNode winner =
+        new CandidateNode(node, counts.applyAsInt(node.id()), task.getServiceId());
     Placed placed =
         new Placed(task, node, node.available().choose(task.getSpec().getReservations()))
-            .because(winner, winner, Placed.Field.NONE);
-    lone.charge(placed);
+            .withRanking(winner, winner, Placed.Candidates.NONE);
+    single.charge(placed);
     return placed;
   }
 }

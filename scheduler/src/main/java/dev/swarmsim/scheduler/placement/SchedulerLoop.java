@@ -1,7 +1,7 @@
 package dev.swarmsim.scheduler.placement;
 
 import dev.swarmsim.scheduler.leader.ControlLoop;
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -31,7 +31,14 @@ public final class SchedulerLoop implements ControlLoop {
   public static final long DEBOUNCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** How long commits can delay a pass, in virtual nanoseconds. */
-  public static final long MOST_LATENCY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  public static final long MAX_LATENCY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * Alias of {@link #MAX_LATENCY_NANOS}.
+   *
+   * @deprecated use {@link #MAX_LATENCY_NANOS}
+   */
+  @Deprecated public static final long MOST_LATENCY_NANOS = MAX_LATENCY_NANOS;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -45,9 +52,9 @@ public final class SchedulerLoop implements ControlLoop {
   /** Preassigned tasks, whose failures do not count against their node. */
   private final Set<String> preassigned = new LinkedHashSet<>();
 
-  private Books books = Books.of(List.of());
-  private StepWriter writer;
-  private Deque<Step> steps = new ArrayDeque<>();
+  private NodeSet nodeSet = NodeSet.of(List.of());
+  private DecisionWriter writer;
+  private Deque<SchedulingDecision> decisions = new ArrayDeque<>();
   private boolean passing;
   private long lastNanos;
   private long firstCommitNanos = NEVER;
@@ -67,14 +74,14 @@ public final class SchedulerLoop implements ControlLoop {
   public SchedulerLoop(Transactor transactor, Consumer<Placed> listener) {
     this.transactor = transactor;
     this.listener = listener;
-    this.writer = new StepWriter(books, listener);
+    this.writer = new DecisionWriter(nodeSet, listener);
   }
 
   @Override
   public void start(long nowNanos) {
     lastNanos = nowNanos;
-    books = Books.of(transactor.view());
-    writer = new StepWriter(books, listener);
+    nodeSet = NodeSet.of(transactor.view());
+    writer = new DecisionWriter(nodeSet, listener);
     transactor.view().all(ObjectKind.TASK).forEach(this::noteWaiting);
     runPass();
   }
@@ -87,7 +94,7 @@ public final class SchedulerLoop implements ControlLoop {
       if (event.kind() == ObjectKind.TASK) {
         ofInterest |= event.about(ObjectKind.TASK).filter(this::noteTask).isPresent();
       } else if (event.kind() == ObjectKind.NODE) {
-        event.about(ObjectKind.NODE).ifPresent(books::nodeChanged);
+        event.about(ObjectKind.NODE).ifPresent(nodeSet::nodeChanged);
         ofInterest |= event.after().isPresent();
       }
     }
@@ -97,7 +104,7 @@ public final class SchedulerLoop implements ControlLoop {
       armed = true;
     }
     if (armed) {
-      deadlineNanos = Math.min(nowNanos + DEBOUNCE_NANOS, firstCommitNanos + MOST_LATENCY_NANOS);
+      deadlineNanos = Math.min(nowNanos + DEBOUNCE_NANOS, firstCommitNanos + MAX_LATENCY_NANOS);
     }
   }
 
@@ -116,7 +123,7 @@ public final class SchedulerLoop implements ControlLoop {
 
   /** Updates usage, queue and failures; returns whether the event calls for another pass. */
   private boolean noteTask(StoreEvent<Task> change) {
-    books.taskChanged(change);
+    nodeSet.taskChanged(change);
     if (change.after().isEmpty()) {
       waiting.remove(change.object().getId());
       preassigned.remove(change.object().getId());
@@ -164,9 +171,9 @@ public final class SchedulerLoop implements ControlLoop {
     passing = true;
     submit(
         transaction -> {
-          Scheduler scheduler = new Scheduler(books, failures, transaction.nowNanos());
-          steps = new SchedulingPass(transaction, scheduler).decide(waiting.values());
-          writer.write(transaction, steps);
+          Scheduler scheduler = new Scheduler(nodeSet, failures, transaction.nowNanos());
+          decisions = new SchedulingPass(transaction, scheduler).decide(waiting.values());
+          writer.write(transaction, decisions);
         });
   }
 
@@ -176,15 +183,15 @@ public final class SchedulerLoop implements ControlLoop {
 
   private void ended(Transactor.Outcome outcome) {
     switch (outcome) {
-      case Transactor.Outcome.Committed() when !steps.isEmpty() ->
-          submit(transaction -> writer.write(transaction, steps));
+      case Transactor.Outcome.Committed() when !decisions.isEmpty() ->
+          submit(transaction -> writer.write(transaction, decisions));
       case Transactor.Outcome.Committed() -> passing = false;
       // The next leader picks up this work from the store.
       case Transactor.Outcome.LostLeadership() -> passing = false;
-      case Transactor.Outcome.Failed(EntryRefusedException refused) -> {
-        writer.undo(steps);
+      case Transactor.Outcome.Failed(EntryRejectedException rejected) -> {
+        writer.undo(decisions);
         passing = false;
-        deadlineNanos = lastNanos + MOST_LATENCY_NANOS;
+        deadlineNanos = lastNanos + MAX_LATENCY_NANOS;
       }
       case Transactor.Outcome.Failed(var cause) -> throw cause;
     }

@@ -24,7 +24,7 @@ final class SchedulingPass {
 
   private final StoreView view;
   private final Scheduler scheduler;
-  private final Deque<Step> steps = new ArrayDeque<>();
+  private final Deque<SchedulingDecision> decisions = new ArrayDeque<>();
 
   SchedulingPass(StoreView view, Scheduler scheduler) {
     this.view = view;
@@ -32,11 +32,11 @@ final class SchedulingPass {
   }
 
   /** Returns the decisions in the order in which they must be written. */
-  Deque<Step> decide(Collection<Task> waiting) {
+  Deque<SchedulingDecision> decide(Collection<Task> waiting) {
     List<Task> single = new ArrayList<>();
     TreeMap<String, TreeMap<Long, List<Task>>> unassigned = new TreeMap<>();
     for (Task task : waiting) {
-      if (isUnwanted(task) || !task.getNodeId().isEmpty()) {
+      if (isShutdownDesired(task) || !task.getNodeId().isEmpty()) {
         single.add(task);
       } else {
         unassigned
@@ -46,46 +46,47 @@ final class SchedulingPass {
       }
     }
     single.sort(BY_ID);
-    single.forEach(this::confirmOrGiveUp);
+    single.forEach(this::confirmOrShutDown);
     unassigned.values().forEach(byVersion -> byVersion.values().forEach(this::place));
-    return steps;
+    return decisions;
   }
 
   private void place(List<Task> group) {
     Scheduler.Outcome outcome = scheduler.place(group);
     for (Placed placed : outcome.placements()) {
-      steps.add(new Step.Assign(placed, "scheduler assigned task to node"));
+      decisions.add(new SchedulingDecision.Assign(placed, "scheduler assigned task to node"));
     }
     if (!outcome.unplaced().isEmpty()) {
       String reason = outcome.explanation().noSuitableNode();
-      outcome.unplaced().forEach(task -> refuse(task, reason));
+      outcome.unplaced().forEach(task -> keepPending(task, reason));
     }
   }
 
-  private void confirmOrGiveUp(Task task) {
-    if (isUnwanted(task)) {
+  private void confirmOrShutDown(Task task) {
+    if (isShutdownDesired(task)) {
       if (isOutdated(task)) {
-        steps.add(new Step.GiveUp(task));
+        decisions.add(new SchedulingDecision.ShutDown(task));
       }
       return;
     }
     Scheduler.Confirmation confirmation = scheduler.confirm(task);
     Optional<Placed> placed = confirmation.placed();
     if (placed.isPresent()) {
-      steps.add(
-          new Step.Assign(placed.get(), "scheduler confirmed task can run on preassigned node"));
+      decisions.add(
+          new SchedulingDecision.Assign(
+              placed.get(), "scheduler confirmed task can run on preassigned node"));
     } else if (view.get(ObjectKind.NODE, task.getNodeId()).isPresent()) {
-      refuse(task, confirmation.explanation().bare());
+      keepPending(task, confirmation.explanation().bare());
     }
   }
 
-  private void refuse(Task task, String reason) {
+  private void keepPending(Task task, String reason) {
     if (!task.getStatus().getErr().equals(reason)) {
-      steps.add(new Step.Refuse(task, reason));
+      decisions.add(new SchedulingDecision.KeepPending(task, reason));
     }
   }
 
-  private static boolean isUnwanted(Task task) {
+  private static boolean isShutdownDesired(Task task) {
     return task.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE;
   }
 

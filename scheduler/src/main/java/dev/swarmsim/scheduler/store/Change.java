@@ -53,13 +53,13 @@ record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object) {
       case Network network -> builder.setNetwork(network);
       case Secret secret -> builder.setSecret(secret);
       case Config config -> builder.setConfig(config);
-      default -> throw new IllegalStateException("no place in an entry for a " + kind);
+      default -> throw new IllegalStateException("StoreAction has no field for kind " + kind);
     }
     return builder.build();
   }
 
   /** Applies the change and returns its event; empty if there was nothing to delete. */
-  Optional<StoreEvent<T>> applyTo(Tables tables) {
+  Optional<StoreEvent<T>> applyTo(StoreTables tables) {
     String id = kind.id(object);
     if (action == StoreAction.Kind.DELETE) {
       return tables

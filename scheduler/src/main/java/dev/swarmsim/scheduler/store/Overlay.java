@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * and deleted in the same transaction yields none.
  */
 final class Overlay implements Transaction {
-  private final Tables base;
+  private final StoreTables base;
   private final long nowNanos;
   private final long commitIndex;
 
@@ -57,7 +57,7 @@ final class Overlay implements Transaction {
     }
   }
 
-  Overlay(Tables base, long nowNanos, long commitIndex) {
+  Overlay(StoreTables base, long nowNanos, long commitIndex) {
     this.base = base;
     this.nowNanos = nowNanos;
     this.commitIndex = commitIndex;
@@ -87,9 +87,10 @@ final class Overlay implements Transaction {
 
   @Override
   public <T> Optional<T> named(ObjectKind<T> kind, String name) {
-    String key = Tables.nameKey(name);
+    String key = StoreTables.nameKey(name);
     for (Write<T> write : writes(kind).values()) {
-      if (write.after.isPresent() && Tables.nameKey(kind.name(write.after.get())).equals(key)) {
+      if (write.after.isPresent()
+          && StoreTables.nameKey(kind.name(write.after.get())).equals(key)) {
         return write.after;
       }
     }
@@ -117,7 +118,7 @@ final class Overlay implements Transaction {
     String id = kind.id(object);
     if (id.isEmpty()) {
       throw new IllegalArgumentException(
-          "a " + kind.noun() + " was to be created without an id; draw one from Ids first");
+          "cannot create a " + kind.noun() + " without an id; generate one with Ids.next");
     }
     if (get(kind, id).isPresent()) {
       throw new StoreException(Reason.EXISTS, "object already exists: " + kind.noun() + " " + id);

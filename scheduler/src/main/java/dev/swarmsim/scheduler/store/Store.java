@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * has committed them. Managers that applied the same entries hold equal stores.
  */
 public final class Store implements StoreView {
-  private final Tables tables = new Tables();
+  private final StoreTables tables = new StoreTables();
 
   /** Creates an empty store. */
   public Store() {}

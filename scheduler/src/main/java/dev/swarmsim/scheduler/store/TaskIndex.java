@@ -10,22 +10,22 @@ import java.util.function.Function;
 final class TaskIndex {
   private final Function<Task, String> key;
   // Used only for lookups; iteration order affects no result.
-  private final Map<String, Listing<Task>> byKey = new LinkedHashMap<>();
+  private final Map<String, SortedRows<Task>> byKey = new LinkedHashMap<>();
 
   TaskIndex(Function<Task, String> key) {
     this.key = key;
   }
 
   List<Task> of(String value) {
-    Listing<Task> listing = byKey.get(value);
-    return listing == null ? List.of() : listing.all();
+    SortedRows<Task> rows = byKey.get(value);
+    return rows == null ? List.of() : rows.all();
   }
 
-  void created(Entry<Task> entry, Task task) {
+  void created(StoreRow<Task> entry, Task task) {
     enter(entry, key.apply(task));
   }
 
-  void changed(Entry<Task> entry, Task before, Task after) {
+  void changed(StoreRow<Task> entry, Task before, Task after) {
     String left = key.apply(before);
     String entered = key.apply(after);
     if (!left.equals(entered)) {
@@ -38,29 +38,29 @@ final class TaskIndex {
 
   void deleted(Task before) {
     String left = key.apply(before);
-    Listing<Task> listing = byKey.get(left);
-    if (listing != null) {
-      listing.deleted();
-      dropIfEmpty(left, listing);
+    SortedRows<Task> rows = byKey.get(left);
+    if (rows != null) {
+      rows.deleted();
+      dropIfEmpty(left, rows);
     }
   }
 
-  private void enter(Entry<Task> entry, String value) {
+  private void enter(StoreRow<Task> entry, String value) {
     if (!value.isEmpty()) {
-      byKey.computeIfAbsent(value, absent -> new Listing<>()).add(entry);
+      byKey.computeIfAbsent(value, absent -> new SortedRows<>()).add(entry);
     }
   }
 
-  private void leave(Entry<Task> entry, String value) {
-    Listing<Task> listing = byKey.get(value);
-    if (listing != null) {
-      listing.withdraw(entry);
-      dropIfEmpty(value, listing);
+  private void leave(StoreRow<Task> entry, String value) {
+    SortedRows<Task> rows = byKey.get(value);
+    if (rows != null) {
+      rows.remove(entry);
+      dropIfEmpty(value, rows);
     }
   }
 
-  private void dropIfEmpty(String value, Listing<Task> listing) {
-    if (listing.isEmpty()) {
+  private void dropIfEmpty(String value, SortedRows<Task> rows) {
+    if (rows.isEmpty()) {
       byKey.remove(value);
     }
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.dispatcher;
 
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.Member;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Cluster;
@@ -240,7 +240,7 @@ public final class DispatcherBench implements Transactor {
           index++;
           var entry = store.transact(now, index, body);
           if (entry.getSerializedSize() > StoreLimits.MAX_ENTRY_BYTES) {
-            var refused = new EntryRefusedException(StoreLimits.TOO_LARGE_TEXT);
+            var refused = new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT);
             done.accept(new Outcome.Failed(refused));
             return;
           }

@@ -180,7 +180,7 @@ class JobsTest {
 
     assertEquals(List.of(0L), cluster.runningSlots(job));
     assertEquals(TaskState.COMPLETE, cluster.running(job).get(0).getDesiredState());
-    assertEquals(1, cluster.tasks(job).stream().filter(task -> !Tasks.isWanted(task)).count());
+    assertEquals(1, cluster.tasks(job).stream().filter(task -> !Tasks.isDesired(task)).count());
   }
 
   @Test

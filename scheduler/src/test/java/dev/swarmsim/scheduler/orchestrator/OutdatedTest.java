@@ -26,7 +26,7 @@ class OutdatedTest {
           .setSpec(TestCluster.replicated("web", 2))
           .build();
   private static final Task TASK =
-      new TaskMaker(new SplittableRandom(1))
+      new TaskFactory(new SplittableRandom(1))
           .make(SERVICE, Optional.empty(), 1, "a", TaskState.RUNNING, 0);
   private static final Optional<Node> NODE = Optional.of(TestCluster.node("a").build());
 

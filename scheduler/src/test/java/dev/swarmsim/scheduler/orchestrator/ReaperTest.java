@@ -27,7 +27,7 @@ class ReaperTest {
           TaskState.REJECTED,
           TaskState.ORPHANED);
 
-  private final TaskMaker maker = new TaskMaker(new SplittableRandom(5));
+  private final TaskFactory maker = new TaskFactory(new SplittableRandom(5));
   private final TestCluster cluster = new TestCluster().withoutAgents();
 
   private Task add(Service service, long slot, TaskState observed, TaskState desired) {

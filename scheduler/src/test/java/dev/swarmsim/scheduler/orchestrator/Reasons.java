@@ -82,7 +82,8 @@ final class Reasons {
   }
 
   private static boolean isSuitable(Service service, Node node) {
-    return node.getStatus().getState() == NodeStatus.State.READY && Tasks.suits(service, node);
+    return node.getStatus().getState() == NodeStatus.State.READY
+        && Tasks.meetsConstraints(service, node);
   }
 
   private static boolean upToDate(TestCluster cluster, Service service, List<Task> running) {

@@ -373,7 +373,7 @@ class ReplicatedOrchestratorTest {
     for (Task task : young.tasks(web)) {
       boolean replaced = task.getNodeId().equals("b") || task.getNodeId().equals("c");
       if (task.getMeta().getCreatedAt() == 0) {
-        assertEquals(replaced, !Tasks.isWanted(task), task.getNodeId());
+        assertEquals(replaced, !Tasks.isDesired(task), task.getNodeId());
       }
     }
     assertEquals(8, young.tasks(web).size());
@@ -501,7 +501,7 @@ class ReplicatedOrchestratorTest {
   static void addTask(
       TestCluster cluster, Service service, long slot, String nodeId, TaskState state, long seed) {
     Task.Builder task =
-        new TaskMaker(new SplittableRandom(seed * 31 + nodeId.hashCode()))
+        new TaskFactory(new SplittableRandom(seed * 31 + nodeId.hashCode()))
                 .make(
                     service,
                     cluster.view().cluster(),

@@ -85,7 +85,7 @@ final class Soundness {
     TreeSet<Object> taken = new TreeSet<>();
     for (Task task : cluster.view().tasksOfService(service.getId())) {
       boolean done = task.hasJobIteration() && Tasks.hasEnded(task);
-      if (Tasks.isWanted(task) && !done) {
+      if (Tasks.isDesired(task) && !done) {
         Object place = Tasks.isPerNode(service) ? task.getNodeId() : (Object) task.getSlot();
         assertTrue(taken.add(place), () -> "two tasks wanted in " + place + " of " + service);
       }

@@ -2,7 +2,7 @@ package dev.swarmsim.scheduler.orchestrator;
 
 import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.leader.ControlLoop;
-import dev.swarmsim.scheduler.leader.EntryRefusedException;
+import dev.swarmsim.scheduler.leader.EntryRejectedException;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Cluster;
@@ -165,7 +165,7 @@ final class TestCluster implements Transactor {
     StoreActions entry = store.transact(nowNanos, index, pending.body);
     if (entry.getSerializedSize() > StoreLimits.MAX_ENTRY_BYTES) {
       pending.done.accept(
-          new Outcome.Failed(new EntryRefusedException(StoreLimits.TOO_LARGE_TEXT)));
+          new Outcome.Failed(new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT)));
       return;
     }
     List<StoreEvent<?>> events = store.apply(entry);
@@ -401,13 +401,13 @@ final class TestCluster implements Transactor {
   List<Task> running(String serviceId) {
     return tasks(serviceId).stream()
         .filter(task -> task.getStatus().getState() == TaskState.RUNNING)
-        .filter(Tasks::isWanted)
+        .filter(Tasks::isDesired)
         .toList();
   }
 
   /** Those whose desired state is at most running. */
   List<Task> wanted(String serviceId) {
-    return tasks(serviceId).stream().filter(Tasks::isWanted).toList();
+    return tasks(serviceId).stream().filter(Tasks::isDesired).toList();
   }
 
   List<Long> runningSlots(String serviceId) {

@@ -59,7 +59,7 @@ final class GenericResourcesTest {
     swarm.addTask("web", 1, task -> reserve(task, "gpu", 1));
     swarm.settle();
 
-    Available left = Books.of(swarm.view()).node("a").orElseThrow().available();
+    AvailableResources left = NodeSet.of(swarm.view()).node("a").orElseThrow().available();
 
     assertEquals(1, left.generic("gpu"));
     assertEquals(List.of(named("gpu", "blue")), left.choose(wish("gpu", 1)));
@@ -67,8 +67,8 @@ final class GenericResourcesTest {
 
   @Test
   void whatIsGivenBackInAnyOrderLeavesEverythingAsItWas() {
-    Available left =
-        new Available(
+    AvailableResources left =
+        new AvailableResources(
             Resources.newBuilder()
                 .setNanoCpus(4)
                 .setMemoryBytes(8)
@@ -79,13 +79,13 @@ final class GenericResourcesTest {
     Resources first = wish("gpu", 1).toBuilder().setNanoCpus(3).setMemoryBytes(1).build();
     Resources second = wish("ssd", 2);
     List<GenericResource> ofFirst = left.choose(first);
-    left.take(first, ofFirst);
+    left.reserve(first, ofFirst);
     List<GenericResource> ofSecond = left.choose(second);
-    left.take(second, ofSecond);
+    left.reserve(second, ofSecond);
     assertEquals(Map.of("gpu", 1L, "ssd", 0L), left.generic());
 
-    left.giveBack(first, ofFirst);
-    left.giveBack(second, ofSecond);
+    left.release(first, ofFirst);
+    left.release(second, ofSecond);
 
     assertEquals(Map.of("gpu", 2L, "ssd", 2L), left.generic());
     assertEquals(4, left.nanoCpus());
@@ -100,7 +100,7 @@ final class GenericResourcesTest {
     swarm.settle();
     swarm.changeTask("web.1", task -> task.setDesiredState(TaskState.SHUTDOWN));
 
-    NodeInfo info = Books.of(swarm.view()).node("a").orElseThrow();
+    NodeUsage info = NodeSet.of(swarm.view()).node("a").orElseThrow();
     assertEquals(0, info.activeTasks());
     assertEquals(0, info.available().generic("gpu"));
     assertEquals(TestSwarm.CPU, info.available().nanoCpus());

@@ -115,11 +115,11 @@ final class PlacementProperties {
           .setPublishedPort(80);
     }
 
-    List<NodeInfo> books() {
-      Map<String, NodeInfo> books = new LinkedHashMap<>();
-      nodes.forEach(node -> books.put(node.getId(), new NodeInfo(node)));
+    List<NodeUsage> books() {
+      Map<String, NodeUsage> books = new LinkedHashMap<>();
+      nodes.forEach(node -> books.put(node.getId(), new NodeUsage(node)));
       tasks.stream()
-          .filter(NodeInfo::isCharged)
+          .filter(NodeUsage::isCharged)
           .forEach(task -> books.get(task.getNodeId()).add(task));
       return List.copyOf(books.values());
     }
@@ -152,7 +152,7 @@ final class PlacementProperties {
   @Property(tries = 500, seed = "20260101")
   void noNodeIsGivenMoreThanItHasLeft(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    List<NodeInfo> books = swarm.books();
+    List<NodeUsage> books = swarm.books();
     Map<String, Long> before = new LinkedHashMap<>();
     books.forEach(info -> before.put(info.id(), info.available().nanoCpus()));
     Task sample = swarm.group.get(0);
@@ -160,7 +160,7 @@ final class PlacementProperties {
 
     Map<String, String> placed = placed(scheduler(books), swarm.group);
 
-    for (NodeInfo info : books) {
+    for (NodeUsage info : books) {
       long given = placed.values().stream().filter(info.id()::equals).count();
       if (given == 0) {
         continue;
@@ -178,7 +178,7 @@ final class PlacementProperties {
   @Property(tries = 200, seed = "20260101")
   void equalSwarmsGiveEqualPlacementsWhateverTheOrderTheyAreGivenIn(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    List<NodeInfo> turned = new ArrayList<>(swarm.books());
+    List<NodeUsage> turned = new ArrayList<>(swarm.books());
     Collections.reverse(turned);
     List<Task> turnedGroup = new ArrayList<>(swarm.group);
     Collections.reverse(turnedGroup);
@@ -190,7 +190,7 @@ final class PlacementProperties {
   @Property(tries = 200, seed = "20260101")
   void everyInnerNodeOfThePreferenceTreeCountsTheSumOfItsBranches(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    List<NodeInfo> books = swarm.books();
+    List<NodeUsage> books = swarm.books();
     Task.Builder task = swarm.group.get(0).toBuilder();
     task.getSpecBuilder()
         .getPlacementBuilder()
@@ -231,7 +231,7 @@ final class PlacementProperties {
     tree.branches().forEach(PlacementProperties::checkSums);
   }
 
-  private static Scheduler scheduler(List<NodeInfo> books) {
+  private static Scheduler scheduler(List<NodeUsage> books) {
     return new Scheduler(books, new RecentFailures(), NOW);
   }
 

@@ -22,7 +22,7 @@ class SchedulerTest {
   private static final long CPU = 1_000_000_000L;
   private static final long NOW = 1_000_000_000_000L;
 
-  private final List<NodeInfo> nodes = new ArrayList<>();
+  private final List<NodeUsage> nodes = new ArrayList<>();
   private final RecentFailures failures = new RecentFailures();
 
   @Test
@@ -49,12 +49,12 @@ class SchedulerTest {
     Task.Builder big = task("web", 1);
     big.getSpecBuilder().getReservationsBuilder().setNanoCpus(9 * CPU);
 
-    Explanation explanation = place(List.of(big.build())).explanation();
+    FilterRejections explanation = place(List.of(big.build())).explanation();
 
     assertEquals(
         "no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)",
         explanation.noSuitableNode());
-    assertEquals(List.of("b", "c"), explanation.refusals().get(0).nodeIds());
+    assertEquals(List.of("b", "c"), explanation.rejections().get(0).nodeIds());
   }
 
   @Test
@@ -196,7 +196,7 @@ class SchedulerTest {
     Task gone = task("gone", 1).setNodeId("a").build();
     failures.record(gone, NOW);
 
-    failures.record(running("web", "a"), NOW + RecentFailures.MEMORY_NANOS + 1);
+    failures.record(running("web", "a"), NOW + RecentFailures.WINDOW_NANOS + 1);
 
     assertFalse(failures.knowsAny(gone));
   }
@@ -215,7 +215,7 @@ class SchedulerTest {
     failures.record(failed, NOW);
 
     assertEquals("{b=1}", perNode(place(tasks("web", 1))));
-    assertEquals(0, failures.count("a", failed, NOW + RecentFailures.MEMORY_NANOS + 1));
+    assertEquals(0, failures.count("a", failed, NOW + RecentFailures.WINDOW_NANOS + 1));
   }
 
   @Test
@@ -235,7 +235,7 @@ class SchedulerTest {
   @Test
   void booksGoExactlyBackAndForth() {
     node("a", node -> {});
-    NodeInfo info = nodes.get(0);
+    NodeUsage info = nodes.get(0);
     Task.Builder task = task("web", 1).setNodeId("a");
     task.getSpecBuilder()
         .getReservationsBuilder()
@@ -293,7 +293,7 @@ class SchedulerTest {
     node.getStatusBuilder().setState(NodeStatus.State.READY);
     node.getDescriptionBuilder().getResourcesBuilder().setNanoCpus(4 * CPU);
     change.accept(node);
-    nodes.add(new NodeInfo(node.build()));
+    nodes.add(new NodeUsage(node.build()));
   }
 
   private void zoned(String id, String zone) {
@@ -324,7 +324,7 @@ class SchedulerTest {
   }
 
   private Task running(String service, String nodeId) {
-    int serial = nodes.stream().mapToInt(NodeInfo::activeTasks).sum();
+    int serial = nodes.stream().mapToInt(NodeUsage::activeTasks).sum();
     return task(service, 100 + serial).setNodeId(nodeId).build();
   }
 

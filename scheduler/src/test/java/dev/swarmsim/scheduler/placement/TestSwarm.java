@@ -181,7 +181,7 @@ final class TestSwarm {
   String perNode(String service) {
     TreeMap<String, Integer> counts = new TreeMap<>();
     for (Task task : view().tasksOfService(service)) {
-      if (!task.getNodeId().isEmpty() && NodeInfo.isCharged(task)) {
+      if (!task.getNodeId().isEmpty() && NodeUsage.isCharged(task)) {
         counts.merge(task.getNodeId(), 1, Integer::sum);
       }
     }

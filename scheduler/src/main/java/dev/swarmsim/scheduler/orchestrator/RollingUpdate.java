@@ -1,0 +1,195 @@
+package dev.swarmsim.scheduler.orchestrator;
+
+import dev.swarmsim.scheduler.leader.Transactor;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.UpdateConfig.FailureAction;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Rolling update of one service to one spec (SwarmKit, {@code orchestrator/update}).
+ *
+ * <p>While slots remain, failures are processed before the next slot is dispatched to a worker.
+ * After the last slot, failures are queued until all workers finish, and then processed with those
+ * of the final monitoring period.
+ */
+final class RollingUpdate {
+  private final Service service;
+  private final RollingUpdateConfig settings;
+  private final UpdateProgress progress;
+  private final UpdateMonitor watch;
+  private final Deque<List<Task>> slots;
+  private final int slotCount;
+  private final List<UpdateWorker> workers = new ArrayList<>();
+  private final Deque<String> pendingFailures = new ArrayDeque<>();
+  private Phase phase = Phase.DISPATCHING;
+  private boolean stopped;
+  private boolean cancelled;
+  private long monitorEndNanos = Long.MAX_VALUE;
+  private long nowNanos;
+
+  /**
+   * Creates an update.
+   *
+   * @param outdated the slots to replace, in order; at least one
+   */
+  RollingUpdate(
+      Transactor transactor,
+      TaskFactory taskFactory,
+      RestartSupervisor restarts,
+      Service service,
+      List<List<Task>> outdated,
+      long nowNanos) {
+    this.service = service;
+    this.settings = RollingUpdateConfig.of(service);
+    this.progress = new UpdateProgress(transactor, service.getId());
+    this.watch = new UpdateMonitor(settings.monitorNanos());
+    this.slots = new ArrayDeque<>(outdated);
+    this.slotCount = outdated.size();
+    this.nowNanos = nowNanos;
+    long parallelism = settings.parallelism();
+    long count = parallelism == 0 ? slotCount : Math.min(parallelism, slotCount);
+    for (long i = 0; i < count; i++) {
+      workers.add(new UpdateWorker(transactor, taskFactory, restarts, settings, watch));
+    }
+  }
+
+  private enum Phase {
+    DISPATCHING,
+    DRAINING,
+    MONITORING,
+    DONE
+  }
+
+  /** Marks the service as updating and starts the update. */
+  void begin() {
+    if (!service.hasUpdateStatus()) {
+      progress.started();
+    }
+    advance(nowNanos);
+  }
+
+  /** Returns whether this update targets the given service's spec. */
+  boolean targetsSpecOf(Service other) {
+    return service.getSpec().equals(other.getSpec());
+  }
+
+  /** Cancels the update; later events are ignored. */
+  void cancel() {
+    cancelled = true;
+    phase = Phase.DONE;
+  }
+
+  boolean isDone() {
+    return phase == Phase.DONE;
+  }
+
+  long deadlineNanos() {
+    long deadline = phase == Phase.MONITORING ? monitorEndNanos : Long.MAX_VALUE;
+    for (UpdateWorker worker : workers) {
+      deadline = Math.min(deadline, worker.deadlineNanos());
+    }
+    return phase == Phase.DONE ? Long.MAX_VALUE : deadline;
+  }
+
+  void committed(long nowNanos, List<StoreEvent<?>> events) {
+    for (StoreEvent<?> event : events) {
+      event.about(ObjectKind.TASK).flatMap(StoreEvent::after).ifPresent(this::noteTask);
+    }
+    advance(nowNanos);
+  }
+
+  void advance(long nowNanos) {
+    this.nowNanos = Math.max(this.nowNanos, nowNanos);
+    if (cancelled) {
+      return;
+    }
+    if (phase == Phase.DISPATCHING) {
+      processFailures();
+    }
+    workers.forEach(worker -> worker.advance(this.nowNanos));
+    if (phase == Phase.DISPATCHING) {
+      dispatch();
+    }
+    if (phase == Phase.DRAINING && workers.stream().allMatch(UpdateWorker::isIdle)) {
+      phase = stopped ? Phase.DONE : Phase.MONITORING;
+      monitorEndNanos = this.nowNanos + settings.monitorNanos();
+    }
+    if (phase == Phase.MONITORING) {
+      monitor();
+    }
+  }
+
+  private void noteTask(Task task) {
+    boolean ours = task.getServiceId().equals(service.getId());
+    if (ours && Tasks.hasEnded(task) && settings.failureAction() != FailureAction.CONTINUE) {
+      pendingFailures.addLast(task.getId());
+    }
+  }
+
+  private void dispatch() {
+    for (UpdateWorker worker : workers) {
+      if (worker.isIdle() && !slots.isEmpty()) {
+        worker.begin(service.getId(), slots.removeFirst(), () -> advance(nowNanos));
+      }
+    }
+    if (slots.isEmpty()) {
+      phase = Phase.DRAINING;
+    }
+  }
+
+  private void processFailures() {
+    while (!pendingFailures.isEmpty()) {
+      if (exceedsFailureRatio(pendingFailures.removeFirst())) {
+        slots.clear();
+        phase = Phase.DRAINING;
+        return;
+      }
+    }
+  }
+
+  private void monitor() {
+    boolean over = nowNanos >= monitorEndNanos;
+    while (!pendingFailures.isEmpty() && !over) {
+      over = exceedsFailureRatio(pendingFailures.removeFirst());
+    }
+    if (over) {
+      phase = Phase.DONE;
+      if (!stopped) {
+        progress.completed();
+      }
+    }
+  }
+
+  /** Counts an ended task and applies the failure action if the failure ratio is exceeded. */
+  private boolean exceedsFailureRatio(String taskId) {
+    if (!watch.countsAsFailure(taskId, nowNanos)
+        || (float) watch.failures() / slotCount <= settings.maxFailureRatio()) {
+      return false;
+    }
+    String cause = " due to failure or early termination of task " + taskId;
+    switch (settings.failureAction()) {
+      case PAUSE -> {
+        stopped = true;
+        progress.paused("update paused" + cause);
+      }
+      case ROLLBACK -> {
+        if (RollingUpdateConfig.isRollingBack(service)) {
+          // A rollback is never rolled back. SwarmKit keeps monitoring and finally marks it
+          // completed, even though it is paused.
+          progress.paused("rollback paused" + cause);
+        } else {
+          stopped = true;
+          progress.rolledBack("update rolled back" + cause);
+        }
+      }
+      case CONTINUE, UNRECOGNIZED -> {}
+    }
+    return true;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.swarmsim.scheduler.orchestrator;
+
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Tracks the tasks that an update created and counts their failures. */
+final class UpdateMonitor {
+  private static final long NOT_YET = -1;
+
+  private final TreeMap<String, Long> startedNanos = new TreeMap<>();
+  private final TreeSet<String> failed = new TreeSet<>();
+  private final long monitorNanos;
+
+  UpdateMonitor(long monitorNanos) {
+    this.monitorNanos = monitorNanos;
+  }
+
+  void created(String taskId) {
+    startedNanos.put(taskId, NOT_YET);
+  }
+
+  void started(String taskId, long nowNanos) {
+    startedNanos.put(taskId, nowNanos);
+  }
+
+  /**
+   * Counts an ended task; false if it is not from this update, is past its monitoring period, or
+   * was already counted.
+   */
+  boolean countsAsFailure(String taskId, long nowNanos) {
+    Long since = startedNanos.get(taskId);
+    boolean monitored = since != null && (since == NOT_YET || nowNanos - since <= monitorNanos);
+    return monitored && failed.add(taskId);
+  }
+
+  int failures() {
+    return failed.size();
+  }
+}

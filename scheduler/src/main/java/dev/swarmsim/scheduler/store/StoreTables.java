@@ -1,0 +1,108 @@
+package dev.swarmsim.scheduler.store;
+
+import dev.swarmsim.scheduler.model.Task;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tables of all kinds and their indexes: unique names, tasks by service and tasks by node. Writes
+ * are not validated here; {@link Overlay} does that.
+ */
+final class StoreTables implements StoreView {
+  /** A table for each kind, at the kind's position. */
+  private final List<StoreTable<?>> tables = new ArrayList<>();
+
+  private final Map<ObjectKind<?>, Map<String, String>> idByName = new LinkedHashMap<>();
+  private final TaskIndex tasksByService = new TaskIndex(Task::getServiceId);
+  private final TaskIndex tasksByNode = new TaskIndex(Task::getNodeId);
+
+  StoreTables() {
+    ObjectKind.ALL.forEach(kind -> tables.add(new StoreTable<>()));
+    for (ObjectKind<?> kind : ObjectKind.UNIQUELY_NAMED) {
+      idByName.put(kind, new LinkedHashMap<>());
+    }
+  }
+
+  /** Normalizes a name for case-insensitive, locale-independent comparison. */
+  static String nameKey(String name) {
+    return name.toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public <T> Optional<T> get(ObjectKind<T> kind, String id) {
+    return table(kind).get(id);
+  }
+
+  @Override
+  public <T> List<T> all(ObjectKind<T> kind) {
+    return table(kind).all();
+  }
+
+  @Override
+  public <T> Optional<T> named(ObjectKind<T> kind, String name) {
+    return Optional.ofNullable(idByName.get(kind).get(nameKey(name))).flatMap(id -> get(kind, id));
+  }
+
+  @Override
+  public List<Task> tasksOfService(String serviceId) {
+    return tasksByService.of(serviceId);
+  }
+
+  @Override
+  public List<Task> tasksOfNode(String nodeId) {
+    return tasksByNode.of(nodeId);
+  }
+
+  /** Inserts or replaces an object and returns the previous one, if any. */
+  <T> Optional<T> put(ObjectKind<T> kind, T object) {
+    String id = kind.id(object);
+    var before = table(kind).put(id, object);
+    if (object instanceof Task task) {
+      indexTask(id, before.map(Task.class::cast), task);
+    } else if (kind.isUniquelyNamed()) {
+      before.ifPresent(old -> forgetName(kind, old));
+      idByName.get(kind).put(nameKey(kind.name(object)), id);
+    }
+    return before;
+  }
+
+  /** Removes and returns an object. */
+  <T> Optional<T> remove(ObjectKind<T> kind, String id) {
+    var before = table(kind).remove(id);
+    before.ifPresent(
+        old -> {
+          if (old instanceof Task task) {
+            tasksByService.deleted(task);
+            tasksByNode.deleted(task);
+          } else if (kind.isUniquelyNamed()) {
+            forgetName(kind, old);
+          }
+        });
+    return before;
+  }
+
+  private void indexTask(String id, Optional<Task> before, Task after) {
+    StoreRow<Task> entry = table(ObjectKind.TASK).entry(id);
+    if (before.isPresent()) {
+      tasksByService.changed(entry, before.get(), after);
+      tasksByNode.changed(entry, before.get(), after);
+    } else {
+      tasksByService.created(entry, after);
+      tasksByNode.created(entry, after);
+    }
+  }
+
+  /** Unindexes a name, unless it passed to another object in the same transaction. */
+  private <T> void forgetName(ObjectKind<T> kind, T object) {
+    idByName.get(kind).remove(nameKey(kind.name(object)), kind.id(object));
+  }
+
+  @SuppressWarnings("unchecked") // Each table is made for the kind at its position.
+  private <T> StoreTable<T> table(ObjectKind<T> kind) {
+    return (StoreTable<T>) tables.get(kind.position());
+  }
+}
