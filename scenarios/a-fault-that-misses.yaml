@@ -1,8 +1,8 @@
 scenario: 1
 name: a-fault-that-misses
 about: >-
-  A test that breaks nothing proves nothing. The disk of a worker fills, but a worker keeps no log: the run says that
-  this fault had no effect, and holds all the same.
+  A fault that has no effect is reported. A worker's disk fills up, but workers keep no Raft log, so
+  nothing breaks and the fault proves nothing. The run says so and still passes.
 cluster: {managers: 1, workers: 1}
 steps:
   - {at: 20s, id: full, full: w1, for: 10s}

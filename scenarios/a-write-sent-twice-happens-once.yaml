@@ -1,8 +1,9 @@
 scenario: 1
 name: a-write-sent-twice-happens-once
-about: Impatient clients give up after half a second and send the same change again to another manager, while messages
-  take up to 500 ms each way. A change names the version that was seen, and a name is taken once, so no change is made twice,
-  whoever asked and however often.
+about: >-
+  A retried write is applied only once. Clients time out after half a second and resend the change to
+  another manager, while messages take up to 500 ms each way. Updates carry the version that the client
+  read and names are unique, so duplicates are rejected.
 cluster: {managers: 3}
 network: {delay: 1ms..500ms}
 workload: {from: 5s, to: 65s, clients: 4, ops: [put, cas, remove], keys: 2, rate: 4/s, timeout: 500ms, retries: 6}

@@ -1,9 +1,9 @@
 scenario: 1
 name: addresses-run-out
 about: >-
-  A network of eight addresses has room for five: one for the service, one for each node that runs a
-  task of it, the rest for tasks. What finds none stays new without a message. Once the service is
-  smaller, the next comes through.
+  An overlay network runs out of addresses. Of its eight addresses, five are usable: one for the service,
+  one for each node that runs its tasks, and the rest for tasks. A task without an address stays in the
+  state "new" with no message. Scaling down frees an address for the next one.
 cluster: {managers: 1, workers: 2}
 steps:
   - {at: 20s, on: m1, docker: network create -d overlay --subnet 10.9.0.0/29 tiny}

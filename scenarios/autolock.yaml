@@ -1,9 +1,9 @@
 scenario: 1
 name: autolock
 about: >-
-  A swarm locks its managers. One that restarts holds its keys encrypted: until somebody types the unlock
-  key it is no member of the group and its node runs nothing. While it waits, the group of three is one
-  of two that may lose nobody; the key brings it back.
+  With autolock on, a restarted manager waits for the unlock key. Until it is unlocked, its keys stay
+  encrypted, it takes no part in Raft and its node runs no tasks. Meanwhile the other two managers cannot
+  tolerate another failure.
 cluster: {managers: 3, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: swarm update --autolock=true, shows: SWMKEY-1-}

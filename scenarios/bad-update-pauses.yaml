@@ -1,8 +1,8 @@
 scenario: 1
 name: bad-update-pauses
 about: >-
-  A rolling update to an image that nobody has. The first task cannot be made, the update pauses, and
-  five of six tasks go on with the old image. The next update, with an image that exists, repairs it.
+  A rolling update to a missing image pauses. The first new task cannot start, and five of six tasks keep
+  running the old image. A second update with a valid image repairs the service.
 cluster: {managers: 1, workers: 3}
 images:
   nginx:typo: {missing: true}

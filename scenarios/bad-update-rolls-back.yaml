@@ -1,9 +1,9 @@
 scenario: 1
 name: bad-update-rolls-back
 about: >-
-  The new image starts and falls over two seconds later, when the second task has just been updated
-  as well. The first failure stops the update, and as the service was told to, it rolls back by
-  itself; four of six tasks never noticed. Swarm calls that a success: the command ends with exit code 0.
+  A failed rolling update rolls back automatically. The new image crashes after two seconds, just after
+  the second task was updated. The first failure triggers the configured rollback, and four of six tasks
+  are never touched. Swarm treats this as success: the command exits with code 0.
 cluster: {managers: 1, workers: 3}
 images:
   nginx:broken: {exits: {after: 2s, code: 1}}

@@ -1,7 +1,9 @@
 scenario: 1
 name: clients-under-leader-crashes
-about: Three clients write all the while; the leader crashes twice and freezes once. Some writes are refused and of some nobody
-  knows. But what was acknowledged stays, nothing comes twice, and one order explains every answer that was given.
+about: >-
+  Three clients keep writing while the leader crashes twice and freezes once. Some writes are rejected and
+  some have an unknown outcome. No acknowledged write is lost, none is applied twice, and a single order
+  of operations explains every response.
 cluster: {managers: 3}
 workload: {from: 5s, to: 80s, clients: 3, ops: [put, get, cas, remove], keys: 3, rate: 12/s, timeout: 3s}
 steps:

@@ -1,8 +1,8 @@
 scenario: 1
 name: clock-runs-away
 about: >-
-  The clock of the leader is set forward by half a minute and runs a tenth too fast, then it is set back. It may lose its
-  office and hold workers for lost; there is never a second leader of one term, and all comes right.
+  The leader's clock jumps 30 seconds ahead, runs 10% fast, and is then set back. The manager may lose
+  leadership and mark workers as down, but no term has two leaders and the swarm recovers.
 cluster: {managers: 3, workers: 2}
 clocks: {drift: 0..200ppm}
 steps:

@@ -1,9 +1,10 @@
 scenario: 1
 name: deaf-follower-asks-first
 about: >-
-  The deaf follower once more, with Raft's pre-vote, which Docker leaves off: before it takes a new
-  term, a manager asks whether it would win. Those who hear their leader say no, the term stays, and
-  when the follower hears again nothing happens at all.
+  Pre-vote stops a follower that receives no messages from disrupting the swarm. This is deaf-follower
+  with Raft's pre-vote, which Docker leaves off: a manager checks that it could win before it starts a new
+  term. Managers in contact with the leader say no, so the term stays the same and no election follows
+  when the link recovers.
 cluster: {managers: 3, workers: 1}
 settings: {pre-vote: true}
 steps:

@@ -1,9 +1,9 @@
 scenario: 1
 name: deaf-follower
 about: >-
-  A follower hears nobody, yet can speak. It takes the leader for dead and stands for election again
-  and again, each time in a higher term. The others hear their leader and pay no attention. When it
-  hears again, its higher term makes the leader step down: one healthy swarm, one needless election.
+  A follower that can send but not receive causes a needless election. It gets no heartbeats and keeps
+  starting elections, each in a higher term. The other managers still have a leader and ignore it. When
+  the link recovers, its higher term forces the healthy leader to step down.
 cluster: {managers: 3, workers: 1}
 steps:
   - {at: 60s, id: deaf, isolate: m3, one-way: in}

@@ -1,8 +1,9 @@
 scenario: 1
 name: drain
 about: >-
-  A node is drained for maintenance. Its tasks are shut down and replaced on the others at once,
-  without the restart delay. Made active again, it gets new tasks only, no old ones back.
+  A node is drained for maintenance. Its tasks are shut down and replaced on other nodes immediately,
+  without the restart delay. When it is active again it can receive new tasks, but the old ones do not
+  move back.
 cluster: {managers: 1, workers: 3}
 steps:
   - {at: 20s, on: m1, docker: node update --availability drain m1}

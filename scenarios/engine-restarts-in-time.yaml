@@ -1,9 +1,9 @@
 scenario: 1
 name: engine-restarts-in-time
 about: >-
-  The Engine of a worker is killed and is back five seconds later. Three heartbeats may be missed, so
-  the node is never called down. Its containers do not outlive the Engine's return: the tasks fail with
-  exit code 137 and are made anew after the restart delay, on whichever node has the fewest.
+  A worker's Engine is killed and restarts before the node is marked down. It is back after five seconds,
+  within the timeout of three heartbeats. Its containers do not survive the restart: the tasks fail with
+  exit code 137 and are replaced after the restart delay, on the node with the fewest tasks.
 cluster: {managers: 1, workers: 3}
 steps:
   - {at: 20s, on: m1, docker: node update --availability drain m1}

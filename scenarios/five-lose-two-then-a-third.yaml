@@ -1,8 +1,9 @@
 scenario: 1
 name: five-lose-two-then-a-third
 about: >-
-  Five managers tolerate two failures: with three left, a majority is still there and the swarm goes
-  on. The third failure is one too many. When the dead return, it goes on where it was.
+  Five managers tolerate two failures, but not three. With three left, the swarm still has a majority and
+  keeps working. The third failure loses quorum. When the failed managers return, the swarm resumes where
+  it stopped.
 cluster: {managers: 5, workers: 3}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 3 --constraint node.role==worker nginx}

@@ -1,8 +1,8 @@
 scenario: 1
 name: five-network-cut
 about: >-
-  Five managers are cut into three and two. The three go on, the two stop; after the cut heals the two
-  catch up with everything that was decided without them.
+  A partition splits five managers into three and two. The majority keeps working and the minority stops.
+  After the partition heals, the two catch up on everything that was committed without them.
 cluster: {managers: 5, workers: 3}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 3 nginx}

@@ -1,9 +1,9 @@
 scenario: 1
 name: force-new-cluster
 about: >-
-  Two of three managers are gone for good. The survivor is told to begin again alone with
-  --force-new-cluster: services, tasks and nodes are kept, the workers find it, and it takes orders
-  once more. It can then be given new fellow managers.
+  A swarm recovers from the permanent loss of two of three managers. With --force-new-cluster the survivor
+  becomes the only manager. Services, tasks and nodes are kept, the workers reconnect, and the swarm
+  accepts commands again. New managers can then be added.
 cluster: {managers: 3, workers: 3, spare: 1}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 4 nginx}

@@ -1,8 +1,9 @@
 scenario: 1
 name: four-cut-in-half
 about: >-
-  An even number of managers, cut into two equal halves. A majority of four is three, so neither half
-  may decide anything: both stop, and no history forks. Four managers tolerate no more than three do.
+  A partition splits four managers in half, and both sides lose quorum. A majority of four is three, so
+  neither side can commit and the histories do not diverge. Four managers tolerate no more failures than
+  three.
 cluster: {managers: 4, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 nginx}

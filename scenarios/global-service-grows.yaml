@@ -1,8 +1,8 @@
 scenario: 1
 name: global-service-grows
 about: >-
-  A global service runs once on every node. Nodes that join get their task without anybody asking, and
-  one that is drained loses it.
+  A global service runs one task on every node. A node that joins gets its task automatically, and a
+  drained node loses it.
 cluster: {managers: 1, workers: 2, spare: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name agent --mode global busybox}

@@ -1,9 +1,10 @@
 scenario: 1
 name: half-is-not-a-majority
 about: >-
-  The course-note formula (N+1)/2 in integers makes 2 of 4 a quorum. Cut in half, both sides elect a
-  leader and both commit: two histories, of which one must be lost when the cut heals. The checker
-  names the rule that broke. With the majority, N/2+1, both sides would have stopped.
+  The quorum formula (N+1)/2 causes split brain with four managers. With integer division, this formula
+  from course notes makes 2 of 4 a quorum. After an even partition both sides elect a leader and commit,
+  so one history must be lost when it heals. The run names the violated rule. With a true majority, N/2+1,
+  both sides would have stopped.
 cluster: {managers: 4, workers: 2, quorum-rule: half}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 nginx}

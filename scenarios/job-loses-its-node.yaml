@@ -1,9 +1,9 @@
 scenario: 1
 name: job-loses-its-node
 about: >-
-  Jobs take no notice of nodes: when one goes down, a job's task on it stays as it was, wanted to complete and
-  said to run, and nobody takes its place; a service's task is replaced as ever. Removing the node frees the
-  job.
+  A job's task is not replaced when its node goes down. Jobs ignore node events, so the task stays listed
+  as running with the desired state "complete", while a service's task is replaced as usual. Removing the
+  node unblocks the job.
 cluster: {managers: 1, workers: 2}
 services:
   slow: {exits: {after: 1h, code: 0}}

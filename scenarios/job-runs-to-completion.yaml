@@ -1,9 +1,9 @@
 scenario: 1
 name: job-runs-to-completion
 about: >-
-  A replicated job of five completions, two at a time: each task that completes makes room for the next.
-  Done, it shows 0/2 (5/5 completed) and keeps its tasks. Any update runs it once more, even one that
-  changes nothing else.
+  A replicated job runs five tasks to completion, two at a time. Each completed task makes room for the
+  next. The finished job shows 0/2 (5/5 completed) and keeps its tasks. Any update reruns it, even one
+  that changes nothing else.
 cluster: {managers: 1, workers: 2}
 services:
   batch: {exits: {after: 2s, code: 0}}

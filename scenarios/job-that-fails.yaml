@@ -1,9 +1,9 @@
 scenario: 1
 name: job-that-fails
 about: >-
-  A job's task that fails is tried again in its slot after the restart delay, even if the policy says any. With
-  --restart-max-attempts 2 there are three tries and then none; with --restart-condition none there is one.
-  For global jobs Swarm forgets to count: they are tried for ever.
+  A failed job task is retried in its slot after the restart delay. This also applies to the restart
+  condition "any". With --restart-max-attempts 2 it runs three times; with --restart-condition none, once.
+  For global jobs Swarm ignores the attempt limit and retries forever.
 cluster: {managers: 1, workers: 1}
 services:
   limited: {exits: {after: 1s, code: 1}}

@@ -1,9 +1,9 @@
 scenario: 1
 name: join-token-rotation
 about: >-
-  Somebody has seen the worker token. A rotation makes it useless for whoever comes later, and leaves the
-  nodes alone that came with it. A new root certificate goes further: every node gets another certificate
-  from it, and both tokens are new.
+  A leaked worker token is rotated. The old token stops working, but nodes that joined with it are
+  unaffected. Rotating the root certificate goes further: every node gets a new certificate and both
+  tokens change.
 cluster: {managers: 1, workers: 1, spare: 2}
 steps:
   - {at: 20s, on: m1, docker: swarm join-token -q worker, as: OLD}

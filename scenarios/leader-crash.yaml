@@ -1,9 +1,9 @@
 scenario: 1
 name: leader-crash
 about: >-
-  The leader of three managers loses power. After 10 to 20 seconds of silence one of the two others
-  stands for election and wins, because two of three are a majority. Nothing that was promised is
-  lost, and the swarm takes orders again.
+  The leader of three managers loses power. After 10 to 20 seconds without heartbeats, a follower starts
+  an election and wins, because two of three are a majority. No acknowledged write is lost, and the swarm
+  accepts commands again.
 cluster: {managers: 3, workers: 3}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 3 nginx}

@@ -1,9 +1,9 @@
 scenario: 1
 name: leader-freezes
 about: >-
-  The leader's process stands still, as under a debugger or on a laptop that sleeps. To the others it
-  is like dead, and they elect another. When it thaws it still believes that it leads, but the first
-  message with a newer term tells it otherwise, and it follows.
+  The leader's process freezes, as under a debugger or on a sleeping laptop. The other managers cannot
+  distinguish this from a crash and elect a new leader. When the process resumes it still acts as leader,
+  until the first message with a newer term makes it a follower.
 cluster: {managers: 3, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 nginx}

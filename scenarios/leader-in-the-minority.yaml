@@ -1,9 +1,9 @@
 scenario: 1
 name: leader-in-the-minority
 about: >-
-  The leader of five is cut off together with one follower. For a while it believes that it still
-  leads and answers reads with what it knows; every ten ticks it counts who answers, finds no majority
-  and steps down. Meanwhile the three others elect a leader of their own.
+  A partition isolates the leader and one follower from three other managers. For a while the leader still
+  serves reads from its local state. It checks its quorum every ten ticks, finds no majority and steps
+  down. Meanwhile the other three elect a new leader.
 cluster: {managers: 5, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 nginx}

@@ -1,9 +1,9 @@
 scenario: 1
 name: leader-steps-aside
 about: >-
-  Before maintenance the leader is demoted. It hands leadership over first, so nobody waits ten
-  seconds for an election; then it is a worker, and two managers are left. The number of managers that
-  must agree went down with it. A crash would have cost both.
+  The leader is demoted before maintenance. It transfers leadership first, which avoids the ten-second
+  election timeout, and then becomes a worker. The Raft group shrinks to two managers. A crash would have
+  meant waiting for the timeout and left an unreachable member in the group.
 cluster: {managers: 3, workers: 1}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 --constraint node.role==worker nginx}

@@ -1,9 +1,9 @@
 scenario: 1
 name: leaving-does-not-shrink-the-quorum
 about: >-
-  A manager leaves with --force. It is not taken out of the group by that: the others go on counting
-  to three, and it is one of the two that may be missed. The next loss stops the swarm. It should have
-  been demoted first.
+  A manager that leaves with --force still counts as a Raft member. The group still has three members, so
+  both remaining managers are needed and the next failure loses quorum. The manager should have been
+  demoted first.
 cluster: {managers: 3, workers: 1}
 steps:
   - {at: 30s, on: m3, docker: swarm leave,

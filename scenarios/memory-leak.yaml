@@ -1,9 +1,10 @@
 scenario: 1
 name: memory-leak
 about: >-
-  A container that leaks 5 MiB a second from 20 MiB reaches its limit of 64 MiB after 9 seconds and is
-  killed: exit code 137. Swarm starts another one 5 seconds later, and so on for ever. The same image
-  with a generous limit outlives the story: the limit decides when, not whether.
+  A container leaks memory until it is killed with exit code 137. Starting at 20 MiB and leaking 5 MiB a
+  second, it reaches its 64 MiB limit after 9 seconds. Swarm replaces it 5 seconds later, and the cycle
+  repeats forever. With a generous limit the same image outlasts the run, but a higher limit only delays
+  the kill.
 cluster: {managers: 1, workers: 2}
 images:
   leaky: {memory: {starts: 20m, grows: 5m, every: 1s}}

@@ -1,9 +1,10 @@
 scenario: 1
 name: never-healthy
 about: >-
-  A task with a health check is «starting» until the check succeeds. One whose check never does is killed
-  and replaced for ever: «dockerexec: unhealthy container». One that is slow to become healthy needs a start period,
-  or it meets the same fate. And one that falls ill while it runs is replaced without anybody's help.
+  Tasks that fail their health check are killed and replaced. A task stays in the state "starting" until
+  its check passes. If it never does, it is replaced endlessly with "dockerexec: unhealthy container". A
+  slow starter needs a start period to avoid this. A running task that becomes unhealthy is also replaced
+  automatically.
 cluster: {managers: 1, workers: 3}
 services:
   never: {health: {fails: 1}}

@@ -1,8 +1,8 @@
 scenario: 1
 name: one-manager-becomes-three
 about: >-
-  A swarm with a single manager stands and falls with it. Two workers are promoted, and now the first
-  manager may die: the two others elect one of themselves.
+  Promoting two workers makes a single-manager swarm fault tolerant. A lone manager is a single point of
+  failure. With three, the first one can fail and the other two elect a new leader.
 cluster: {managers: 1, workers: 3}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 3 nginx}

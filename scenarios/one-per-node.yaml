@@ -1,8 +1,8 @@
 scenario: 1
 name: one-per-node
 about: >-
-  At most one task of the service on a node, and only where the disk is quick: the fourth task has no
-  place, until somebody puts the label on another node.
+  A constraint and a limit of one replica per node leave a task pending. The service runs only on nodes
+  labeled as having a fast disk, so the fourth task waits until another node gets the label.
 cluster: {managers: 1, workers: 4}
 steps:
   - {at: 20s, on: m1, docker: node update --label-add disk=ssd w1}

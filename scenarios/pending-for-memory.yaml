@@ -1,8 +1,9 @@
 scenario: 1
 name: pending-for-memory
 about: >-
-  A task that no node has room for waits, and says why: «no suitable node». Reserved memory counts,
-  used memory does not. The moment a machine with room joins, the task runs there; nobody need ask.
+  A task stays pending because no node has enough memory. Its status says "no suitable node". The
+  scheduler counts reserved memory, not used memory. As soon as a large enough node joins, the task starts
+  there automatically.
 cluster:
   managers: 1
   workers: {count: 2, memory: 2g}

@@ -1,8 +1,8 @@
 scenario: 1
 name: power-lost-before-sync
 about: >-
-  A follower loses power between a write and its sync, and the write is torn. It had promised nothing yet: it starts with
-  what it had synced and is told the rest.
+  A follower loses power between a write and its sync, leaving a torn write. It had not acknowledged that
+  write, so it restarts from its synced log and receives the rest from the leader.
 cluster: {managers: 3, workers: 2}
 steps:
   - {at: 20s, on: m1, docker: service create --name web --replicas 4 nginx}

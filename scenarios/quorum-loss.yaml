@@ -1,8 +1,8 @@
 scenario: 1
 name: quorum-loss
 about: >-
-  Two of three managers fail at once. The workers carry on with what they run, but nothing new can be
-  scheduled, nothing can be changed, and even reading the swarm's state fails, until a majority is back.
+  Two of three managers fail at the same time, and the swarm loses quorum. Workers keep running their
+  tasks, but nothing can be scheduled or changed, and even reads fail, until a majority is back.
 cluster: {managers: 3, workers: 4}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 6 --constraint node.role==worker nginx}

@@ -1,8 +1,9 @@
 scenario: 1
 name: raft-over-datagrams
 about: >-
-  Raft's messages travel one by one, as over UDP, and for half a minute three of ten are lost, others come twice or too
-  late. Raft was made for that: it repeats what matters.
+  Raft tolerates lost, duplicated and reordered messages. They travel as datagrams, as over UDP. For 30
+  seconds, 30% are lost and some arrive twice or late. Raft is designed for this and retransmits as
+  needed.
 cluster: {managers: 3, workers: 2}
 network: {model: datagram, loss: 0.01, duplicate: 0.01, reorder: true}
 steps:

@@ -1,8 +1,8 @@
 scenario: 1
 name: registry-down
 about: >-
-  The registry cannot be reached for a minute and a half. Nodes that have the image start containers all the same; on the
-  others the tasks are rejected and tried again every 5 seconds, until the registry is back.
+  The registry is unreachable for 90 seconds. Nodes that have the image still start containers. On the
+  other nodes, tasks are rejected and retried every 5 seconds until the registry is back.
 cluster: {managers: 1, workers: 4}
 images:
   app: {pull: 3s}

@@ -1,8 +1,8 @@
 scenario: 1
 name: registry-outage
 about: >-
-  For half a minute no worker reaches the registry. Tasks whose image is not there are rejected and tried again; who has
-  the image does not mind. With the registry back, all of them run.
+  No worker can reach the registry for 30 seconds. Tasks whose image is missing on their node are rejected
+  and retried; nodes that have the image are unaffected. Once the registry is back, all tasks run.
 cluster: {managers: 1, workers: 3}
 steps:
   - {at: 10s, on: m1, docker: "service create -d --name old --replicas 3 --constraint node.role==worker nginx:1.26"}

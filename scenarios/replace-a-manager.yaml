@@ -1,8 +1,8 @@
 scenario: 1
 name: replace-a-manager
 about: >-
-  A manager is gone for good. The right order: demote the dead one, remove it, and only then let a new
-  one join. Then there are three again, two of which decide, and the next loss is survived like the first.
+  A permanently failed manager is replaced. The right order is to demote it, remove it, and only then join
+  a new one. The swarm then has three managers with a quorum of two again, and survives the next failure.
 cluster: {managers: 3, workers: 1, spare: 1}
 steps:
   - {at: 30s, on: m1, docker: service create --name web nginx}

@@ -1,8 +1,9 @@
 scenario: 1
 name: ring-of-five
 about: >-
-  Each of five managers still reaches a majority, and no two of them the same one. No partition has cut the swarm in
-  two, and yet nobody reaches all; what Raft promises holds, and when the ring ends there is one leader.
+  Five managers are connected in a ring, so each reaches a different majority. The swarm is not split in
+  two, yet no manager reaches every other one. Raft's guarantees hold, and there is one leader after the
+  network heals.
 cluster: {managers: 5, workers: 2}
 steps:
   - {at: 20s, on: m1, docker: service create -d --name web --replicas 4 nginx}

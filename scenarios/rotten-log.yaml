@@ -1,9 +1,9 @@
 scenario: 1
 name: rotten-log
 about: >-
-  A bit of a manager's log flips on its disk. Nobody notices until it starts again: then it stops with the name of the
-  file and the byte, because a manager that guesses what it had promised would be worse than none. It is removed from
-  the swarm, its machine replaced, and joins anew.
+  A bit flips in a manager's Raft log on disk. The corruption goes unnoticed until the manager restarts.
+  It then stops and reports the file and byte offset, because guessing what it had acknowledged would be
+  unsafe. The node is removed from the swarm, and rejoins on a replacement machine.
 cluster: {managers: 3, workers: 1}
 steps:
   - {at: 20s, on: m1, docker: swarm join-token -q manager, as: TOKEN}

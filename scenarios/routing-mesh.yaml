@@ -1,10 +1,10 @@
 scenario: 1
 name: routing-mesh
 about: >-
-  A published port answers on every node, managers included, and sends each request to the next of
-  the tasks, wherever they run. A machine without power answers nothing; the others go on sending to
-  the tasks that it ran until they have missed it for five seconds. Names in containers lead to the
-  service's one address, or to its tasks.
+  The routing mesh serves a published port on every node, including managers. It sends requests
+  round-robin to the tasks, wherever they run. A machine without power does not respond, and other nodes
+  keep routing to its tasks for five seconds. Inside containers, names resolve to the service's virtual IP
+  or to its tasks.
 cluster: {managers: 3, workers: 3}
 steps:
   - {at: 20s, on: m1, docker: network create -d overlay front}

@@ -1,8 +1,9 @@
 scenario: 1
 name: second-blow
 about: >-
-  The leader fails, and just when another stands for election, another manager fails too: the worst moment is found by asking
-  for it, not by guessing a time. Two of five may be lost, so the third candidate leads.
+  The leader fails, and a second manager fails just as the election starts. A condition triggers the
+  second crash, so there is no need to guess the worst timing. Five managers tolerate two failures, and
+  the remaining three elect a leader.
 cluster: {managers: 5, workers: 2}
 steps:
   - {at: 20s, on: m1, docker: service create -d --name web --replicas 4 nginx}

@@ -1,9 +1,9 @@
 scenario: 1
 name: secrets-travel-with-tasks
 about: >-
-  A service uses a secret and a config. Neither can be removed while it does, and neither can be changed:
-  to rotate a secret one makes another and tells the service, which replaces its tasks. What a secret
-  holds is never shown again.
+  A service uses a secret and a config. Both are immutable and cannot be removed while in use. To rotate a
+  secret, create a new one and update the service, which replaces its tasks. A secret's data is never
+  shown after creation.
 cluster: {managers: 1, workers: 2}
 steps:
   - {at: 20s, on: m1, docker: secret create password - <<< s3cret}

@@ -1,8 +1,8 @@
 scenario: 1
 name: seven-lose-three-then-a-fourth
 about: >-
-  Seven managers tolerate three failures: four are a majority of seven. The fourth failure stops the
-  swarm, although three managers are still there and in touch. One machine that comes back is enough.
+  Seven managers tolerate three failures, but not four. A majority of seven is four, so the fourth failure
+  loses quorum although three managers are still connected. One returning machine restores it.
 cluster: {managers: 7, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 4 --constraint node.role==worker nginx}

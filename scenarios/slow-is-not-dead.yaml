@@ -1,9 +1,9 @@
 scenario: 1
 name: slow-is-not-dead
 about: >-
-  The leader's disk works twenty times slower, and to everybody else it is as far as another
-  continent: 100 ms and more, each way. Orders take longer, but heartbeats come every second and nobody
-  waits less than ten for them: no election, no node is called down, no task moves.
+  A slow leader keeps its leadership. Its disk is twenty times slower, and its network latency is 100 ms
+  or more each way. Commands take longer, but heartbeats arrive every second and no timeout is shorter
+  than ten, so there is no election, no node is marked down and no task moves.
 cluster: {managers: 3, workers: 3}
 disk: {sync: {min: 2ms, exp: 3ms}}
 steps:

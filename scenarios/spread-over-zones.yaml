@@ -1,9 +1,10 @@
 scenario: 1
 name: spread-over-zones
 about: >-
-  Zone a has one node, zone b three. Without being told, Swarm counts nodes: most tasks land in zone b.
-  With --placement-pref spread=node.labels.zone it counts zones first, so half of the tasks survive the
-  loss of either zone in an instant, and the rest are made anew where there is room.
+  A placement preference spreads tasks evenly across zones. Zone a has one node and zone b has three. By
+  default Swarm spreads across nodes, so most tasks land in zone b. With --placement-pref
+  spread=node.labels.zone it balances zones first: half of the tasks survive the sudden loss of either
+  zone, and the rest are replaced where there is room.
 cluster: {managers: 1, workers: 4}
 steps:
   - {at: 20s, on: m1, docker: node update --availability drain m1}

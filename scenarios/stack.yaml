@@ -1,8 +1,8 @@
 scenario: 1
 name: stack
 about: >-
-  A stack is a file: its networks, its secret and its services come up in one command. Deploying the changed file
-  again touches only what changed, --prune removes what the file no longer has, and rm takes everything away.
+  A stack file deploys networks, a secret and services with one command. Redeploying an edited file
+  updates only what changed, --prune removes what is no longer in the file, and rm removes everything.
 cluster: {managers: 3, workers: 4}
 files:
   shop.yml: |

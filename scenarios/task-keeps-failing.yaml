@@ -1,9 +1,9 @@
 scenario: 1
 name: task-keeps-failing
 about: >-
-  A container that ends a moment after it started is made anew each time, after the restart delay of 5
-  seconds, for ever. With --restart-max-attempts 2 Swarm gives up after three tries; nothing but an
-  update makes it try again.
+  A container that exits right after it starts is replaced forever. Each attempt follows the restart delay
+  of 5 seconds. With --restart-max-attempts 2 Swarm gives up after three runs, and only a service update
+  makes it try again.
 cluster: {managers: 1, workers: 2}
 services:
   crashy: {exits: {after: 300ms, code: 3}}

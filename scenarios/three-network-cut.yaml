@@ -1,8 +1,8 @@
 scenario: 1
 name: three-network-cut
 about: >-
-  A network cut leaves one of three managers alone. Whichever side has two goes on (with a new leader
-  if need be); the one left alone knows that it may not decide, and refuses.
+  A partition isolates one of three managers. The side with two keeps working, and elects a new leader if
+  needed. The isolated manager has no quorum and rejects requests.
 cluster: {managers: 3, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 nginx}

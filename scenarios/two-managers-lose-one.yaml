@@ -1,8 +1,8 @@
 scenario: 1
 name: two-managers-lose-one
 about: >-
-  Two managers are worse than one: a majority of two is two, so the loss of either stops the swarm.
-  The workers do not notice; they carry on with what they run.
+  Two managers are less reliable than one. A majority of two is two, so the failure of either loses
+  quorum. The workers keep running their tasks.
 cluster: {managers: 2, workers: 2}
 steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 2 --constraint node.role==worker nginx}

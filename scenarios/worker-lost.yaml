@@ -1,8 +1,9 @@
 scenario: 1
 name: worker-lost
 about: >-
-  A worker loses power. Three heartbeats later, after some 15 seconds, the managers call it down and
-  create its tasks anew elsewhere; those start after the restart delay of 5 seconds.
+  A worker loses power and its tasks are rescheduled. After three missed heartbeats, about 15 seconds, the
+  leader marks it down and creates replacements on other nodes. They start after the restart delay of 5
+  seconds.
 cluster: {managers: 3, workers: 3}
 steps:
   - {at: 20s, on: m1, docker: node update --availability drain m1}

@@ -1,9 +1,9 @@
 scenario: 1
 name: worker-returns
 about: >-
-  A worker that was lost comes back. Its replicated tasks have been replaced and stay where they are:
-  Swarm never rebalances by itself. A global service does start on it again, and a forced update spreads
-  the tasks anew.
+  A failed worker returns, but Swarm does not rebalance. Its replicated tasks were replaced elsewhere and
+  stay there. A global service does start on it again, and a forced update spreads the replicated tasks
+  again.
 cluster: {managers: 1, workers: 3}
 steps:
   - {at: 20s, on: m1, docker: node update --availability drain m1}
