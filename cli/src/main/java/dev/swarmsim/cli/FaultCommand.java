@@ -1,65 +1,86 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKey;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.ActionEntry;
 import dev.swarmsim.simulator.scenario.text.Suggestions;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Breaks something in a served swarm. */
 @picocli.CommandLine.Command(
     name = "fault",
-    header = "Breaks or heals something in the swarm that swarmsim serve runs.",
+    header = "Injects or heals a fault in the swarm that swarmsim serve runs.",
     footer = {
-      "  swarmsim fault crash m2                    the machine loses power",
-      "  swarmsim fault restart m2                  and comes back",
-      "  swarmsim fault pause leader --for 20s      stands still, and goes on after 20 s",
-      "  swarmsim fault partition m1,w1 m2,m3,w2    no traffic between the groups",
-      "  swarmsim fault delay m1 --by 300ms         its traffic takes longer",
-      "  swarmsim fault heal                        all cuts, delays and slowness end",
-      "Targets are those of scenarios: m1, leader, followers, workers, worker-of web.1, ..."
+      "  swarmsim fault crash m2                    cut the machine's power",
+      "  swarmsim fault restart m2                  start it again",
+      "  swarmsim fault pause leader --for 20s      suspend the daemon for 20 s",
+      "  swarmsim fault partition m1,w1 m2,m3,w2    block traffic between the groups",
+      "  swarmsim fault delay m1 --by 300ms         delay the node's traffic",
+      "  swarmsim fault heal                        end all link faults and slowdowns",
+      "  swarmsim list faults                       describe every fault",
+      "Targets are the same as in scenarios: m1, leader, followers, workers, worker-of web.1, ..."
     })
 final class FaultCommand extends Command {
   @Parameters(
       index = "0",
       paramLabel = "FAULT",
-      description =
-          "crash, kill, restart, pause, resume, replace, partition, isolate, delay, slow, reset or"
-              + " heal.")
+      completionCandidates = Names.class,
+      description = "One of ${COMPLETION-CANDIDATES}.")
   private String fault;
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "TARGET",
-      description = "Whom it hits; for partition the groups, names separated by commas.")
+      description = "What it hits; for partition the groups, each with commas between its nodes.")
   private List<String> targets = List.of();
 
-  @Option(names = "--for", paramLabel = "TIME", description = "Ends by itself after this time.")
+  @Option(names = "--for", paramLabel = "TIME", description = "Ends the fault after this time.")
   private Optional<String> lasts = Optional.empty();
 
-  @Option(names = "--by", paramLabel = "TIME", description = "delay: how much longer.")
-  private Optional<String> by = Optional.empty();
-
-  @Option(names = "--to", paramLabel = "TARGET", description = "delay, reset: only links to these.")
-  private Optional<String> to = Optional.empty();
-
-  @Option(names = "--factor", paramLabel = "X", description = "slow: how many times slower.")
-  private Optional<String> factor = Optional.empty();
-
-  @Option(
-      names = "--one-way",
-      paramLabel = "WAY",
-      description = "isolate, delay: in or out, seen from the target.")
-  private Optional<String> way = Optional.empty();
+  private final Map<String, OptionSpec> keys = new LinkedHashMap<>();
 
   @Mixin private final ControlPort control;
 
   FaultCommand(Surroundings surroundings) {
     this.control = new ControlPort(surroundings);
+  }
+
+  /** Adds an option for every key in the fault catalogue; picocli calls it with the new model. */
+  @Spec
+  void addKeyOptions(CommandSpec command) {
+    // A key has one line of help for each of its meanings.
+    var help = new LinkedHashMap<String, List<String>>();
+    for (var option : FaultCatalogue.options().entrySet()) {
+      FaultKey<?> key = option.getKey();
+      String faults = String.join(", ", option.getValue());
+      help.computeIfAbsent(key.name(), unused -> new ArrayList<>())
+          .add("%s: %s (%s).".formatted(faults, key.help(), key.syntax()));
+    }
+    help.forEach(
+        (key, lines) ->
+            keys.put(
+                key,
+                OptionSpec.builder("--" + key)
+                    .type(String.class)
+                    .paramLabel("VALUE")
+                    .description(lines.toArray(String[]::new))
+                    .build()));
+    keys.values().forEach(command::addOption);
   }
 
   @Override
@@ -70,9 +91,7 @@ final class FaultCommand extends Command {
           Suggestions.nearest(fault, known).map(meant -> "\n  did you mean: " + meant).orElse("");
       throw mistake("unknown fault \"" + fault + "\"" + hint);
     }
-    if (targets.isEmpty() && !fault.equals("heal")) {
-      throw mistake(fault + " whom? name a target: m2, leader, workers, worker-of web.1, ...");
-    }
+
     print(control.post("/step", step()));
     return ExitCode.HELD;
   }
@@ -81,19 +100,27 @@ final class FaultCommand extends Command {
   private String step() {
     var step = new StringBuilder("{").append(fault).append(": ").append(target());
     lasts.ifPresent(value -> step.append(", for: ").append(value));
-    by.ifPresent(value -> step.append(", by: ").append(value));
-    to.ifPresent(value -> step.append(", to: ").append(list(value)));
-    factor.ifPresent(value -> step.append(", factor: ").append(value));
-    way.ifPresent(value -> step.append(", one-way: ").append(value));
+    keys.forEach(
+        (key, option) -> {
+          String value = option.getValue();
+          if (value != null) {
+            step.append(", ").append(key).append(": ").append(list(value));
+          }
+        });
     return step.append('}').toString();
   }
 
   private String target() {
-    if (fault.equals("partition")) {
-      return targets.stream().map(FaultCommand::list).toList().toString();
-    }
+    Optional<FaultKind<?>> kind = FaultCatalogue.named(fault);
     if (targets.isEmpty()) {
-      return "all";
+      return kind.flatMap(row -> row.subject().defaultText())
+          .orElseThrow(
+              () ->
+                  mistake(
+                      fault + ": missing target, such as m2, leader, workers or worker-of web.1"));
+    }
+    if (kind.filter(row -> row.has(Trait.SPLITS)).isPresent()) {
+      return targets.stream().map(FaultCommand::list).toList().toString();
     }
     return targets.size() == 1 ? list(targets.getFirst()) : targets.toString();
   }
@@ -104,6 +131,15 @@ final class FaultCommand extends Command {
 
   /** {@code m1,m2} as a list; a single name as it is. */
   private static String list(String names) {
-    return names.contains(",") ? "[" + names.replace(",", ", ") + "]" : names;
+    boolean yaml = names.startsWith("{") || names.startsWith("[");
+    return names.contains(",") && !yaml ? "[" + names.replace(",", ", ") + "]" : names;
+  }
+
+  /** The names of all faults, for the help. */
+  static final class Names implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return FaultCatalogue.kinds().stream().map(FaultKind::name).iterator();
+    }
   }
 }

@@ -2,14 +2,12 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.Distribution;
-import dev.swarmsim.simulator.scenario.LinkFault;
-import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Target;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -69,24 +67,17 @@ public final class SwarmArbitraries {
 
   /** Something that happens to a machine or its links and can end by itself. */
   public static Arbitrary<Action> actions(Arbitrary<? extends Target> targets) {
-    Arbitrary<Action> crash = targets.map(NodeFault.Crash::new);
-    Arbitrary<Action> kill = targets.map(NodeFault.Kill::new);
-    Arbitrary<Action> pause = targets.map(NodeFault.Pause::new);
-    Arbitrary<Action> isolate =
-        Combinators.combine(targets, Arbitraries.of(Action.Direction.class))
-            .as(LinkFault.Isolate::new);
-    Arbitrary<Action> delay =
-        Combinators.combine(targets, seconds(1, 5), Arbitraries.of(Action.Direction.class))
-            .as(
-                (target, by, direction) ->
-                    new LinkFault.Delay(
-                        target,
-                        Optional.empty(),
-                        new Distribution.Exponential(0, by.toNanos()),
-                        direction));
-    Arbitrary<Action> slow =
-        Combinators.combine(targets, Arbitraries.of(2.0, 10.0, 100.0)).as(NodeFault.Slow::new);
-    return Arbitraries.oneOf(List.of(crash, kill, pause, isolate, delay, slow));
+    return Arbitraries.oneOf(
+        FaultCatalogue.kinds().stream()
+            .filter(kind -> kind.has(Trait.IN_TESTKIT))
+            .<Arbitrary<? extends Action>>map(kind -> samples(kind, targets))
+            .toList());
+  }
+
+  private static Arbitrary<Action> samples(FaultKind<?> kind, Arbitrary<? extends Target> targets) {
+    int count = kind.samples(Target.Group.ALL).size();
+    return Combinators.combine(targets, Arbitraries.integers().between(0, count - 1))
+        .as((target, index) -> kind.samples(target).get(index));
   }
 
   /**

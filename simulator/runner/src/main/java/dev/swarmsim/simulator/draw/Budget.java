@@ -4,9 +4,8 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.DiskFault;
-import dev.swarmsim.simulator.scenario.LinkFault;
-import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
@@ -79,33 +78,22 @@ final class Budget {
 
   /** A machine that was replaced, or whose log is broken, is lost to its old group for ever. */
   private static long end(Step step) {
-    boolean forEver =
-        step.action() instanceof NodeFault.Replace
-            || step.action() instanceof NodeFault.CrashAt
-            || step.action() instanceof DiskFault.Rot
-            || step.action() instanceof DiskFault.Misdirect;
-    return forEver ? Long.MAX_VALUE : step.endNanos();
+    boolean unbounded =
+        FaultCatalogue.has(step.action(), Trait.PERMANENT)
+            || FaultCatalogue.has(step.action(), Trait.DEFERRED);
+    return unbounded ? Long.MAX_VALUE : step.endNanos();
   }
 
   private int harm(Action action) {
-    if (action instanceof LinkFault.Partition cut) {
-      int all = 0;
-      int largest = 0;
-      for (Target group : cut.groups()) {
-        all += worst(group);
-        largest = Math.max(largest, worst(group));
-      }
-      return Math.min(all, voters) - Math.min(largest, voters);
+    int all = 0;
+    int largest = 0;
+    for (Target target : ActionTargets.of(action)) {
+      all += worst(target);
+      largest = Math.max(largest, worst(target));
     }
-    var targets = new ArrayList<Target>();
-    var unused =
-        ActionTargets.mapped(
-            action,
-            target -> {
-              targets.add(target);
-              return target;
-            });
-    return targets.stream().mapToInt(this::worst).sum();
+    return FaultCatalogue.has(action, Trait.SPLITS)
+        ? Math.min(all, voters) - Math.min(largest, voters)
+        : all;
   }
 
   /** How many managers a target stands for at the most. */

@@ -3,7 +3,8 @@ package dev.swarmsim.simulator.draw;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.LinkFault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
@@ -111,7 +112,7 @@ public final class Draw {
       }
       for (Step one : series) {
         // A stream loses, doubles and reorders nothing.
-        boolean happens = !(onStreams && one.action() instanceof LinkFault.Garble);
+        boolean happens = !(onStreams && FaultCatalogue.has(one.action(), Trait.NEEDS_DATAGRAMS));
         if (happens && budget.allows(one)) {
           budget.take(one);
           drawn.add(one);

@@ -5,8 +5,10 @@ import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
-import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.LinkFault;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +29,7 @@ final class BandReel {
 
     private Open(FaultBegan fault) {
       this.fault = fault;
-      var unused =
-          ActionTargets.mapped(
-              fault.action(),
-              target -> {
-                nodes.addAll(target.names());
-                return target;
-              });
+      ActionTargets.of(fault.action()).forEach(target -> nodes.addAll(target.names()));
     }
 
     private boolean lasting() {
@@ -52,25 +48,18 @@ final class BandReel {
 
   void began(FaultBegan fault) {
     latest = Optional.empty();
-    if (asksOnly(fault.action())) {
+    if (!(fault.action() instanceof Fault)) {
       return;
     }
     if (fault.action() instanceof LinkFault.Heal(Optional<String> step)) {
       all.stream()
-          .filter(open -> open.lasting() && !open.tookDown)
+          .filter(open -> FaultCatalogue.has(open.fault.action(), Trait.HEALABLE))
           .filter(open -> step.isEmpty() || step.get().equals(open.fault.id()))
           .forEach(open -> open.end(fault.timeNanos()));
     }
     var open = new Open(fault);
     all.add(open);
     latest = Optional.of(open);
-  }
-
-  private static boolean asksOnly(Action action) {
-    return action instanceof Action.Docker
-        || action instanceof Action.Explain
-        || action instanceof Action.Request
-        || action instanceof Action.Resolve;
   }
 
   void ended(FaultEnded fault) {

@@ -5,6 +5,8 @@ import dev.swarmsim.simulator.scenario.ClockFault;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.DiskFault;
 import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.LinkFault;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
@@ -53,14 +55,13 @@ final class FaultRunner {
     if (begun.isEmpty()) {
       return;
     }
-    boolean heals =
-        fault instanceof NodeFault.Slow || (fault instanceof LinkFault && fault.endsByItself());
+    boolean heals = FaultCatalogue.has(fault, Trait.HEALABLE);
     Ongoing ongoing =
         faults
             .ongoing()
             .begin(
                 new Ongoing(id, fault.toString(), heals, begun.get().effect(), begun.get().ends()));
-    if (fault instanceof NodeFault.CrashAt) {
+    if (FaultCatalogue.has(fault, Trait.DEFERRED)) {
       // Its time begins when it happens.
       return;
     }

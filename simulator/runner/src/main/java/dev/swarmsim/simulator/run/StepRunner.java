@@ -4,7 +4,8 @@ import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.scenario.LinkFault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.TargetResolver;
@@ -124,7 +125,7 @@ final class StepRunner {
 
   /** Lets a fault begin; says what speaks against it, if anything does. */
   private Optional<String> run(Fault fault, String id, Optional<Long> forNanos) {
-    if (fault instanceof LinkFault.Garble && !world.carriesDatagrams()) {
+    if (FaultCatalogue.has(fault, Trait.NEEDS_DATAGRAMS) && !world.carriesDatagrams()) {
       return Optional.of("messages travel on streams here; it needs network: {model: datagram}");
     }
     faults.run(fault, id, forNanos);

@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.LinkFault;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -14,7 +13,6 @@ import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,29 +66,13 @@ final class Renaming {
   }
 
   private Optional<Step> renamed(Step step) {
-    if (step.action() instanceof LinkFault.Partition cut) {
-      List<Target> sides = cut.groups().stream().flatMap(side -> renamed(side).stream()).toList();
-      return sides.size() < 2
-          ? Optional.empty()
-          : Optional.of(Parts.doing(step, new LinkFault.Partition(sides, cut.direction())));
-    }
-    var lost = new ArrayList<Target>();
-    Action action =
-        ActionTargets.mapped(
-            step.action(),
-            target -> {
-              Optional<Target> kept = renamed(target);
-              if (kept.isEmpty()) {
-                lost.add(target);
-              }
-              return kept.orElse(target);
-            });
-    if (!lost.isEmpty()) {
-      return Optional.empty();
-    }
-    return action instanceof Action.Docker command
-        ? renamed(command.command()).map(line -> Parts.doing(step, typing(command, line)))
-        : Optional.of(Parts.doing(step, action));
+    return ActionTargets.retargeted(step.action(), this::renamed)
+        .flatMap(
+            action ->
+                action instanceof Action.Docker command
+                    ? renamed(command.command()).map(line -> typing(command, line))
+                    : Optional.of(action))
+        .map(step::doing);
   }
 
   private static Action typing(Action.Docker command, String line) {

@@ -2,28 +2,24 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
-import dev.swarmsim.simulator.scenario.Distribution;
-import dev.swarmsim.simulator.scenario.LinkFault;
-import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /** Makes each step easier to read: fewer targets, no options, round times. */
 final class SimplerSteps implements Pass {
-  private static final long MILLI = 1_000_000L;
+
   private static final long SECOND = 1_000_000_000L;
 
   /** No step is moved before the swarm has surely been formed. */
   private static final long FORMED_NANOS = 5 * SECOND;
-
-  private static final List<Long> GRAINS =
-      List.of(60 * SECOND, 10 * SECOND, 5 * SECOND, SECOND, 100 * MILLI, 10 * MILLI, MILLI);
 
   @Override
   public String name() {
@@ -64,11 +60,11 @@ final class SimplerSteps implements Pass {
         .ifPresent(
             length -> {
               simpler.add(Parts.lasting(step, Optional.empty()));
-              rounded(length)
+              Durations.roundings(length)
                   .filter(nanos -> nanos > 0)
                   .forEach(nanos -> simpler.add(Parts.lasting(step, Optional.of(nanos))));
             });
-    rounded(step.atNanos())
+    Durations.roundings(step.atNanos())
         .filter(nanos -> nanos >= Math.min(step.atNanos(), FORMED_NANOS))
         .forEach(nanos -> simpler.add(Parts.at(step, nanos)));
     if (step.id().isPresent()) {
@@ -77,24 +73,9 @@ final class SimplerSteps implements Pass {
     return simpler;
   }
 
-  /** The next rounder moments before and after one, the roundest first. */
-  private static LongStream rounded(long nanos) {
-    return GRAINS.stream()
-        .filter(grain -> grain <= nanos * 2 && nanos % grain != 0)
-        .flatMapToLong(
-            grain -> LongStream.of(nanos / grain * grain, nanos / grain * grain + grain));
-  }
-
   /** The action with one machine less in one of its targets. */
   private static List<Action> fewerTargets(Action action) {
-    var targets = new ArrayList<Target>();
-    Action unused =
-        ActionTargets.mapped(
-            action,
-            target -> {
-              targets.add(target);
-              return target;
-            });
+    List<Target> targets = ActionTargets.of(action);
     var fewer = new ArrayList<Action>();
     for (int i = 0; i < targets.size(); i++) {
       if (targets.get(i) instanceof Target.Several several) {
@@ -121,25 +102,10 @@ final class SimplerSteps implements Pass {
 
   /** The action without an option, or with a simpler value for one; what is no simpler, too. */
   private static List<Action> plainer(Action action) {
-    var plainer = new ArrayList<Action>();
-    if (action instanceof Action.Docker command) {
-      plainer.add(expectingNothing(command));
+    if (action instanceof Fault fault) {
+      return List.copyOf(FaultCatalogue.kindOf(fault).simplifications(fault));
     }
-    if (action instanceof LinkFault.Isolate cut) {
-      plainer.add(new LinkFault.Isolate(cut.target(), Action.Direction.BOTH));
-    }
-    if (action instanceof LinkFault.Delay delay) {
-      plainer.addAll(plainer(delay));
-    }
-    if (action instanceof NodeFault.Slow slow) {
-      plainer.add(new NodeFault.Slow(slow.target(), 10));
-      plainer.add(new NodeFault.Slow(slow.target(), 100));
-      plainer.add(new NodeFault.Slow(slow.target(), Math.rint(slow.factor())));
-    }
-    if (action instanceof LinkFault.Reset reset) {
-      plainer.add(new LinkFault.Reset(reset.target(), Optional.empty()));
-    }
-    return plainer;
+    return action instanceof Action.Docker command ? List.of(expectingNothing(command)) : List.of();
   }
 
   private static Action expectingNothing(Action.Docker command) {
@@ -151,24 +117,5 @@ final class SimplerSteps implements Pass {
         Optional.empty(),
         Optional.empty(),
         command.as());
-  }
-
-  private static List<Action> plainer(LinkFault.Delay delay) {
-    var plainer = new ArrayList<Action>();
-    plainer.add(new LinkFault.Delay(delay.target(), delay.to(), delay.by(), Action.Direction.BOTH));
-    plainer.add(
-        new LinkFault.Delay(delay.target(), Optional.empty(), delay.by(), delay.direction()));
-    long least = delay.by().minNanos();
-    LongStream.concat(LongStream.of(SECOND, 100 * MILLI), rounded(least))
-        .filter(nanos -> nanos > 0)
-        .forEach(
-            nanos ->
-                plainer.add(
-                    new LinkFault.Delay(
-                        delay.target(),
-                        delay.to(),
-                        new Distribution.Fixed(nanos),
-                        delay.direction())));
-    return plainer;
   }
 }

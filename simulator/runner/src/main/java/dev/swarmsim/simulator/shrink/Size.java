@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.text.Durations;
@@ -36,10 +36,7 @@ public record Size(int faults, int commands, int clients, int nodes, long virtua
 
   /** Whether a step is something that a user does, and no fault. */
   static boolean isCommand(Step step) {
-    return step.action() instanceof Action.Docker
-        || step.action() instanceof Action.Explain
-        || step.action() instanceof Action.Request
-        || step.action() instanceof Action.Resolve;
+    return !(step.action() instanceof Fault);
   }
 
   @Override

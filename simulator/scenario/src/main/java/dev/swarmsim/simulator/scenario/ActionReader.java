@@ -51,7 +51,7 @@ final class ActionReader {
               .map(subject -> new Action.Explain(subject, texts(step, "shows")));
       case "request" -> request(step, value);
       case "resolve" -> resolve(step, value);
-      default -> faults.fault(step, name).map(Function.<Action>identity());
+      default -> faults.fault(step, FaultCatalogue.named(name).orElseThrow());
     };
   }
 

@@ -20,7 +20,7 @@ final class ActionWriter {
               .text("from", from)
               .texts("shows", shows)
               .texts("lacks", lacks);
-      case Fault fault -> FaultWriter.write(fault, step);
+      case Fault fault -> FaultCatalogue.kindOf(fault).write(fault, step);
     }
   }
 

@@ -1,14 +1,49 @@
 package dev.swarmsim.simulator.scenario;
 
+import static dev.swarmsim.simulator.scenario.FaultKey.TARGET;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
+
 import dev.swarmsim.simulator.scenario.text.Durations;
+import java.util.List;
+import java.util.Optional;
 
 /** What is done to the clocks of machines, by which their Engines wait and date. */
 public sealed interface ClockFault extends Fault {
 
-  @Override
-  default boolean endsByItself() {
-    return true;
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
+  static List<FaultKind<?>> kinds() {
+    var drift =
+        FaultKey.optional("drift", ValueFormats.DRIFT_PPM, "how much too fast the clock runs");
+    var jump =
+        FaultKey.optional(
+            "jump", ValueFormats.JUMP_NANOS, "how far the clock jumps; negative for back");
+    return List.of(
+        FaultKind.of(
+                "clock",
+                ClockFault.class,
+                v ->
+                    v.get(drift).isPresent()
+                        ? new Drift(v.get(TARGET), v.get(drift).orElseThrow())
+                        : new Jump(v.get(TARGET), v.get(jump).orElseThrow()))
+            .key(TARGET, ClockFault::target)
+            .key(drift, fault -> fault instanceof Drift d ? Optional.of(d.ppm()) : Optional.empty())
+            .key(
+                jump,
+                fault -> fault instanceof Jump j ? Optional.of(j.byNanos()) : Optional.empty())
+            .onlyIf(fault -> fault instanceof Drift || fault instanceof Jump)
+            .require(
+                v -> v.get(drift).isPresent() != v.get(jump).isPresent(),
+                "clock needs either \"drift\", as in 200ppm, or \"jump\", as in 3s or -3s")
+            .traits(LASTS)
+            .random(
+                "{any: [{clock: $NODES, drift: {any: [200ppm, -200ppm, 5000ppm, -5000ppm, 50000ppm,"
+                    + " -50000ppm]}}, {clock: $NODES, jump: {any: [-1m, -5s, -300ms, 300ms, 5s,"
+                    + " 1m]}}]}")
+            .help("the clock either drifts or jumps", "{clock: m1, drift: 200ppm, for: 1m}"));
   }
+
+  /** Returns the machines whose clocks are changed. */
+  Target target();
 
   /**
    * The clock runs at another speed. When this ends it is as quick as before, and as wrong as it

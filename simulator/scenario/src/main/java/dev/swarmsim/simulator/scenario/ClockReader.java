@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.scenario.text.TextException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -57,7 +56,8 @@ final class ClockReader {
     return Optional.of(new ClockModel(min, max));
   }
 
-  private Optional<Long> ppm(Node node) {
+  /** Reads a drift such as {@code -50ppm}. */
+  Optional<Long> ppm(Node node) {
     Optional<String> text = scalars.text(node, "drift");
     Matcher ppm = PPM.matcher(text.orElse(""));
     if (ppm.matches() && Math.abs(Long.parseLong(ppm.group(1))) <= MOST_PPM) {
@@ -72,21 +72,8 @@ final class ClockReader {
     return Optional.empty();
   }
 
-  /** What a step does to the clocks of its target. */
-  Optional<Function<Target, ClockFault>> fault(Section step) {
-    if (step.has("drift") == step.has("jump")) {
-      problems.add(
-          step.node(), "clock wants \"drift\", as in 200ppm, or \"jump\", as in 3s or -3s");
-      return Optional.empty();
-    }
-    return step.has("drift")
-        ? step.get("drift")
-            .flatMap(this::ppm)
-            .map(ppm -> target -> new ClockFault.Drift(target, ppm))
-        : step.get("jump").flatMap(this::jump).map(by -> target -> new ClockFault.Jump(target, by));
-  }
-
-  private Optional<Long> jump(Node node) {
+  /** Reads a signed, non-zero duration, in nanoseconds. */
+  Optional<Long> jump(Node node) {
     Optional<String> text = scalars.text(node, "jump");
     if (text.isEmpty()) {
       return Optional.empty();

@@ -1,18 +1,45 @@
 package dev.swarmsim.simulator.scenario;
 
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
+
 import java.util.List;
 
 /** What is done to containers and their images. */
 public sealed interface ContainerFault extends Fault {
 
-  @Override
-  default boolean endsByItself() {
-    return switch (this) {
-      case Unhealthy unhealthy -> true;
-      case Hang hang -> true;
-      case RegistryDown down -> true;
-      case Die die -> false;
-    };
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
+  static List<FaultKind<?>> kinds() {
+    var tasks = FaultKey.subject(ValueFormats.TASKS);
+    var down = FaultKey.subject(ValueFormats.oneOf(List.of("down")), "down");
+    var code = FaultKey.optional("code", ValueFormats.integer(0, 255), 1, "the exit code");
+    var on =
+        FaultKey.optional("on", ValueFormats.TARGET, Target.Group.ALL, "the affected machines");
+    return List.of(
+        FaultKind.of("die", Die.class, v -> new Die(v.get(tasks), v.get(code)))
+            .key(tasks, Die::tasks)
+            .key(code, Die::code)
+            .random("{die: $SERVICE, code: 0..3}")
+            .help("the running containers of a service or slot exit", "{die: web.1, code: 3}"),
+        FaultKind.of("unhealthy", Unhealthy.class, v -> new Unhealthy(v.get(tasks)))
+            .key(tasks, Unhealthy::tasks)
+            .traits(LASTS)
+            .random("{unhealthy: $SERVICE}")
+            .help("the health checks of running containers fail", "{unhealthy: web.1, for: 20s}"),
+        FaultKind.of("hang", Hang.class, v -> new Hang(v.get(tasks)))
+            .key(tasks, Hang::tasks)
+            .traits(LASTS)
+            .random("{hang: $SERVICE}")
+            .help(
+                "running containers hang: health checks fail and signals are ignored",
+                "{hang: web, for: 1m}"),
+        FaultKind.of("registry", RegistryDown.class, v -> new RegistryDown(v.get(on)))
+            .key(down, fault -> "down")
+            .key(on, RegistryDown::target)
+            .traits(LASTS)
+            .random("{registry: down, on: {any: [all, workers, a-live-worker]}}")
+            .help(
+                "the registry is unreachable, so missing images cannot be pulled",
+                "{registry: down, on: workers, for: 1m}"));
   }
 
   /**

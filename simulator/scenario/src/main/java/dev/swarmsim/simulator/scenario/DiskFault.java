@@ -1,21 +1,72 @@
 package dev.swarmsim.simulator.scenario;
 
+import static dev.swarmsim.simulator.scenario.FaultKey.FACTOR;
+import static dev.swarmsim.simulator.scenario.FaultKey.TARGET;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.PERMANENT;
+
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** What is done to the disks of machines. */
 public sealed interface DiskFault extends Fault {
 
-  @Override
-  default boolean endsByItself() {
-    return switch (this) {
-      case Full full -> true;
-      case DiskError error -> true;
-      case Stall stall -> true;
-      case SlowDisk slow -> true;
-      case Rot rot -> false;
-      case Misdirect misdirect -> false;
-    };
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
+  static List<FaultKind<?>> kinds() {
+    var in =
+        FaultKey.optional(
+            "in",
+            ValueFormats.text(
+                "[A-Za-z0-9][A-Za-z0-9._-]{0,99}",
+                "last-record, old-records or the name of a log file"),
+            "only this part of the log");
+    var on = FaultKey.required("on", ValueFormats.oneOf(List.of(On.values())), "which calls fail");
+    var times =
+        FaultKey.optional("times", ValueFormats.integer(1, 1_000_000), 1, "how many calls fail");
+    return List.of(
+        FaultKind.of("rot", Rot.class, v -> new Rot(v.get(TARGET), v.get(in)))
+            .key(TARGET, Rot::target)
+            .key(in, Rot::in)
+            .traits(PERMANENT)
+            .random("{rot: $MANAGER, in: old-records}")
+            .help("flips one bit of the manager's log on disk", "{rot: m1, in: last-record}"),
+        FaultKind.of("full", Full.class, v -> new Full(v.get(TARGET)))
+            .key(TARGET, Full::target)
+            .traits(LASTS)
+            .random("{full: $NODES}")
+            .help(
+                "fills the disk; the next write that needs space stops the daemon",
+                "{full: m1, for: 20s}"),
+        FaultKind.of(
+                "disk-error",
+                DiskError.class,
+                v -> new DiskError(v.get(TARGET), v.get(on), v.get(times)))
+            .key(TARGET, DiskError::target)
+            .key(on, DiskError::on)
+            .key(times, DiskError::times)
+            .traits(LASTS)
+            .random(
+                "{disk-error: $NODES, on: {any: [write, sync, any]}, times: {any: [1, 1, 2, 9]}}")
+            .help(
+                "the next writes or syncs fail, which stops the daemon",
+                "{disk-error: m1, on: sync, times: 2, for: 20s}"),
+        FaultKind.of("misdirect", Misdirect.class, v -> new Misdirect(v.get(TARGET)))
+            .key(TARGET, Misdirect::target)
+            .traits(PERMANENT)
+            .random("{misdirect: $MANAGER}")
+            .help("the next write goes to the wrong offset of its file", "{misdirect: m1}"),
+        FaultKind.of("stall", Stall.class, v -> new Stall(v.get(TARGET)))
+            .key(TARGET, Stall::target)
+            .traits(LASTS)
+            .random("{stall: $NODES}")
+            .help("the disk stops responding, so syncs wait", "{stall: m1, for: 5s}"),
+        FaultKind.of("slow-disk", SlowDisk.class, v -> new SlowDisk(v.get(TARGET), v.get(FACTOR)))
+            .key(TARGET, SlowDisk::target)
+            .key(FACTOR, SlowDisk::factor)
+            .traits(LASTS)
+            .random("{slow-disk: $NODES, factor: log:2..1000}")
+            .help("slows down only the disk", "{slow-disk: m1, factor: 50, for: 30s}"));
   }
 
   /**

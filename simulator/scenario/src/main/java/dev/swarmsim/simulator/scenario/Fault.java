@@ -5,4 +5,9 @@ package dev.swarmsim.simulator.scenario;
  * restart} and {@code resume} are among them: they undo what others did.
  */
 public sealed interface Fault extends Action
-    permits NodeFault, LinkFault, DiskFault, ClockFault, ContainerFault {}
+    permits NodeFault, LinkFault, DiskFault, ClockFault, ContainerFault {
+  @Override
+  default boolean endsByItself() {
+    return FaultCatalogue.has(this, FaultKind.Trait.LASTS);
+  }
+}

@@ -1,28 +1,166 @@
 package dev.swarmsim.simulator.scenario;
 
+import static dev.swarmsim.simulator.scenario.FaultKey.TARGET;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.HEALABLE;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.IN_TESTKIT;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.NEEDS_DATAGRAMS;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.NEEDS_DURATION;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.RECOVERY;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.SPLITS;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** What is done to the links between machines. */
 public sealed interface LinkFault extends Fault {
 
-  @Override
-  default boolean endsByItself() {
-    return switch (this) {
-      case Partition cut -> true;
-      case Ring cut -> true;
-      case Bridge cut -> true;
-      case Isolate cut -> true;
-      case Delay delay -> true;
-      case Refuse refuse -> true;
-      case Clog clog -> true;
-      case Swizzle swizzle -> true;
-      case Garble garble -> true;
-      case Reset reset -> false;
-      case Heal heal -> false;
-    };
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
+  static List<FaultKind<?>> kinds() {
+    var groups = FaultKey.subject(ValueFormats.GROUPS);
+    var node = FaultKey.subject(ValueFormats.ONE_NODE);
+    var step = FaultKey.subject(ValueFormats.HEALED_STEP, Optional.empty());
+    var way =
+        FaultKey.optional(
+                "one-way",
+                ValueFormats.DIRECTION,
+                Direction.BOTH,
+                "only traffic into or out of the target, or the first group")
+            .withSamples(List.of(Direction.values()));
+    var among =
+        FaultKey.optional(
+            "among", ValueFormats.TARGET, Target.Group.MANAGERS, "the nodes to split");
+    var to = FaultKey.optional("to", ValueFormats.TARGET, "only the links to these nodes");
+    var by =
+        FaultKey.required("by", ValueFormats.DISTRIBUTION, "the extra delay")
+            .withSamples(
+                LongStream.rangeClosed(1, 5)
+                    .<Distribution>mapToObj(
+                        seconds -> new Distribution.Exponential(0, seconds * 1_000_000_000L))
+                    .toList());
+    var spells = FaultKey.required("spells", ValueFormats.DISTRIBUTION, "the length of a stall");
+    var every = FaultKey.required("every", ValueFormats.DISTRIBUTION, "the time between stalls");
+    var probability =
+        FaultKey.required(
+            "chance", ValueFormats.decimal("0.000001", "1"), "the probability per datagram");
+    var zero = new Distribution.Fixed(0);
+    return List.of(
+        FaultKind.of("partition", Partition.class, v -> new Partition(v.get(groups), v.get(way)))
+            .key(groups, Partition::groups)
+            .key(way, Partition::direction)
+            .traits(LASTS, HEALABLE, SPLITS)
+            .random(
+                "{partition: {any: [sides, sides, sides, [leader, followers], [minority,"
+                    + " majority]]}}")
+            .help(
+                "blocks traffic between the groups; a node in no group keeps all its links",
+                "{partition: [[m1, m2], [m3, m4]], for: 20s}"),
+        FaultKind.of("ring", Ring.class, v -> new Ring(v.get(TARGET)))
+            .key(TARGET, Ring::target)
+            .traits(LASTS, HEALABLE)
+            .random("{ring: managers}")
+            .help(
+                "each node reaches only its neighbours in a ring, so each sees a different"
+                    + " majority",
+                "{ring: managers, for: 20s}"),
+        FaultKind.of("bridge", Bridge.class, v -> new Bridge(v.get(node), v.get(among)))
+            .key(node, Bridge::target)
+            .key(among, Bridge::among)
+            .traits(LASTS, HEALABLE)
+            .random("{bridge: {any: [leader, one-follower, a-live-manager]}}")
+            .help(
+                "splits the other nodes into two halves; only this node reaches both",
+                "{bridge: m3, for: 20s}"),
+        FaultKind.of("isolate", Isolate.class, v -> new Isolate(v.get(TARGET), v.get(way)))
+            .key(TARGET, Isolate::target)
+            .key(way, Isolate::direction)
+            .traits(LASTS, HEALABLE, IN_TESTKIT)
+            .random("{any: [{isolate: $NODES}, {isolate: $NODES, one-way: {any: [in, out]}}]}")
+            .help(
+                "blocks traffic between these nodes and the rest",
+                "{isolate: leader, one-way: out}"),
+        FaultKind.of(
+                "delay",
+                Delay.class,
+                v -> new Delay(v.get(TARGET), v.get(to), v.get(by), v.get(way)))
+            .key(TARGET, Delay::target)
+            .key(to, Delay::to)
+            .key(by, Delay::by)
+            .key(way, Delay::direction)
+            .traits(LASTS, HEALABLE, IN_TESTKIT)
+            .random(
+                "{any: [{delay: $NODES, by: {exp: log:1ms..2s}}, {delay: $NODES, by: {exp:"
+                    + " log:1ms..2s}, one-way: {any: [in, out]}}]}")
+            .help(
+                "delays the traffic of these nodes",
+                "{delay: m1, to: m2, by: {min: 50ms, exp: 20ms}, for: 20s}"),
+        FaultKind.of(
+                "clog",
+                Clog.class,
+                v -> new Clog(v.get(TARGET), v.get(to), v.get(spells), v.get(every)))
+            .key(TARGET, Clog::target)
+            .key(to, Clog::to)
+            .key(spells, Clog::spells)
+            .key(every, Clog::every)
+            .require(
+                v -> !v.get(spells).equals(zero) || !v.get(every).equals(zero),
+                "spells or every must be longer than 0s")
+            .traits(LASTS, HEALABLE)
+            .random("{clog: $NODES, spells: {exp: log:10ms..5s}, every: {exp: log:100ms..20s}}")
+            .help(
+                "stalls each link of these nodes at random intervals",
+                "{clog: m1, spells: 500ms, every: 1s..3s, for: 20s}"),
+        FaultKind.of("swizzle", Swizzle.class, v -> new Swizzle(v.get(TARGET)))
+            .key(TARGET, Swizzle::target)
+            .traits(LASTS, NEEDS_DURATION, HEALABLE)
+            .random("{swizzle: {any: [managers, all]}, for: 2s..40s}")
+            .help(
+                "isolates these nodes one by one, then reconnects them in another order",
+                "{swizzle: managers, for: 20s}"),
+        FaultKind.of("refuse", Refuse.class, v -> new Refuse(v.get(TARGET), v.get(to)))
+            .key(TARGET, Refuse::target)
+            .key(to, Refuse::to)
+            .traits(LASTS, HEALABLE)
+            .random("{refuse: $NODES}")
+            .help(
+                "rejects new connections in both directions; open connections keep working",
+                "{refuse: m1, to: workers, for: 20s}"),
+        FaultKind.of("reset", Reset.class, v -> new Reset(v.get(TARGET), v.get(to)))
+            .key(TARGET, Reset::target)
+            .key(to, Reset::to)
+            .random("{reset: $NODES}")
+            .help(
+                "resets open connections; nodes can reconnect immediately",
+                "{reset: m1, to: workers}"),
+        garble(How.LOSE, to, probability, "drops datagrams at random"),
+        garble(How.DUPLICATE, to, probability, "duplicates datagrams at random"),
+        garble(How.REORDER, to, probability, "reorders datagrams at random"),
+        FaultKind.of("heal", Heal.class, v -> new Heal(v.get(step)))
+            .key(step, Heal::step)
+            .traits(RECOVERY)
+            .help(
+                "ends link faults and slow: all of them, or that of one step by its id",
+                "{heal: all}"));
+  }
+
+  private static FaultKind<Garble> garble(
+      How how, FaultKey<Optional<Target>> to, FaultKey<Double> probability, String help) {
+    return FaultKind.of(
+            how.toString(),
+            Garble.class,
+            v -> new Garble(how, v.get(TARGET), v.get(to), v.get(probability)))
+        .onlyIf(fault -> fault.how() == how)
+        .key(TARGET, Garble::target)
+        .key(to, Garble::to)
+        .key(probability, Garble::chance)
+        .traits(LASTS, HEALABLE, NEEDS_DATAGRAMS)
+        .random("{" + how + ": $NODES, chance: log:0.01..0.9}")
+        .help(
+            help + "; needs network: {model: datagram}",
+            "{" + how + ": m1, chance: 0.1, for: 20s}");
   }
 
   /**

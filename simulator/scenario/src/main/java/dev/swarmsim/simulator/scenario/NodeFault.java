@@ -1,26 +1,112 @@
 package dev.swarmsim.simulator.scenario;
 
+import static dev.swarmsim.simulator.scenario.FaultKey.FACTOR;
+import static dev.swarmsim.simulator.scenario.FaultKey.TARGET;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.DEFERRED;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.HEALABLE;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.IN_TESTKIT;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.PERMANENT;
+import static dev.swarmsim.simulator.scenario.FaultKind.Trait.RECOVERY;
+
 import dev.swarmsim.simulator.scenario.text.Sizes;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** What is done to whole machines and to the Engine on them. */
 public sealed interface NodeFault extends Fault {
 
-  @Override
-  default boolean endsByItself() {
-    return switch (this) {
-      case Crash crash -> true;
-      case CrashAt crash -> true;
-      case Kill kill -> true;
-      case Pause pause -> true;
-      case Slow slow -> true;
-      case Shrink shrink -> true;
-      case Restart restart -> false;
-      case Resume resume -> false;
-      case Replace replace -> false;
-    };
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
+  static List<FaultKind<?>> kinds() {
+    var losing =
+        FaultKey.optional(
+            "losing",
+            ValueFormats.oneOf(List.of(Losing.values())),
+            Losing.UNSYNCED,
+            "what happens to unsynced writes");
+    var point =
+        FaultKey.required("point", ValueFormats.oneOf(List.of(Point.values())), "the crash point");
+    var nth =
+        FaultKey.optional(
+            "nth",
+            ValueFormats.integer(1, 1_000_000),
+            1,
+            "crash the nth time the point is reached");
+    var memory = FaultKey.optional("memory", ValueFormats.BYTES, "the machine's new memory");
+    var cpu = FaultKey.optional("cpu", ValueFormats.NANO_CPUS, "the machine's new number of CPUs");
+    return List.of(
+        FaultKind.of("crash", Crash.class, v -> new Crash(v.get(TARGET), v.get(losing)))
+            .key(TARGET, Crash::target)
+            .key(losing, Crash::losing)
+            .traits(LASTS, IN_TESTKIT)
+            .random("{crash: $NODES, losing: {any: [unsynced, unsynced, torn, nothing]}}")
+            .help(
+                "the machine loses power; by default unsynced writes are lost",
+                "{crash: leader, losing: torn, for: 20s}"),
+        FaultKind.of(
+                "crash-at",
+                CrashAt.class,
+                v -> new CrashAt(v.get(TARGET), v.get(point), v.get(nth), v.get(losing)))
+            .key(TARGET, CrashAt::target)
+            .key(point, CrashAt::point)
+            .key(nth, CrashAt::nth)
+            .key(losing, CrashAt::losing)
+            .traits(LASTS, DEFERRED)
+            .random(
+                "{crash-at: $NODES, point: {any: [before-write, between-writes, before-sync,"
+                    + " after-sync, before-send, after-apply]}, nth: log:1..100, losing: {any:"
+                    + " [unsynced, unsynced, torn, nothing]}}")
+            .help(
+                "the machine loses power when its manager reaches a crash point",
+                "{crash-at: m3, point: before-sync, nth: 3, for: 20s}"),
+        FaultKind.of("kill", Kill.class, v -> new Kill(v.get(TARGET)))
+            .key(TARGET, Kill::target)
+            .traits(LASTS, IN_TESTKIT)
+            .random("{kill: $NODES}")
+            .help("kills the daemon; the machine keeps running and loses no writes", "{kill: w1}"),
+        FaultKind.of("restart", Restart.class, v -> new Restart(v.get(TARGET)))
+            .key(TARGET, Restart::target)
+            .traits(RECOVERY)
+            .help("starts crashed machines and killed daemons", "{restart: all}"),
+        FaultKind.of("pause", Pause.class, v -> new Pause(v.get(TARGET)))
+            .key(TARGET, Pause::target)
+            .traits(LASTS, IN_TESTKIT)
+            .random("{pause: $NODES}")
+            .help("suspends the daemon; its connections stay open", "{pause: leader, for: 15s}"),
+        FaultKind.of("resume", Resume.class, v -> new Resume(v.get(TARGET)))
+            .key(TARGET, Resume::target)
+            .traits(RECOVERY)
+            .help("resumes a paused daemon", "{resume: m1}"),
+        FaultKind.of("replace", Replace.class, v -> new Replace(v.get(TARGET)))
+            .key(TARGET, Replace::target)
+            .traits(PERMANENT)
+            .random("{replace: a-live-worker}")
+            .help(
+                "replaces the machine with one that has the same name and an empty disk",
+                "{replace: w2}"),
+        FaultKind.of("slow", Slow.class, v -> new Slow(v.get(TARGET), v.get(FACTOR)))
+            .key(TARGET, Slow::target)
+            .key(FACTOR, Slow::factor)
+            .traits(LASTS, HEALABLE, IN_TESTKIT)
+            .random("{slow: $NODES, factor: log:2..200}")
+            .help(
+                "slows down the machine's disk and containers", "{slow: w1, factor: 20, for: 30s}"),
+        FaultKind.of(
+                "shrink", Shrink.class, v -> new Shrink(v.get(TARGET), v.get(memory), v.get(cpu)))
+            .key(TARGET, Shrink::target)
+            .key(memory, Shrink::memoryBytes)
+            .key(cpu, Shrink::nanoCpus)
+            .require(
+                v -> v.get(memory).isPresent() || v.get(cpu).isPresent(),
+                "shrink needs \"memory\" or \"cpu\", or both, as in memory: 2g")
+            .traits(LASTS)
+            .random(
+                "{any: [{shrink: a-live-worker, memory: {any: [1g, 2g, 3g]}}, {shrink:"
+                    + " a-live-worker, cpu: {any: [0.5, 1, 2]}}]}")
+            .help(
+                "reduces the machine's memory, CPUs or both", "{shrink: w1, memory: 2g, cpu: 1}"));
   }
 
   /**

@@ -30,6 +30,11 @@ public final class ScenarioCatalogue {
               "{at: 60s, on: w1, resolve: tasks.web, from: api, shows: 10.0.1.3}",
               List.of("on", "from", "shows", "lacks")));
 
+  private static final List<ActionEntry> ACTIONS =
+      Stream.concat(
+              COMMANDS.stream(), FaultCatalogue.kinds().stream().map(ScenarioCatalogue::entry))
+          .toList();
+
   private static final List<Entry> MARKS =
       List.of(
           new Entry("election", "a manager becomes leader"),
@@ -77,7 +82,16 @@ public final class ScenarioCatalogue {
 
   /** What steps can do. */
   public static List<ActionEntry> actions() {
-    return Stream.concat(COMMANDS.stream(), FaultCatalogue.ENTRIES.stream()).toList();
+    return ACTIONS;
+  }
+
+  private static ActionEntry entry(FaultKind<?> kind) {
+    var options = new ArrayList<>(kind.options().stream().map(FaultKey::name).toList());
+    if (kind.has(FaultKind.Trait.LASTS)) {
+      options.add("for");
+    }
+    return new ActionEntry(
+        kind.name(), kind.help(), "{at: 30s, " + kind.example().substring(1), List.copyOf(options));
   }
 
   /** Whom steps can be about. */

@@ -179,9 +179,7 @@ public final class ScenarioReader {
         top.get("expect").map(expectReader::expectations).orElse(Expectations.none());
     var settings = new SettingsReader(problems);
     NetworkModel network = settings.network(top.get("network"));
-    if (network.datagrams().isEmpty()) {
-      FaultReader.refuse(actions.faults().garbles(), problems);
-    }
+    actions.faults().checkNetwork(network);
     var behaviours = new BehaviourReader(problems);
     var clients = new WorkloadReader(new TargetReader(cluster.plan(), problems), problems);
     List<ClientsPlan> workload = top.get("workload").map(clients::workload).orElse(List.of());

@@ -42,10 +42,15 @@ final class ErrorTextTest {
         assertThrows(
             ScenarioException.class, () -> ScenarioTexts.reader().read(name + ".yml", text));
 
+    // A new fault must not change these files.
+    String message =
+        refusal
+            .getMessage()
+            .replace(String.join(", ", ScenarioCatalogue.actionNames()), "<all actions>");
     if (Boolean.getBoolean("golden.rewrite")) {
-      Files.writeString(golden, refusal.getMessage());
+      Files.writeString(golden, message);
     }
-    assertEquals(Files.readString(golden), refusal.getMessage());
+    assertEquals(Files.readString(golden), message);
   }
 
   @Test

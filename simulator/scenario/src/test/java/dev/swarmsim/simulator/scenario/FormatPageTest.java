@@ -26,24 +26,27 @@ final class FormatPageTest {
     assertEquals(7, examples.size());
   }
 
+  /** {@code -Dgolden.rewrite=true} rewrites the generated parts of the page. */
   @Test
-  void thePageNamesEveryActionTargetAndFact() throws IOException {
-    String page = Files.readString(PAGE);
+  void generatedTablesMatchTheCatalogues() throws IOException {
+    String expected = Files.readString(PAGE);
+    for (var table : FormatTables.all().entrySet()) {
+      String marker = "<!-- generated: " + table.getKey() + " -->\n";
+      int start = expected.indexOf(marker);
+      assertTrue(start >= 0, marker);
+      expected =
+          expected.substring(0, start)
+              + marker
+              + "\n"
+              + table.getValue()
+              + "\n"
+              + expected.substring(expected.indexOf("<!-- end -->", start));
+    }
+    if (Boolean.getBoolean("golden.rewrite")) {
+      Files.writeString(PAGE, expected);
+    }
 
-    for (ScenarioCatalogue.ActionEntry action : ScenarioCatalogue.actions()) {
-      assertTrue(page.contains("| `" + action.name() + ": "), action.name());
-      for (String option : action.options()) {
-        assertTrue(page.contains("`" + option + "`"), option);
-      }
-    }
-    for (Target.Group group : Target.Group.values()) {
-      assertTrue(page.contains("`" + group + "`"), group.toString());
-    }
-    for (ScenarioCatalogue.Entry fact : ScenarioCatalogue.facts()) {
-      for (String name : fact.name().split(", ", -1)) {
-        assertTrue(page.contains(name), name);
-      }
-    }
+    assertEquals(expected, Files.readString(PAGE), "run this test with -Dgolden.rewrite=true");
   }
 
   @Test

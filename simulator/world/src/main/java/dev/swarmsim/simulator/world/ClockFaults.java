@@ -31,7 +31,7 @@ public final class ClockFaults {
       changed(name);
       world
           .faults()
-          .tell(
+          .log(
               ppm == 0
                   ? "the clock of %s runs right".formatted(name)
                   : "the clock of %s runs %d millionths too %s"
@@ -53,7 +53,7 @@ public final class ClockFaults {
       changed(name);
       world
           .faults()
-          .tell(
+          .log(
               "the clock of %s is set %s by %s"
                   .formatted(
                       name, byNanos > 0 ? "forward" : "back", Durations.format(Math.abs(byNanos))));

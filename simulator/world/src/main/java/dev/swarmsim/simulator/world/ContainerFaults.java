@@ -63,7 +63,7 @@ public final class ContainerFaults {
                 (life, place) -> {
                   if (life.runs()) {
                     act.accept(life, false);
-                    world.faults().tell(place + " " + ends);
+                    world.faults().log(place + " " + ends);
                   }
                 }));
   }
@@ -87,7 +87,7 @@ public final class ContainerFaults {
     }
     world
         .faults()
-        .tell(
+        .log(
             "%s %s"
                 .formatted(
                     String.join(", ", names),
@@ -109,7 +109,7 @@ public final class ContainerFaults {
       if (names.isEmpty()) {
         world.faults().miss("no container of " + target + " runs");
       } else {
-        world.faults().tell("%s %s".formatted(String.join(", ", names), does));
+        world.faults().log("%s %s".formatted(String.join(", ", names), does));
       }
       hit.addAll(names);
     }

@@ -42,7 +42,7 @@ public final class DiskFaults {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
     if (!rotten.isEmpty()) {
-      world.faults().tell("the disk rots: " + rotten);
+      world.faults().log("the disk rots: " + rotten);
     }
     return () -> rotten;
   }
@@ -212,7 +212,7 @@ public final class DiskFaults {
       SimDisk disk = world.machine(name).disk();
       long before = counter.apply(disk.ills());
       ill.befalls(disk);
-      world.faults().tell("the disk of %s %s".formatted(name, becomes));
+      world.faults().log("the disk of %s %s".formatted(name, becomes));
       effects.add(
           () -> {
             long now = counter.apply(disk.ills()) - before;
@@ -229,7 +229,7 @@ public final class DiskFaults {
   private void cure(List<String> names, String becomes, Cure cure) {
     for (String name : names) {
       cure.of(world.machine(name).disk().ills());
-      world.faults().tell("the disk of %s %s".formatted(name, becomes));
+      world.faults().log("the disk of %s %s".formatted(name, becomes));
     }
     world.faults().power().restartFailed(names);
   }

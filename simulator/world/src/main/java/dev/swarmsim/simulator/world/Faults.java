@@ -122,7 +122,7 @@ public final class Faults {
         continue;
       }
       world.wires().pause(name);
-      tell(name + " freezes");
+      log(name + " freezes");
       DaemonProcess process = daemon.get().process();
       long before = process.heldUp();
       frozen.add(
@@ -146,7 +146,7 @@ public final class Faults {
         miss(name + " is not paused");
         continue;
       }
-      tell(name + " thaws");
+      log(name + " thaws");
       world.wires().resume(name);
     }
     world.changed();
@@ -199,7 +199,7 @@ public final class Faults {
                 machine.disk().ills().slowed() + machine.containers().ground().slowed() - before;
             return now == 0 ? "" : EffectText.count(now, "thing") + " took longer on " + name;
           });
-      tell(
+      log(
           factor == 1
               ? name + " is as quick as before"
               : "%s works %s times slower".formatted(name, factor));
@@ -225,7 +225,7 @@ public final class Faults {
 
   /** These machines run, at their usual speed, and reach one another; all else stays as it is. */
   public void revive(List<String> names) {
-    tell("%s are made whole; all others stay as they are".formatted(String.join(", ", names)));
+    log("%s are made whole; all others stay as they are".formatted(String.join(", ", names)));
     overlaps.release(names);
     links.healAmong(names);
     network.makeWhole(names);
@@ -269,7 +269,7 @@ public final class Faults {
                     NodeFault.Shrink.decimal(now.nanoCpus()),
                     Sizes.format(now.memoryBytes()));
         effects.add(has);
-        tell(has);
+        log(has);
       }
     }
     return String.join(", ", effects);
@@ -296,7 +296,8 @@ public final class Faults {
     world.log().fault(world.nowNanos(), text);
   }
 
-  void tell(String text) {
+  /** Writes a fault's effect to the run log. */
+  public void log(String text) {
     hit = true;
     world.log().fault(world.nowNanos(), text);
   }

@@ -103,7 +103,7 @@ public final class NetworkFaults {
   private Supplier<String> cut(String fault, List<DirectedLink> cut, String text) {
     Supplier<String> effect = effect(cut);
     int count = links.cut(fault, cut);
-    world.faults().tell("%s (%s)".formatted(text, count(count)));
+    world.faults().log("%s (%s)".formatted(text, count(count)));
     world.changed();
     return effect;
   }
@@ -114,7 +114,7 @@ public final class NetworkFaults {
     List<DirectedLink> slow = all(from, to, in, out);
     Supplier<String> effect = effect(slow);
     links.delay(fault, slow, by);
-    world.faults().tell("messages of %s take %s longer".formatted(String.join(", ", from), by));
+    world.faults().log("messages of %s take %s longer".formatted(String.join(", ", from), by));
     return effect;
   }
 
@@ -131,7 +131,7 @@ public final class NetworkFaults {
     if (changed) {
       world
           .faults()
-          .tell(
+          .log(
               "new connections of %s are %s"
                   .formatted(String.join(", ", from), refuses ? "refused" : "taken again"));
     }
@@ -148,7 +148,7 @@ public final class NetworkFaults {
       RandomGenerator dice = world.streams().stream("clog", fault, link.from(), link.to());
       world.queue().after(every.draw(dice), () -> spell(fault, link, spells, every, dice));
     }
-    world.faults().tell("links of %s clog at times".formatted(String.join(", ", from)));
+    world.faults().log("links of %s clog at times".formatted(String.join(", ", from)));
     return effect;
   }
 
@@ -232,7 +232,7 @@ public final class NetworkFaults {
     for (DirectedLink link : all(from, to, false, true)) {
       broken += world.network().reset(link.from(), link.to());
     }
-    world.faults().tell("connections of %s are reset".formatted(String.join(", ", from)));
+    world.faults().log("connections of %s are reset".formatted(String.join(", ", from)));
     String effect = broken == 0 ? "" : EffectText.count(broken, "connection") + " reset";
     return () -> effect;
   }
@@ -265,7 +265,7 @@ public final class NetworkFaults {
     int left = links.hit();
     world
         .faults()
-        .tell(
+        .log(
             left == 0
                 ? "the network is whole again (%s)".formatted(count(healed))
                 : "%s whole again, %d still cut or slow".formatted(count(healed), left));

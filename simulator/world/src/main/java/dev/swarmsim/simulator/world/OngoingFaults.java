@@ -98,7 +98,7 @@ public final class OngoingFaults {
   /** Something is strange. */
   public void find(String finding) {
     findings.add(finding);
-    world.faults().tell(finding);
+    world.faults().log(finding);
   }
 
   private void report(Ongoing fault, String first, String effect) {
@@ -106,7 +106,7 @@ public final class OngoingFaults {
       String finding = "%s (%s) had no effect".formatted(fault.id(), fault.what());
       find(finding);
     } else if (!effect.equals(first)) {
-      world.faults().tell("%s: %s".formatted(fault.id(), effect));
+      world.faults().log("%s: %s".formatted(fault.id(), effect));
     }
     world.events().observer().faultEnded(world.nowNanos(), fault.id(), effect);
   }

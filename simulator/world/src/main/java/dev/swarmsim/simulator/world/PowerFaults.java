@@ -48,7 +48,7 @@ public final class PowerFaults {
       failed.remove(name);
       world
           .faults()
-          .tell("%s%s loses power%s".formatted(name, led ? ", the leader," : "", words(lost)));
+          .log("%s%s loses power%s".formatted(name, led ? ", the leader," : "", words(lost)));
       effects.add(
           "%s lost power, %s and %s"
               .formatted(
@@ -93,7 +93,7 @@ public final class PowerFaults {
                           () -> {
                             world
                                 .faults()
-                                .tell(
+                                .log(
                                     "%s comes to %s, time %d"
                                         .formatted(name, fault.point(), fault.nth()));
                             crashed.add(crash(List.of(name), fault.losing()));
@@ -113,7 +113,7 @@ public final class PowerFaults {
         continue;
       }
       killed(machine);
-      world.faults().tell("the Engine on " + name + " is killed");
+      world.faults().log("the Engine on " + name + " is killed");
       effects.add("the Engine on " + name + " killed");
     }
     world.changed();
@@ -130,7 +130,7 @@ public final class PowerFaults {
   void engineFails(Machine machine, String why) {
     killed(machine);
     failed.add(machine.hostname());
-    world.faults().tell("the Engine on %s stops: %s".formatted(machine.hostname(), why));
+    world.faults().log("the Engine on %s stops: %s".formatted(machine.hostname(), why));
     world.changed();
   }
 
@@ -151,7 +151,7 @@ public final class PowerFaults {
         any = true;
         failed.remove(name);
         boolean powerLost = !machine.powered();
-        world.faults().tell(name + " starts");
+        world.faults().log(name + " starts");
         if (!powerLost) {
           // Containers of a killed Engine do not outlive its return (recorded: exit code 137).
           machine.containers().killAll();
@@ -186,7 +186,7 @@ public final class PowerFaults {
       machine.powered(false);
       world.wires().crash(name);
       world.log().forget(name);
-      world.faults().tell(name + " is replaced by an empty machine");
+      world.faults().log(name + " is replaced by an empty machine");
       world.boot(machine, 0);
     }
     world.changed();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /** Durations as people write them: {@code 250ms}, {@code 0.2ms}, {@code 1m30s}. */
 public final class Durations {
@@ -104,6 +105,14 @@ public final class Durations {
       text.append(decimal(rest, "s")).append('s');
     }
     return text.toString();
+  }
+
+  /** Returns a duration rounded down and up to units from 1 m to 1 ms, the coarsest first. */
+  public static LongStream roundings(long nanos) {
+    return LongStream.of(60_000, 10_000, 5_000, 1_000, 100, 10, 1)
+        .map(TimeUnit.MILLISECONDS::toNanos)
+        .filter(unit -> unit <= nanos * 2 && nanos % unit != 0)
+        .flatMap(unit -> LongStream.of(nanos / unit * unit, nanos / unit * unit + unit));
   }
 
   private static BigDecimal nanos(String unit) {

@@ -1,0 +1,166 @@
+package dev.swarmsim.simulator.scenario;
+
+import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.scenario.text.Sizes;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.snakeyaml.engine.v2.nodes.Node;
+
+/** Value formats for the keys of faults. */
+final class ValueFormats {
+  static final ValueFormat<Target> TARGET =
+      ValueFormat.of(
+              "target",
+              field -> field.file().targets().target(field.node(), field.name()),
+              ActionWriter::target)
+          .retargetedBy((target, change) -> change.apply(target));
+
+  static final ValueFormat<Target> ONE_NODE =
+      ValueFormat.of(
+              "one node",
+              field -> field.file().targets().one(field.node(), field.name()),
+              ActionWriter::target)
+          .retargetedBy(TARGET.retargeter());
+
+  /** Two or more targets; groups may be removed as long as two remain. */
+  static final ValueFormat<List<Target>> GROUPS =
+      ValueFormat.of("two or more groups", ValueFormats::readGroups, ValueFormats::writeGroups)
+          .retargetedBy(ValueFormats::retargetGroups);
+
+  static final ValueFormat<List<String>> TASKS =
+      ValueFormat.of("service or slot", field -> field.file().tasks(field), YamlWords::oneOrList);
+
+  /** The id of an earlier healable step, or empty for all. */
+  static final ValueFormat<Optional<String>> HEALED_STEP =
+      ValueFormat.of(
+          "step id",
+          field -> field.file().healedStep(field.node()),
+          step -> YamlWords.inFlow(step.orElse("all")));
+
+  static final ValueFormat<Distribution> DISTRIBUTION =
+      ValueFormat.of(
+              "duration or distribution",
+              field -> field.scalars().distribution(field.node(), field.name()),
+              Distribution::toString)
+          .simplifiedBy(ValueFormats::fixedDurations);
+
+  static final ValueFormat<Action.Direction> DIRECTION =
+      ValueFormat.of(
+          "in, out",
+          field ->
+              field
+                  .scalars()
+                  .oneOf(field.node(), field.name(), List.of("in", "out"))
+                  .map(word -> Action.Direction.valueOf(word.toUpperCase(Locale.ROOT))),
+          way -> way == Action.Direction.BOTH ? "" : way.name().toLowerCase(Locale.ROOT));
+
+  static final ValueFormat<Long> BYTES =
+      ValueFormat.of(
+          "size", field -> field.scalars().bytes(field.node(), field.name()), Sizes::format);
+
+  static final ValueFormat<Long> NANO_CPUS =
+      ValueFormat.of(
+          "0.1 to 1024",
+          field ->
+              field
+                  .scalars()
+                  .decimal(field.node(), field.name(), "0.1", "1024")
+                  .map(cpus -> cpus.movePointRight(9).longValueExact()),
+          NodeFault.Shrink::decimal);
+
+  static final ValueFormat<Long> DRIFT_PPM =
+      ValueFormat.of(
+          "-" + ClockReader.MOST_PPM + "ppm to " + ClockReader.MOST_PPM + "ppm",
+          field -> new ClockReader(field.problems()).ppm(field.node()),
+          ppm -> ppm + "ppm");
+
+  static final ValueFormat<Long> JUMP_NANOS =
+      ValueFormat.of(
+          "duration",
+          field -> new ClockReader(field.problems()).jump(field.node()),
+          nanos -> (nanos < 0 ? "-" : "") + Durations.format(Math.abs(nanos)));
+
+  private ValueFormats() {}
+
+  static ValueFormat<Integer> integer(int min, int max) {
+    return ValueFormat.of(
+        min + " to " + max,
+        field -> field.scalars().integer(field.node(), field.name(), min, max),
+        Object::toString);
+  }
+
+  static ValueFormat<Double> decimal(String min, String max) {
+    return ValueFormat.of(
+        min + " to " + max,
+        field ->
+            field
+                .scalars()
+                .decimal(field.node(), field.name(), min, max)
+                .map(BigDecimal::doubleValue),
+        YamlWords::decimal);
+  }
+
+  /** Returns the format for a choice of values, each spelled as its {@code toString}. */
+  static <T> ValueFormat<T> oneOf(List<T> values) {
+    List<String> words = values.stream().map(Object::toString).toList();
+    return ValueFormat.of(
+        String.join(", ", words),
+        field ->
+            field
+                .scalars()
+                .oneOf(field.node(), field.name(), words)
+                .map(word -> values.get(words.indexOf(word))),
+        Object::toString);
+  }
+
+  /** Returns the format for a text that matches a regular expression. */
+  static ValueFormat<String> text(String regex, String syntax) {
+    Pattern pattern = Pattern.compile(regex);
+    return ValueFormat.of(
+        syntax,
+        field -> field.scalars().text(field.node(), field.name(), pattern, syntax),
+        YamlWords::inFlow);
+  }
+
+  private static Optional<List<Target>> readGroups(ValueFormat.Field field) {
+    List<Node> groups = Scalars.items(field.node());
+    if (groups.size() < 2) {
+      field
+          .problems()
+          .add(
+              field.node(),
+              field.name()
+                  + " needs two or more groups, as in [[m1, m2], [m3]]; for one use isolate");
+      return Optional.empty();
+    }
+    List<Target> valid =
+        groups.stream()
+            .flatMap(group -> field.file().targets().target(group, "a group").stream())
+            .toList();
+    return valid.size() < 2 ? Optional.empty() : Optional.of(valid);
+  }
+
+  private static String writeGroups(List<Target> groups) {
+    return groups.stream().map(ActionWriter::target).collect(Collectors.joining(", ", "[", "]"));
+  }
+
+  private static Optional<List<Target>> retargetGroups(
+      List<Target> groups, Function<Target, Optional<Target>> change) {
+    List<Target> kept = groups.stream().map(change).flatMap(Optional::stream).toList();
+    return kept.size() < Math.min(2, groups.size()) ? Optional.empty() : Optional.of(kept);
+  }
+
+  private static List<Distribution> fixedDurations(Distribution original) {
+    return LongStream.concat(
+            LongStream.of(1_000_000_000L, 100_000_000L), Durations.roundings(original.minNanos()))
+        .filter(nanos -> nanos > 0)
+        .<Distribution>mapToObj(Distribution.Fixed::new)
+        .toList();
+  }
+}
