@@ -1,5 +1,4 @@
 # The lab in which the cases were recorded: the image that every machine had, and one that none had.
-# Compose files of the cases lie beside this file.
 scenario: 1
 name: lab
 cluster: {managers: 1}

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cases;
+package dev.swarmsim.server.cases;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cases;
+package dev.swarmsim.server.cases;
 
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
@@ -111,11 +111,13 @@ final class Normal {
 
   private Normal() {}
 
+  /** Removes the lines about the host if the text is the output of {@code docker info}. */
+  static String withoutHostInfo(String text) {
+    return text.startsWith("Client:\n") ? HOST.matcher(text).replaceAll("") : text;
+  }
+
   static String text(String text) {
-    String normal = sortedJson(text);
-    if (normal.startsWith("Client:\n")) {
-      normal = HOST.matcher(normal).replaceAll("");
-    }
+    String normal = withoutHostInfo(sortedJson(text));
     for (Rule rule : RULES) {
       normal = rule.pattern().matcher(normal).replaceAll(rule.replacement());
     }

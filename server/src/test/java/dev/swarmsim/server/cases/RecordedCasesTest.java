@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cases;
+package dev.swarmsim.server.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -22,9 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * one of those that a few seeds give.
  */
 class RecordedCasesTest {
-  private static final Path LIST =
-      Path.of(
-          "src", "test", "resources", "dev", "swarmsim", "simulator", "cases", "differences.txt");
+  private static final Path LIST = Lab.CASES.resolve("differences.txt");
 
   @ParameterizedTest
   @CsvSource({

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cases;
+package dev.swarmsim.server.cases;
 
 import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Node;

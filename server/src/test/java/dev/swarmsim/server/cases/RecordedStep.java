@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cases;
+package dev.swarmsim.server.cases;
 
 import dev.swarmsim.simulator.json.Json;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cases;
+package dev.swarmsim.server.cases;
 
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.store.StoreView;
@@ -7,10 +7,13 @@ import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.DiskModel;
+import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
@@ -28,8 +31,11 @@ final class Lab {
   private static final double PULLING_SECONDS = 60;
   private static final long MEMORY = 25_276_502_016L;
 
-  /** The images of the lab; its compose files lie beside it. */
-  private static final Path SCENARIO = Path.of("src/test/resources/lab.yaml");
+  /** Directory of the recordings and the lists of differences. */
+  static final Path CASES = Path.of("src/test/resources/dev/swarmsim/server/cases");
+
+  /** Working directory of the commands; the tests of stack files use the same compose files. */
+  static final Path FILES = Path.of("../simulator/docker/src/test/resources");
 
   private final WorldStage stage;
   private final TreeMap<Double, Double> times = new TreeMap<>();
@@ -39,6 +45,17 @@ final class Lab {
   private final List<String> managerTokens = new ArrayList<>();
 
   Lab(int machines, long seed) {
+    this(machines, seed, NetworkModel.standard(), DiskModel.standard());
+  }
+
+  /** Returns a lab whose network and disks take no time, so that a read changes nothing. */
+  static Lab withoutLatency(int machines) {
+    var none = new Distribution.Fixed(0);
+    return new Lab(
+        machines, 1, new NetworkModel(none, NetworkModel.Wire.DIRECT), new DiskModel(none));
+  }
+
+  private Lab(int machines, long seed, NetworkModel network, DiskModel disk) {
     List<NodePlan> plans = new ArrayList<>();
     for (int i = 1; i <= machines; i++) {
       plans.add(
@@ -56,7 +73,12 @@ final class Lab {
       var scenario =
           new ScenarioReader(
                   Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
-              .read(SCENARIO);
+              .read(CASES.resolve("lab.yaml"))
+              .but()
+              .network(network)
+              .disk(disk)
+              .files(new ScenarioFiles(new TreeMap<>(), Optional.of(FILES)))
+              .build();
       this.stage =
           WorldStage.openUnformed(
               scenario,
@@ -70,6 +92,10 @@ final class Lab {
       docker(node, List.of("pull", "busybox:local"), PULLING_SECONDS);
       docker(node, List.of("tag", "busybox:local", "busybox:local2"), PULLING_SECONDS);
     }
+  }
+
+  WorldStage stage() {
+    return stage;
   }
 
   double seconds() {
