@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Faults that happen one after the other, each ending before the next begins. A property takes one
- * as {@code @ForAll FaultSchedule}; a failing one shrinks to fewer, shorter faults.
+ * A sequence of non-overlapping faults. A property declares it as {@code @ForAll FaultSchedule}; on
+ * failure it shrinks to fewer and shorter faults.
  *
- * @param faults what happens, in order
+ * @param faults the faults, in order
  */
 public record FaultSchedule(List<Fault> faults) {
   public FaultSchedule {
     faults = List.copyOf(faults);
   }
 
-  /** How long all of it takes, pauses included. */
+  /** Returns the total duration, including pauses. */
   public Duration length() {
     return faults.stream()
         .map(fault -> fault.pause().plus(fault.length()))
@@ -34,11 +34,11 @@ public record FaultSchedule(List<Fault> faults) {
   }
 
   /**
-   * One fault.
+   * One fault of a schedule.
    *
-   * @param pause how much virtual time passes before it
-   * @param action what happens
-   * @param length after what virtual time it ends
+   * @param pause virtual time to wait before it
+   * @param action the fault to inject
+   * @param length its duration in virtual time
    */
   public record Fault(Duration pause, Action action, Duration length) {
 

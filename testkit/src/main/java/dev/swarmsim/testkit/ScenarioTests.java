@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 
 /**
- * Scenario files as JUnit tests, for a test factory:
+ * Turns scenario files into JUnit dynamic tests:
  *
  * <pre>{@code
  * @TestFactory
- * Stream<DynamicNode> stories() {
+ * Stream<DynamicNode> scenarios() {
  *   return ScenarioTests.in(Path.of("src/test/scenarios"), 1, 2, 3);
  * }
  * }</pre>
@@ -36,24 +36,24 @@ public final class ScenarioTests {
   private ScenarioTests() {}
 
   /**
-   * One test for each file of a folder, and below it one for each seed.
+   * Returns a container for each scenario file in a directory, with one test per seed.
    *
-   * @param folder its files that end in {@code .yaml} are read, in order of their names
-   * @param seeds besides each file's own
-   * @throws IllegalArgumentException if there is no such file
+   * @param directory its {@code .yaml} files are read in name order
+   * @param seeds seeds to run in addition to each file's own
+   * @throws IllegalArgumentException if the directory has no such file
    */
-  public static Stream<DynamicNode> in(Path folder, long... seeds) {
-    List<Path> files = files(folder);
+  public static Stream<DynamicNode> in(Path directory, long... seeds) {
+    List<Path> files = files(directory);
     if (files.isEmpty()) {
-      throw new IllegalArgumentException("there is no .yaml file in " + folder.toAbsolutePath());
+      throw new IllegalArgumentException("there is no .yaml file in " + directory.toAbsolutePath());
     }
     return files.stream().map(file -> of(file, RunOptions.DEFAULT, seeds));
   }
 
   /**
-   * One test for each seed of a file.
+   * Returns a container with one test per seed of a file.
    *
-   * @param seeds besides the file's own
+   * @param seeds seeds to run in addition to the file's own
    */
   public static DynamicNode of(Path file, RunOptions options, long... seeds) {
     return dynamicContainer(
@@ -70,10 +70,10 @@ public final class ScenarioTests {
   }
 
   /**
-   * Runs a scenario, which must hold.
+   * Runs a scenario and asserts that it holds.
    *
-   * @return what came of it
-   * @throws AssertionError if it does not hold, with every check that did not
+   * @return the result of the run
+   * @throws AssertionError if it does not hold; lists every check that did not pass
    */
   public static RunResult assertHolds(Scenario scenario, RunOptions options) {
     RunResult result = ScenarioRunner.run(scenario, options, line -> {});
@@ -86,7 +86,7 @@ public final class ScenarioTests {
   /**
    * Reads a scenario file.
    *
-   * @throws AssertionError if it is not one, with everything that is wrong with it
+   * @throws AssertionError if it is invalid; lists all errors
    * @throws UncheckedIOException if it cannot be read
    */
   public static Scenario read(Path file) {
@@ -99,8 +99,8 @@ public final class ScenarioTests {
     }
   }
 
-  private static List<Path> files(Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<Path> files(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
@@ -117,7 +117,7 @@ public final class ScenarioTests {
             result.scenario(),
             result.seed(),
             bad.isEmpty()
-                ? "  nothing broke, and something was to"
+                ? "  the scenario expects a failure, but every check held"
                 : bad.stream().map(ScenarioTests::line).collect(Collectors.joining("\n")));
   }
 

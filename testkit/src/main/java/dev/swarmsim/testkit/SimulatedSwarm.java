@@ -20,59 +20,59 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A Docker Swarm that a test drives. Virtual time passes only inside its methods; every check of
- * the simulator runs after every event.
+ * A simulated Docker Swarm for tests. Virtual time advances only inside its methods, and all
+ * invariants are checked after every event.
  *
- * <p>All methods throw {@link AssertionError} when the swarm does not do what they ask for, with
- * the seed and the last lines of the story, and {@link
- * dev.swarmsim.simulator.run.BrokenInvariantException} when a check is broken.
+ * <p>A failed command or expectation throws an {@link AssertionError} with the seed and the last
+ * log lines. A violated invariant throws a {@link
+ * dev.swarmsim.simulator.run.BrokenInvariantException}.
  */
 public final class SimulatedSwarm {
-  private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
-  private static final long COMMAND_PATIENCE_NANOS = Duration.ofMinutes(2).toNanos();
+  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long COMMAND_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
   private static final int LAST_LINES = 20;
 
   private final long seed;
   private final ClusterPlan cluster;
   private final WorldStage stage;
-  private final ArrayDeque<StoryLine> story = new ArrayDeque<>();
+  private final ArrayDeque<StoryLine> log = new ArrayDeque<>();
   private int steps;
 
   SimulatedSwarm(SwarmBuilder made) {
     this.seed = made.seed();
     this.cluster = made.scenario().cluster();
-    this.stage = WorldStage.open(made.scenario(), made.options(), this::told);
+    this.stage = WorldStage.open(made.scenario(), made.options(), this::append);
   }
 
   /**
-   * Begins to make a swarm.
+   * Returns a builder for a swarm.
    *
-   * @param managers how many, 1 or more: m1, m2, ...
-   * @param workers how many: w1, w2, ...
+   * @param managers number of managers, 1 or more, named m1, m2, ...
+   * @param workers number of workers, named w1, w2, ...
    */
   public static SwarmBuilder of(int managers, int workers) {
     return new SwarmBuilder(managers, workers);
   }
 
-  /** The world underneath, for all that is not here. */
+  /** Returns the underlying stage, for operations that this class does not offer. */
   public WorldStage stage() {
     return stage;
   }
 
-  /** The seed of all its dice. */
+  /** Returns the seed of all random streams. */
   public long seed() {
     return seed;
   }
 
   /**
-   * Types a docker command on the leader, or on the first manager that runs if nobody leads; it
-   * must succeed within two minutes of virtual time.
+   * Runs a docker command on the leader or, without one, on the first running manager. It must
+   * succeed within two minutes of virtual time.
    *
    * @param line the command without the word {@code docker}
-   * @return what it printed to standard output
+   * @return its standard output
    */
   public String docker(String line) {
-    Stage.Printed printed = dockerOn(desk(), line);
+    Stage.Printed printed = dockerOn(commandNode(), line);
     if (printed.exitCode() != 0) {
       throw failure(
           "docker %s ended with exit code %s: %s"
@@ -82,21 +82,21 @@ public final class SimulatedSwarm {
   }
 
   /**
-   * Types a docker command on a machine, whatever comes of it.
+   * Runs a docker command on a machine. The command may fail.
    *
-   * @return what it printed; exit code 124 if it did not end within two minutes of virtual time
+   * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
   public Stage.Printed dockerOn(String node, String line) {
-    return stage.docker(node, line, COMMAND_PATIENCE_NANOS);
+    return stage.docker(node, line, COMMAND_TIMEOUT_NANOS);
   }
 
-  private String desk() {
+  private String commandNode() {
     return stage
         .facts()
         .leader()
         .filter(leader -> stage.engine(leader).isPresent())
         .or(() -> managers().filter(stage::runs).findFirst())
-        .orElseThrow(() -> failure("no manager runs"));
+        .orElseThrow(() -> failure("no manager is running"));
   }
 
   private java.util.stream.Stream<String> managers() {
@@ -104,36 +104,36 @@ public final class SimulatedSwarm {
   }
 
   /**
-   * Does something to it, in the words of a scenario's step without {@code at:}, as in {@code
-   * {crash: leader, for: 20s}}. Returns at once; what the step began goes on.
+   * Injects a fault, or runs any other scenario step, written without {@code at:}, as in {@code
+   * {crash: leader, for: 20s}}. Returns immediately, while the fault remains active.
    *
-   * @throws IllegalArgumentException if it is not a step
+   * @throws IllegalArgumentException if the step is invalid
    */
-  public SimulatedSwarm suffer(String step) {
+  public SimulatedSwarm inject(String step) {
     try {
       steps++;
       Step read = ScenarioRunner.reader().step(cluster, step, "step-" + steps, stage.nowNanos());
-      return suffer(read);
-    } catch (ScenarioException mistake) {
-      throw new IllegalArgumentException(mistake.getMessage(), mistake);
+      return inject(read);
+    } catch (ScenarioException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 
-  private SimulatedSwarm suffer(Step step) {
+  private SimulatedSwarm inject(Step step) {
     stage
         .act(step)
         .ifPresent(
-            wrong -> {
-              throw failure(step.action() + ": " + wrong);
+            error -> {
+              throw failure(step.action() + ": " + error);
             });
     return this;
   }
 
   /**
-   * Lets faults happen one after the other, and time pass until the last of them has ended. One
-   * whose target means nobody just then, as {@code leader} while nobody leads, is left out.
+   * Injects faults one after another and advances time until the last has ended. Skips a fault
+   * whose target matches no node, such as {@code leader} during an election.
    */
-  public SimulatedSwarm suffer(FaultSchedule schedule) {
+  public SimulatedSwarm inject(FaultSchedule schedule) {
     for (FaultSchedule.Fault fault : schedule.faults()) {
       runFor(fault.pause());
       steps++;
@@ -144,8 +144,30 @@ public final class SimulatedSwarm {
   }
 
   /**
-   * Ends all faults: links heal, disks and registries answer, clocks run right, frozen machines go
-   * on, those that are off start.
+   * Injects a fault.
+   *
+   * @deprecated use {@link #inject(String)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // Error Prone's annotations are not a dependency.
+  public SimulatedSwarm suffer(String step) {
+    return inject(step);
+  }
+
+  /**
+   * Injects a sequence of faults.
+   *
+   * @deprecated use {@link #inject(FaultSchedule)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // Error Prone's annotations are not a dependency.
+  public SimulatedSwarm suffer(FaultSchedule schedule) {
+    return inject(schedule);
+  }
+
+  /**
+   * Ends all faults: restores links, disks, registries and clocks, resumes paused machines and
+   * starts stopped ones.
    */
   public SimulatedSwarm heal() {
     stage.faults().heal(Optional.empty());
@@ -153,61 +175,61 @@ public final class SimulatedSwarm {
     return this;
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   public SimulatedSwarm runFor(Duration time) {
     stage.runFor(time.toNanos());
     return this;
   }
 
   /**
-   * Whether a condition holds now, in the words of a scenario's expectations, as in {@code
-   * running(web) == 6 and leader exists}.
+   * Evaluates a condition of the scenario language, such as {@code running(web) == 6 and leader
+   * exists}.
    *
-   * @throws IllegalArgumentException if it is not a condition
+   * @throws IllegalArgumentException if the condition is invalid
    */
   public boolean holds(String condition) {
     return read(condition).holds(stage.facts());
   }
 
-  /** A condition must hold now. */
+  /** Asserts that a condition holds now. */
   public SimulatedSwarm expect(String condition) {
     Condition that = read(condition);
     if (!that.holds(stage.facts())) {
-      throw failure("it does not hold: " + that.explain(stage.facts()));
+      throw failure("condition not met: " + that.explain(stage.facts()));
     }
     return this;
   }
 
-  /** A condition must come true within that time; returns as soon as it has. */
+  /** Asserts that a condition becomes true within a time limit, and returns as soon as it does. */
   public SimulatedSwarm eventually(Duration within, String condition) {
     Condition that = read(condition);
     long deadline = stage.nowNanos() + within.toNanos();
     while (!that.holds(stage.facts())) {
       if (stage.nowNanos() >= deadline) {
         throw failure(
-            "it did not come true within %s: %s"
+            "condition not met within %s: %s"
                 .formatted(Durations.format(within.toNanos()), that.explain(stage.facts())));
       }
-      stage.runTo(Math.min(deadline, stage.nowNanos() + LOOK_NANOS));
+      stage.runTo(Math.min(deadline, stage.nowNanos() + POLL_NANOS));
     }
     return this;
   }
 
-  /** A condition must hold for all that time, looked at every 100 ms. */
+  /** Asserts that a condition holds throughout a period, evaluating it every 100 ms. */
   public SimulatedSwarm always(Duration time, String condition) {
     long end = stage.nowNanos() + time.toNanos();
     expect(condition);
     while (stage.nowNanos() < end) {
-      stage.runTo(Math.min(end, stage.nowNanos() + LOOK_NANOS));
+      stage.runTo(Math.min(end, stage.nowNanos() + POLL_NANOS));
       expect(condition);
     }
     return this;
   }
 
   /**
-   * Why something is as it is.
+   * Explains the history of a subject.
    *
-   * @param subject {@code elections}, a service, or a task as {@code web.3}
+   * @param subject {@code elections}, a service, or a task such as {@code web.3}
    */
   public List<String> explain(String subject) {
     return stage.accounts().of(subject);
@@ -216,32 +238,32 @@ public final class SimulatedSwarm {
   private Condition read(String condition) {
     try {
       return ExpressionParser.parse(condition, new Vocabulary(stage.names(), Optional.empty()));
-    } catch (ExpressionException mistake) {
+    } catch (ExpressionException invalid) {
       throw new IllegalArgumentException(
           "\"%s\" is not a condition: %s%s"
               .formatted(
                   condition,
-                  mistake.getMessage(),
-                  mistake.suggestion().map(near -> "; did you mean: " + near).orElse("")),
-          mistake);
+                  invalid.getMessage(),
+                  invalid.suggestion().map(near -> "; did you mean: " + near).orElse("")),
+          invalid);
     }
   }
 
-  private void told(StoryLine line) {
-    story.addLast(line);
-    if (story.size() > LAST_LINES) {
-      story.removeFirst();
+  private void append(StoryLine line) {
+    log.addLast(line);
+    if (log.size() > LAST_LINES) {
+      log.removeFirst();
     }
   }
 
   private AssertionError failure(String text) {
     return new AssertionError(
-        "%s%n  at %s of virtual time, seed %s; the last lines of the story:%n%s"
+        "%s%n  at %s of virtual time, seed %s; last log lines:%n%s"
             .formatted(
                 text,
                 Durations.format(stage.nowNanos()),
                 seed,
-                story.stream().map(SimulatedSwarm::line).collect(Collectors.joining("\n"))));
+                log.stream().map(SimulatedSwarm::line).collect(Collectors.joining("\n"))));
   }
 
   private static String line(StoryLine line) {

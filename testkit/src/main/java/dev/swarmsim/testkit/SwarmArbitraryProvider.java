@@ -5,9 +5,9 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.providers.ArbitraryProvider;
 import net.jqwik.api.providers.TypeUsage;
 
-/** Lets a property say {@code @ForAll FaultSchedule faults} and nothing more. Found by jqwik. */
+/** Default provider for {@code @ForAll FaultSchedule} parameters. jqwik loads it as a service. */
 public final class SwarmArbitraryProvider implements ArbitraryProvider {
-  /** For jqwik. */
+  /** Called by jqwik. */
   public SwarmArbitraryProvider() {}
 
   @Override

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.scenario.ScenarioBuilder;
 import dev.swarmsim.simulator.scenario.Settings;
 import java.util.function.UnaryOperator;
 
-/** Says what swarm a test wants. All else is Docker's. */
+/** Builder for a {@link SimulatedSwarm}. Unspecified settings have Docker's defaults. */
 public final class SwarmBuilder {
   private Scenario scenario;
   private RunOptions options = RunOptions.DEFAULT;
@@ -16,7 +16,7 @@ public final class SwarmBuilder {
   SwarmBuilder(int managers, int workers) {
     if (managers < 1 || workers < 0) {
       throw new IllegalArgumentException(
-          "a swarm has one manager at the least, not %s, and no negative number of workers (%s)"
+          "a swarm needs 1 or more managers and 0 or more workers, but got %s and %s"
               .formatted(managers, workers));
     }
     scenario =
@@ -26,28 +26,30 @@ public final class SwarmBuilder {
             .build();
   }
 
-  /** The seed of all its dice; without it 42. */
+  /** Sets the seed of all random streams; the default is 42. */
   public SwarmBuilder seed(long seed) {
     return with(change -> change.seed(seed));
   }
 
-  /** Machines as another plan has them, with zones, labels or memory. */
+  /** Replaces the cluster plan, for example to set zones, labels or memory. */
   public SwarmBuilder cluster(ClusterPlan cluster) {
     return with(change -> change.cluster(cluster));
   }
 
-  /** Other numbers than Docker's. */
+  /** Overrides Docker's default settings. */
   public SwarmBuilder settings(Settings settings) {
     return with(change -> change.settings(settings));
   }
 
-  /** Anything else that a scenario can say of a swarm: its network, disks, containers. */
+  /** Changes any other part of the scenario, such as its network, disks or containers. */
   public SwarmBuilder with(UnaryOperator<ScenarioBuilder> change) {
     scenario = change.apply(scenario.but()).build();
     return this;
   }
 
-  /** How it is run: over another wire, with Raft members or loops that have a bug. */
+  /**
+   * Sets the run options, such as the wire, or Raft members or control loops with a planted bug.
+   */
   public SwarmBuilder options(RunOptions changed) {
     options = changed;
     return this;

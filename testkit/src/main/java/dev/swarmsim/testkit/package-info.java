@@ -1,12 +1,11 @@
 /**
- * For tests of one's own against a simulated Docker Swarm.
+ * Library for testing against a simulated Docker Swarm.
  *
- * <p>{@link SimulatedSwarm} is a swarm that a test drives in docker's words and in those of
- * scenarios; every check of the simulator runs after every event, and a breach throws. {@link
- * SwarmArbitraries} has random clusters, faults and operations for jqwik; {@code @ForAll
- * FaultSchedule} works without any of them. {@link ScenarioTests} runs scenario files as JUnit
- * tests.
+ * <p>Start at {@link SimulatedSwarm}, which a test drives with docker commands and scenario steps.
+ * All invariants are checked after every event, and a violation throws. {@link SwarmArbitraries}
+ * generates clusters, faults and operations for jqwik; {@code @ForAll FaultSchedule} needs no
+ * setup. {@link ScenarioTests} runs scenario files as JUnit tests.
  *
- * <p>Single-threaded, without real time: a test repeats from its seed, to the last event.
+ * <p>The simulation uses one thread and no real time, so a seed reproduces a test exactly.
  */
 package dev.swarmsim.testkit;

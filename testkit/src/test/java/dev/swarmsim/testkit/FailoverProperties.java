@@ -11,7 +11,7 @@ class FailoverProperties {
       @ForAll long seed, @ForAll FaultSchedule faults) {
     SimulatedSwarm swarm = SimulatedSwarm.of(5, 3).seed(seed).start();
     swarm.docker("service create --detach --name web --replicas 6 nginx");
-    swarm.suffer(faults).heal();
+    swarm.inject(faults).heal();
     swarm.eventually(Duration.ofMinutes(2), "running(web) == 6 and leader exists");
   }
 }

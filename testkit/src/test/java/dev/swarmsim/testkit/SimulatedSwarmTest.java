@@ -15,7 +15,7 @@ class SimulatedSwarmTest {
     swarm.docker("service create --name web --replicas 6 nginx");
     swarm.expect("running(web) == 6");
 
-    swarm.suffer("{crash: leader}");
+    swarm.inject("{crash: leader}");
 
     swarm.eventually(Duration.ofSeconds(60), "leader exists and running(web) == 6");
   }
@@ -25,7 +25,7 @@ class SimulatedSwarmTest {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 2).start();
     swarm.docker("service create --name web --replicas 2 --constraint node.role==worker nginx");
 
-    swarm.suffer("{crash: m2}").suffer("{crash: m3}").runFor(Duration.ofSeconds(60));
+    swarm.inject("{crash: m2}").inject("{crash: m3}").runFor(Duration.ofSeconds(60));
 
     assertFalse(swarm.dockerOn("m1", "service create --detach nginx").exitCode() == 0);
     swarm.always(Duration.ofSeconds(60), "running(web) == 2");
@@ -51,7 +51,7 @@ class SimulatedSwarmTest {
   void whatIsNoStepOrNoConditionIsRefusedWithTheNearestWord() {
     SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).start();
 
-    var step = assertThrows(IllegalArgumentException.class, () -> swarm.suffer("{crsh: m1}"));
+    var step = assertThrows(IllegalArgumentException.class, () -> swarm.inject("{crsh: m1}"));
     var condition =
         assertThrows(IllegalArgumentException.class, () -> swarm.holds("runing(web) == 1"));
 
@@ -63,8 +63,8 @@ class SimulatedSwarmTest {
   void healingEndsFaultsOfEveryKind() {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 1).start();
 
-    swarm.suffer("{stall: managers}").suffer("{registry: down, on: workers}");
-    swarm.suffer("{pause: m2}").suffer("{crash: w1}").heal();
+    swarm.inject("{stall: managers}").inject("{registry: down, on: workers}");
+    swarm.inject("{pause: m2}").inject("{crash: w1}").heal();
     swarm.docker("service create --detach --name web --replicas 4 nginx");
 
     swarm.eventually(Duration.ofMinutes(1), "running(web) == 4 and up(w1)");
@@ -74,7 +74,7 @@ class SimulatedSwarmTest {
   void aFaultThatWasHealedHoldsNoMachineInALaterOne() {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 1).start();
 
-    swarm.suffer("{crash: w1}").heal().suffer("{kill: w1, for: 10s}");
+    swarm.inject("{crash: w1}").heal().inject("{kill: w1, for: 10s}");
 
     swarm.expect("not up(w1)").eventually(Duration.ofSeconds(11), "up(w1)");
   }
@@ -95,7 +95,17 @@ class SimulatedSwarmTest {
 
   private static java.util.List<String> election(long seed) {
     SimulatedSwarm swarm = SimulatedSwarm.of(5, 0).seed(seed).start();
-    swarm.suffer("{crash: leader}").runFor(Duration.ofSeconds(40));
+    swarm.inject("{crash: leader}").runFor(Duration.ofSeconds(40));
     return swarm.explain("elections");
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void deprecatedSufferStillInjectsFaults() {
+    SimulatedSwarm swarm = SimulatedSwarm.of(1, 1).start();
+
+    swarm.suffer("{crash: w1}");
+
+    assertFalse(swarm.stage().runs("w1"));
   }
 }
