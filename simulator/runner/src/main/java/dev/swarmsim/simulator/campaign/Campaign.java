@@ -12,25 +12,24 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Runs scenarios, each with all its seeds. Each thread takes the next seed, makes a world of its
- * own and plays it to the end: worlds share nothing, so that the number of threads changes no
- * result, only the order in which results come.
+ * Runs scenarios over their seed ranges. Each thread takes the next seed and runs it in a new
+ * world. Worlds share nothing, so the number of threads affects only the order of the results.
  */
 public final class Campaign {
   private final List<Seeded> scenarios;
   private final Shard shard;
   private final StopRules stop;
-  private final Trial trial;
+  private final SeedRunner trial;
   private final LongSupplier nanoClock;
   private final RunSet done = new RunSet();
   private final AtomicLong failures = new AtomicLong();
   private long beganNanos;
 
   /**
-   * @param scenarios each with its seeds
-   * @param shard which of them are run
-   * @param options how each run is made; its seed is left aside
-   * @param nanoClock tells real time, in nanoseconds
+   * @param scenarios the scenarios with their seeds
+   * @param shard the share of the seeds to run
+   * @param options options for every run; their seed is ignored
+   * @param nanoClock real time in nanoseconds
    */
   public Campaign(
       List<Seeded> scenarios,
@@ -41,63 +40,63 @@ public final class Campaign {
     this.scenarios = List.copyOf(scenarios);
     this.shard = shard;
     this.stop = stop;
-    this.trial = new Trial(options, nanoClock);
+    this.trial = new SeedRunner(options, nanoClock);
     this.nanoClock = nanoClock;
   }
 
   /**
-   * Leaves out what an earlier campaign has run already; if it failed, that ends this one no
-   * sooner.
+   * Skips a run that an earlier campaign completed. Its failure does not count towards the stop
+   * rules.
    *
-   * @return false if it is left out already
+   * @return false if it was already skipped
    */
   public boolean skip(RunRecord run) {
     return done.add(run.scenario(), run.seed());
   }
 
-  /** How many runs it has at the most, those left out included. */
+  /** Returns the maximum number of runs, including skipped ones. */
   public long size() {
     return scenarios.stream().mapToLong(one -> shard.count(one.seeds())).sum();
   }
 
   /**
-   * Runs until the seeds or the stop rules end it, and waits for the runs that have begun.
+   * Runs until the seeds are exhausted or a stop rule applies, then waits for the runs in progress.
    *
-   * @param threads runs the worlds
-   * @param jobs how many at once
-   * @param results told each run when it is done, one at a time
-   * @return what ended it
+   * @param threads executes the runs
+   * @param jobs number of concurrent runs
+   * @param results receives each finished run, one at a time
+   * @return why the campaign stopped
    */
   public Ending run(ExecutorService threads, int jobs, Consumer<RunRecord> results)
       throws InterruptedException {
     beganNanos = nanoClock.getAsLong();
-    var turns = new Turns(scenarios, this::wants);
+    var queue = new RunQueue(scenarios, this::includes);
     var workers = new ArrayList<Future<?>>();
     for (int i = 0; i < jobs; i++) {
-      workers.add(threads.submit(() -> work(turns, results)));
+      workers.add(threads.submit(() -> work(queue, results)));
     }
     try {
       for (Future<?> worker : workers) {
         worker.get();
       }
     } catch (ExecutionException failed) {
-      throw new IllegalStateException("a result could not be kept", failed.getCause());
+      throw new IllegalStateException("cannot store a result", failed.getCause());
     }
-    // Whatever else came with the last seed: nothing is left to run.
-    return turns.over() ? Ending.SEEDS : stopped().orElse(Ending.SEEDS);
+    // If no seed is left, the campaign is complete even if a stop rule also applies.
+    return queue.isEmpty() ? Ending.SEEDS : stopped().orElse(Ending.SEEDS);
   }
 
-  private boolean wants(Turns.Turn turn) {
-    return shard.takes(turn.seed()) && !done.contains(turn.scenario().name(), turn.seed());
+  private boolean includes(RunQueue.PendingRun next) {
+    return shard.takes(next.seed()) && !done.contains(next.scenario().name(), next.seed());
   }
 
-  private void work(Turns turns, Consumer<RunRecord> results) {
+  private void work(RunQueue queue, Consumer<RunRecord> results) {
     while (stopped().isEmpty()) {
-      Optional<Turns.Turn> turn = turns.next();
-      if (turn.isEmpty()) {
+      Optional<RunQueue.PendingRun> next = queue.next();
+      if (next.isEmpty()) {
         return;
       }
-      RunRecord run = trial.run(turn.get().scenario(), turn.get().seed());
+      RunRecord run = trial.run(next.get().scenario(), next.get().seed());
       if (run.verdict() != RunRecord.Verdict.HELD) {
         failures.incrementAndGet();
       }

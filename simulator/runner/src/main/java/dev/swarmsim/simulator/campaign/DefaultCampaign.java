@@ -8,16 +8,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The campaign that is run when nobody names another. */
+/** The built-in campaign, used when no scenario is given. */
 public final class DefaultCampaign {
-  /** The name by which a command line means it, in the place of a file. */
+  /** The name that selects it on the command line, in place of a file. */
   public static final String NAME = "default-campaign";
 
   private static final String FILE = "default.yaml";
 
   private DefaultCampaign() {}
 
-  /** Its text. */
+  /** Returns its YAML source. */
   public static String text() {
     try (InputStream stream = DefaultCampaign.class.getResourceAsStream(FILE)) {
       if (stream == null) {
@@ -29,7 +29,7 @@ public final class DefaultCampaign {
     }
   }
 
-  /** The scenario that it runs. */
+  /** Returns the parsed scenario. */
   public static Scenario scenario() {
     try {
       return ScenarioRunner.reader().read(NAME, text());

@@ -2,15 +2,15 @@ package dev.swarmsim.simulator.campaign;
 
 import java.util.Locale;
 
-/** Why a campaign began no further run. */
+/** Reason why a campaign stopped. */
 public enum Ending {
-  /** Each seed was run. */
+  /** All seeds were run. */
   SEEDS,
-  /** As many runs had failed as were allowed. */
+  /** The failure limit was reached. */
   FAILURES,
-  /** The time that it may take was over. */
+  /** The time limit was reached. */
   TIME,
-  /** Somebody wanted it to end. */
+  /** The campaign was interrupted. */
   INTERRUPTED;
 
   @Override

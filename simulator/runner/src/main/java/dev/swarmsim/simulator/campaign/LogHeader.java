@@ -19,37 +19,37 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What results are of, in the first line of their file, and again wherever another build resumes
+ * Header of a results file. It is the first line, and is repeated wherever another build resumes
  * the campaign.
  *
- * @param build the build that made the results below
- * @param scenarios what was run, by name
+ * @param build the build that produced the following results
+ * @param scenarios the scenarios, by name
  */
 public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
   private static final long SCHEMA_VERSION = 2;
 
-  /** How two scenarios of one name are related. */
-  private enum Likeness {
+  /** Result of comparing two scenarios with the same name. */
+  private enum Comparison {
     SAME,
     OTHER,
-    /** Another build wrote one of them, and kept too little of it to compare. */
+    /** One of them comes from a build that stored too little to compare. */
     UNKNOWN
   }
 
   /**
-   * A scenario that was run.
+   * A scenario of the campaign.
    *
-   * @param file where it was read, as it was named on the command line
-   * @param hash hash of its text as the build wrote it, which another build may write otherwise
-   * @param sometimes what some run was to reach
-   * @param text its text, so that a later build can compare it; empty in files of older builds
+   * @param file its path as given on the command line
+   * @param hash hash of its serialized text, which may differ between builds
+   * @param sometimes the marks and conditions that at least one run must reach
+   * @param text its text, for comparison by later builds; empty in files of older builds
    */
   public record Source(String file, String hash, List<String> sometimes, Optional<String> text) {
     public Source {
       sometimes = List.copyOf(sometimes);
     }
 
-    /** A scenario of that file. */
+    /** Describes a scenario that was read from a file. */
     public static Source of(String file, Scenario scenario) {
       String text = ScenarioWriter.write(scenario);
       return new Source(
@@ -63,22 +63,22 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
       return Integer.toHexString(text.hashCode());
     }
 
-    private Likeness compare(Source other) {
+    private Comparison compare(Source other) {
       if (text.isPresent() && other.text.isPresent()) {
-        return text.equals(other.text) ? Likeness.SAME : compare(text.get(), other.text.get());
+        return text.equals(other.text) ? Comparison.SAME : compare(text.get(), other.text.get());
       }
       if (hash.equals(other.hash)) {
-        return Likeness.SAME;
+        return Comparison.SAME;
       }
-      return text.equals(other.text) ? Likeness.OTHER : Likeness.UNKNOWN;
+      return text.equals(other.text) ? Comparison.OTHER : Comparison.UNKNOWN;
     }
 
-    /** Compares two texts as this build reads and writes them. */
-    private static Likeness compare(String one, String other) {
+    /** Compares two texts after normalizing both with this build's reader and writer. */
+    private static Comparison compare(String one, String other) {
       try {
-        return rewritten(one).equals(rewritten(other)) ? Likeness.SAME : Likeness.OTHER;
+        return rewritten(one).equals(rewritten(other)) ? Comparison.SAME : Comparison.OTHER;
       } catch (ScenarioException unreadable) {
-        return Likeness.UNKNOWN;
+        return Comparison.UNKNOWN;
       }
     }
 
@@ -107,33 +107,33 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
   }
 
   /**
-   * Checks that a campaign can resume with these results.
+   * Checks that a campaign can resume from these results.
    *
-   * @param now what it runs
-   * @param sameScenarios whether scenarios that cannot be compared are the same
-   * @throws IOException if not
+   * @param now header of the resuming campaign
+   * @param sameScenarios whether to treat scenarios that cannot be compared as equal
+   * @throws IOException if the scenarios differ
    */
   void checkResumedBy(LogHeader now, boolean sameScenarios) throws IOException {
     if (!scenarios.keySet().equals(now.scenarios.keySet())) {
-      throw new IOException("its results are of other scenarios; name another folder");
+      throw new IOException("its results belong to different scenarios; choose another directory");
     }
     for (String name : scenarios.keySet()) {
       switch (scenarios.get(name).compare(now.scenarios.get(name))) {
         case SAME -> {}
         case OTHER ->
             throw new IOException(
-                "its results are of other scenarios: \"%s\" was changed since; name another folder"
+                "its results belong to different scenarios: \"%s\" has changed; choose another directory"
                     .formatted(name));
-        case UNKNOWN -> demand(sameScenarios, name);
+        case UNKNOWN -> requireConfirmation(sameScenarios, name);
       }
     }
   }
 
   /**
-   * What the results of both are of.
+   * Merges two headers.
    *
-   * @param sameScenarios whether scenarios that cannot be compared are the same
-   * @throws IOException if they are results of different scenarios with one name
+   * @param sameScenarios whether to treat scenarios that cannot be compared as equal
+   * @throws IOException if they have different scenarios with the same name
    */
   public LogHeader and(LogHeader other, boolean sameScenarios) throws IOException {
     var both = new TreeMap<>(scenarios);
@@ -145,11 +145,11 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
           case SAME -> {}
           case OTHER ->
               throw new IOException(
-                  "its scenario \"" + name + "\" is not the one that the others ran");
-          case UNKNOWN -> other.demand(sameScenarios, name);
+                  "its scenario \"" + name + "\" differs from the one in the other results");
+          case UNKNOWN -> other.requireConfirmation(sameScenarios, name);
         }
         if (known.text().isEmpty()) {
-          // The next one is compared with the one of which more is known.
+          // Prefer the source that has a text, for later comparisons.
           both.put(name, added.getValue());
         }
       }
@@ -157,16 +157,16 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
     return new LogHeader(build, both);
   }
 
-  private void demand(boolean sameScenarios, String name) throws IOException {
+  private void requireConfirmation(boolean sameScenarios, String name) throws IOException {
     if (!sameScenarios) {
       throw new IOException(
-          ("it cannot be told whether the scenario \"%s\" is the same: an older version kept only a"
+          ("cannot verify that the scenario \"%s\" is the same: an older version stored only a"
                   + " hash of it, which differs; if it was not changed, add --same-scenarios")
               .formatted(name));
     }
   }
 
-  /** One line with its checksum, without its line feed. */
+  /** Returns one JSON line with a checksum and no line feed. */
   String toJson() {
     var sources = new TreeMap<String, Object>();
     scenarios.forEach((name, source) -> sources.put(name, source.json()));
@@ -181,7 +181,7 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
                 .build()));
   }
 
-  /** Reads a line; empty if it is no such header. */
+  /** Parses a line; empty if it is not a header. */
   static Optional<LogHeader> ofJson(String line) {
     try {
       if (Json.parse(line) instanceof Map<?, ?> map

@@ -15,37 +15,39 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The results of a campaign as a file of JSON lines: a {@link LogHeader}, then a line for each run,
- * written before the next run begins, so that a killed process loses no finished run. Where another
- * build resumes the campaign, another header stands above its runs. Each line has a checksum.
+ * A campaign's results file: JSON lines with checksums, first a {@link LogHeader}, then one line
+ * per run.
+ *
+ * <p>Each line is written before the next run starts, so a killed process loses no finished run. A
+ * different build that resumes the campaign adds its own header.
  */
 public final class ResultLog implements AutoCloseable {
-  /** What the file is called in its folder. */
+  /** Name of the file in the output directory. */
   public static final String FILE = "results.jsonl";
 
   private final OutputStream out;
 
-  /** Receives what a file holds, in its order. */
+  /** Receives the contents of a file, in order. */
   public interface Lines {
     /**
-     * A run.
+     * Receives a run.
      *
-     * @param build the build that made it
+     * @param build the build that produced it
      */
     void run(RunRecord run, Build build);
 
     /**
-     * What the runs below are of: once at the beginning, and again for each other build.
+     * Receives the header of the following runs: at the start, and whenever the build changes.
      *
-     * @throws IOException to read no further
+     * @throws IOException to stop reading
      */
     default void header(LogHeader header) throws IOException {}
 
     /**
-     * A line that was changed after it was written, so that its run is unknown.
+     * Reports a damaged line, whose run is lost.
      *
-     * @param number from 1
-     * @throws IOException to read no further
+     * @param number line number, from 1
+     * @throws IOException to stop reading
      */
     default void damaged(long number) throws IOException {
       throw new IOException("line " + number + " is damaged");
@@ -57,10 +59,10 @@ public final class ResultLog implements AutoCloseable {
   }
 
   /**
-   * Begins a new file.
+   * Creates a new file.
    *
-   * @throws IOException if it cannot be written, or exists: what took a night to find is not
-   *     written over
+   * @throws IOException if it cannot be written or already exists; results may have taken hours and
+   *     are never overwritten
    */
   public static ResultLog create(Path file, LogHeader header) throws IOException {
     var log =
@@ -71,12 +73,12 @@ public final class ResultLog implements AutoCloseable {
   }
 
   /**
-   * Resumes a file, also one of another build. A last line that was cut off is removed.
+   * Opens a file for appending, even one from another build. Removes a truncated last line.
    *
-   * @param header what is run now
-   * @param sameScenarios whether scenarios that cannot be compared are the same
-   * @param earlier receives what the file holds
-   * @throws IOException if it cannot be read, or is of other scenarios
+   * @param header header of the resuming campaign
+   * @param sameScenarios whether to treat scenarios that cannot be compared as equal
+   * @param earlier receives the existing contents
+   * @throws IOException if the file cannot be read or belongs to different scenarios
    */
   public static ResultLog resume(Path file, LogHeader header, boolean sameScenarios, Lines earlier)
       throws IOException {
@@ -126,8 +128,8 @@ public final class ResultLog implements AutoCloseable {
   }
 
   /**
-   * Reads a file, of which there may be more than memory holds. A line that was cut off, because
-   * the process was killed while it wrote, is left out, the first one too.
+   * Streams a file, which may be larger than memory. Skips any line, even the first, that was
+   * truncated because the writer was killed.
    *
    * @throws IOException if it cannot be read, or does not begin with a header
    */
@@ -152,13 +154,13 @@ public final class ResultLog implements AutoCloseable {
             first.filter(line -> line.state() == StoredLines.State.CUT_OFF).isPresent();
         Optional<StoredLines.Line> line = lines.next();
         if (line.isEmpty() && (first.isEmpty() || cutOff)) {
-          // The process was killed before it had written what it runs.
+          // The writer was killed before it finished the header.
           cutOffAt = OptionalLong.of(0);
           return;
         }
         begin(first);
         while (line.isPresent()) {
-          // Only the last line can be one that this process has to remove.
+          // Only a truncated last line needs to be removed.
           cutOffAt = OptionalLong.empty();
           switch (line.get().state()) {
             case WHOLE -> whole(line.get());
@@ -178,13 +180,12 @@ public final class ResultLog implements AutoCloseable {
               .flatMap(line -> LogHeader.ofJson(text));
       if (found.isEmpty() && text.contains("\"scenarios\":")) {
         throw new IOException(
-            "line 1, which says what was run, is damaged; put the first line of other results of"
-                + " the same campaign in its place");
+            "the header in line 1 is damaged; replace it with the first line of another"
+                + " results file of the same campaign");
       }
       header(
           found.orElseThrow(
-              () ->
-                  new IOException("it does not begin as results of this version of swarmsim do")));
+              () -> new IOException("not a results file that this version of swarmsim can read")));
     }
 
     private void header(LogHeader found) throws IOException {
@@ -209,7 +210,7 @@ public final class ResultLog implements AutoCloseable {
     }
   }
 
-  /** Adds a run. */
+  /** Appends a run. */
   public void add(RunRecord run) throws IOException {
     line(run.toStoredLine());
   }

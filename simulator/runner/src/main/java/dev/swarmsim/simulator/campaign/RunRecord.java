@@ -13,18 +13,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What came of one run of a campaign; one line of JSON.
+ * Result of one run of a campaign, stored as one JSON line.
  *
  * @param scenario the scenario's name
- * @param seed the seed of all its dice
+ * @param seed the seed of all random streams
  * @param verdict how it ended
- * @param failure what went wrong first, unless it held
+ * @param failure the first failure; empty if the run held
  * @param traceHash hash over every event; empty if the simulation itself failed
- * @param virtualNanos how long it was on the virtual clock
+ * @param virtualNanos duration in virtual nanoseconds
  * @param events how many events happened
  * @param wallNanos how long it took, in real nanoseconds; two runs if it was repeated
- * @param repeated whether it was run twice, to see whether both are equal
- * @param marks how often it came to places that are worth reaching
+ * @param repeated whether it was run twice to check determinism
+ * @param marks how often each coverage mark was reached
  */
 public record RunRecord(
     String scenario,
@@ -38,17 +38,17 @@ public record RunRecord(
     boolean repeated,
     SortedMap<String, Long> marks) {
 
-  /** How a run can end. */
+  /** Possible outcomes of a run. */
   public enum Verdict {
     /** All its expectations held. */
     HELD,
-    /** One was broken. */
+    /** An expectation failed. */
     BROKEN,
-    /** None was broken, but a checker gave up before it could say more. */
+    /** No expectation failed, but a checker exhausted its budget. */
     UNKNOWN,
-    /** A second run with the same seed was another. */
+    /** A second run with the same seed diverged. */
     NOT_DETERMINISTIC,
-    /** The simulation itself failed: a mistake of ours. */
+    /** The simulation itself failed: a bug in swarmsim. */
     ERROR;
 
     @Override
@@ -65,12 +65,12 @@ public record RunRecord(
     marks = Collections.unmodifiableSortedMap(new TreeMap<>(marks));
   }
 
-  /** Failures with the same key are of one kind. */
+  /** Returns the key by which failures are grouped. */
   public String signature() {
     return failure.map(Failure::signature).orElse(verdict.toString());
   }
 
-  /** One line, without its line feed. */
+  /** Returns one JSON line without a line feed. */
   public String toJson() {
     var json =
         new JsonObject()
@@ -93,15 +93,15 @@ public record RunRecord(
             .build());
   }
 
-  /** The same with its checksum, as results are stored. */
+  /** Returns the JSON line with its checksum. */
   String toStoredLine() {
     return Checksum.seal(toJson());
   }
 
   /**
-   * Reads a line.
+   * Parses a line.
    *
-   * @return empty if it is no whole record
+   * @return empty if it is not a complete record
    */
   public static Optional<RunRecord> ofJson(String line) {
     try {

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which runs there are, in little more than a bit for each: the seeds of a campaign lie side by
- * side. What was added before threads began, they may ask for.
+ * Set of (scenario, seed) pairs. Needs about one bit per run, since a campaign's seeds are
+ * contiguous. Other threads may read it if it was filled before they started.
  */
 public final class RunSet {
   private static final int BLOCK = 1024;
@@ -14,9 +14,9 @@ public final class RunSet {
   private final Map<String, Map<Long, BitSet>> blocks = new HashMap<>();
 
   /**
-   * Adds one.
+   * Adds a run.
    *
-   * @return false if it was there already
+   * @return false if it was already present
    */
   public boolean add(String scenario, long seed) {
     BitSet block =
@@ -29,7 +29,7 @@ public final class RunSet {
     return added;
   }
 
-  /** Whether it was added. */
+  /** Returns whether the run is in the set. */
   boolean contains(String scenario, long seed) {
     BitSet block = blocks.getOrDefault(scenario, Map.of()).get(Math.floorDiv(seed, BLOCK));
     return block != null && block.get(Math.floorMod(seed, BLOCK));

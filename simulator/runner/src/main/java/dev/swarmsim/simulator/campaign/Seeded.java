@@ -3,10 +3,5 @@ package dev.swarmsim.simulator.campaign;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.SeedRange;
 
-/**
- * What a campaign does with one scenario.
- *
- * @param scenario what is run
- * @param seeds a run with each of them
- */
+/** A scenario with the seeds that a campaign runs it with, once each. */
 public record Seeded(Scenario scenario, SeedRange seeds) {}

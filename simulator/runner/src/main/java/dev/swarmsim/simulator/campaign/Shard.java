@@ -6,13 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of several machines that share a campaign: each takes every count-th seed.
+ * One machine's share of a distributed campaign: the seeds that equal {@code index} modulo {@code
+ * count}.
  *
- * @param index which one, from 0
- * @param count how many there are
+ * @param index shard number, from 0
+ * @param count number of shards
  */
 public record Shard(int index, int count) {
-  /** One machine takes all seeds. */
+  /** The single shard that has all seeds. */
   public static final Shard WHOLE = new Shard(0, 1);
 
   private static final Pattern SHAPE = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
@@ -23,7 +24,7 @@ public record Shard(int index, int count) {
     }
   }
 
-  /** Reads {@code 0/4}; empty if it is not one of them. */
+  /** Parses a text such as {@code 0/4}; empty if it is invalid. */
   public static Optional<Shard> parse(String text) {
     Matcher shape = SHAPE.matcher(text);
     if (!shape.matches()) {
@@ -38,7 +39,7 @@ public record Shard(int index, int count) {
     return Math.floorMod(seed, count) == index;
   }
 
-  /** How many of these seeds it takes. */
+  /** Returns how many of these seeds belong to this shard. */
   long count(SeedRange seeds) {
     return Math.floorDiv(seeds.last() - index, (long) count)
         - Math.floorDiv(seeds.first() - 1 - index, (long) count);

@@ -4,17 +4,17 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * When a campaign begins no further run; those that have begun are finished.
+ * Limits after which a campaign starts no more runs. Runs in progress still finish.
  *
- * @param wallNanos after so many real nanoseconds; {@link Long#MAX_VALUE} for never
- * @param failures after so many runs that did not hold; {@link Long#MAX_VALUE} for never
- * @param interrupted whether somebody wants it to end
+ * @param wallNanos time limit in real nanoseconds; {@link Long#MAX_VALUE} for none
+ * @param failures limit on runs that do not hold; {@link Long#MAX_VALUE} for none
+ * @param interrupted whether a stop was requested
  */
 public record StopRules(long wallNanos, long failures, BooleanSupplier interrupted) {
-  /** Only the last seed ends it. */
+  /** No limits: all seeds are run. */
   public static final StopRules NONE = new StopRules(Long.MAX_VALUE, Long.MAX_VALUE, () -> false);
 
-  /** The rule that says so by now; empty while it may go on. */
+  /** Returns the reason to stop; empty if the campaign may continue. */
   Optional<Ending> reached(long tookNanos, long failed) {
     if (interrupted.getAsBoolean()) {
       return Optional.of(Ending.INTERRUPTED);

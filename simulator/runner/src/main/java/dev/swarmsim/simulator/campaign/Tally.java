@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the runs of a campaign come to. Runs may be added in any order, and those of several
- * machines to one tally: the result is the same.
+ * Totals of a campaign. They do not depend on the order in which runs are added, and may combine
+ * several shards.
  */
 public final class Tally {
   private static final Comparator<RunRecord> QUICKEST =
@@ -35,9 +35,9 @@ public final class Tally {
   /**
    * Failures of one kind.
    *
-   * @param signature what they have in common
-   * @param runs how many there are
-   * @param quickest the one of them with the fewest events
+   * @param signature their common signature
+   * @param runs number of runs
+   * @param quickest the run with the fewest events
    */
   public record Group(String signature, long runs, RunRecord quickest) {
     /** Returns the kind of failure for display; the signature keeps the first wording. */
@@ -67,54 +67,54 @@ public final class Tally {
     }
   }
 
-  /** How many runs there were. */
+  /** Returns the number of runs. */
   public long runs() {
     return runs;
   }
 
-  /** How many of them ended like that. */
+  /** Returns the number of runs with a verdict. */
   public long runs(Verdict verdict) {
     return verdicts.getOrDefault(verdict, 0L);
   }
 
-  /** How many did not hold. */
+  /** Returns the number of runs that did not hold. */
   public long failures() {
     return runs - runs(Verdict.HELD);
   }
 
-  /** How many were run twice. */
+  /** Returns the number of runs that were repeated to check determinism. */
   public long repeated() {
     return repeated;
   }
 
-  /** How much virtual time all of them took together, in nanoseconds. */
+  /** Returns the total virtual time, in nanoseconds. */
   public long virtualNanos() {
     return virtualNanos;
   }
 
-  /** How many events there were. */
+  /** Returns the total number of events. */
   public long events() {
     return events;
   }
 
-  /** How long they took on their threads, in real nanoseconds. */
+  /** Returns the real time summed over all threads, in nanoseconds. */
   public long wallNanos() {
     return wallNanos;
   }
 
-  /** Failures by kind, the most frequent first. */
+  /** Returns the failures by kind, most frequent first. */
   public List<Group> groups() {
     return groups.values().stream()
         .sorted(Comparator.comparingLong(Group::runs).reversed().thenComparing(Group::signature))
         .toList();
   }
 
-  /** In how many runs each mark was reached. */
+  /** Returns how many runs reached each mark. */
   public SortedMap<String, Long> reached() {
     return Collections.unmodifiableSortedMap(reached);
   }
 
-  /** Those of the marks that no run reached. */
+  /** Returns the given marks that no run reached. */
   public SortedSet<String> missed(Collection<String> marks) {
     var missed = new TreeSet<>(marks);
     missed.removeAll(reached.keySet());

@@ -1,13 +1,13 @@
 /**
- * Many runs of few scenarios: what a seed draws, the runs of a range of seeds, and what they found.
+ * Fuzzing campaigns: runs scenarios over many seeds and groups the failures.
  *
- * <p>{@link dev.swarmsim.simulator.draw.Draw} turns a scenario with a {@code swarm:} section and a
- * seed into one in which everything is concrete. {@link dev.swarmsim.simulator.campaign.Campaign}
- * runs seeds on the threads it is given: each run is a world of its own on one thread, so that
- * their number changes no result. A {@link dev.swarmsim.simulator.campaign.RunRecord} is kept of
- * each, as a line of JSON that is on the disk before the next seed begins; a campaign that was
- * killed goes on where its lines end.
+ * <p>Start at {@link dev.swarmsim.simulator.campaign.Campaign}. For each seed, {@link
+ * dev.swarmsim.simulator.draw.Draw} turns the {@code swarm:} section into concrete steps, and the
+ * run gets its own world on one thread. {@link dev.swarmsim.simulator.campaign.ResultLog} stores a
+ * {@link dev.swarmsim.simulator.campaign.RunRecord} for each run, so a killed campaign can resume.
+ * {@link dev.swarmsim.simulator.campaign.Tally} sums up the results.
  *
- * <p>Here is no terminal and no clock: who shows progress and tells the time is given.
+ * <p>This package prints nothing, starts no threads and reads no clock. The caller supplies the
+ * executor and the clock, so tests can control both.
  */
 package dev.swarmsim.simulator.campaign;

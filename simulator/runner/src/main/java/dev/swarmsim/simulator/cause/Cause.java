@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * When a failure became inevitable.
+ * The time at which a failure became inevitable.
  *
- * @param failure what came
- * @param inevitableNanos the earliest moment tried from which on it came in every run, in virtual
- *     nanoseconds
- * @param lastChanceNanos the last moment tried before it from which on it stayed away in some run,
- *     in virtual nanoseconds; empty if it came whatever the dice did, and then {@code
- *     inevitableNanos} is 0, or if time was up before anything was known
- * @param points how often it came, by moment
- * @param runs how many runs this took
- * @param finished whether all was tried that was wanted; false if time was up before
+ * @param failure the failure
+ * @param inevitableNanos the earliest sampled time at which every reseeded run still failed, in
+ *     virtual nanoseconds
+ * @param lastChanceNanos the latest earlier sample at which a reseeded run avoided the failure, in
+ *     virtual nanoseconds; empty if no run avoided it ({@code inevitableNanos} is then 0), or if
+ *     the search timed out without a result
+ * @param points the samples, ordered by time
+ * @param runs number of runs made
+ * @param finished false if the search timed out
  */
 public record Cause(
     Failure failure,

@@ -13,175 +13,188 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /**
- * Finds out when a failure became inevitable: first by halving, until the moment is known to a
- * thousandth of the run, then by looking at moments all over the run and closer ones around it.
+ * Searches for the time at which a failure became inevitable. Bisects to a thousandth of the run's
+ * length, then samples the whole run, more densely around that time.
  *
- * <p>«Inevitable» is what so many rolls say: with 20 of them a failure that comes 19 times in 20 is
- * taken for one in some two of five cases. More rolls know better.
+ * <p>The result is statistical: with 20 runs per sample, a failure with a probability of 95% passes
+ * as inevitable in about two of five cases. More runs reduce this error.
  */
 public final class Causes {
-  private static final long FINEST_NANOS = 1_000_000;
-  private static final int FINENESS = 1000;
+  private static final long MIN_RESOLUTION_NANOS = 1_000_000;
+  private static final int RESOLUTION_DIVISOR = 1000;
   private static final int NEAR = 20;
-  private static final int DOUBTS = 3;
+  private static final int MAX_ROUNDS = 3;
 
-  private final Rerolled rerolled;
+  private final Rerolled reseeded;
   private final Failure failure;
   private final Workers workers;
-  private final int rolls;
-  private final int moments;
+  private final int runsPerSample;
+  private final int samples;
   private final TreeMap<Long, Point> points = new TreeMap<>();
   private int runs;
 
   /**
-   * @param failure how the scenario fails with its own dice
-   * @param workers try several rolls at once, and know when time is up
-   * @param rolls how many other ways the dice fall from each moment, 1 or more
-   * @param moments how many moments are looked at, 2 or more
+   * @param failure the failure of the original run
+   * @param workers executes runs concurrently and enforces the time limit
+   * @param runsPerSample number of reseeded runs per sample, 1 or more
+   * @param samples number of samples, 2 or more
    */
-  public Causes(Rerolled rerolled, Failure failure, Workers workers, int rolls, int moments) {
-    this.rerolled = rerolled;
+  public Causes(
+      Rerolled reseeded, Failure failure, Workers workers, int runsPerSample, int samples) {
+    this.reseeded = reseeded;
     this.failure = failure;
     this.workers = workers;
-    this.rolls = rolls;
-    this.moments = moments;
+    this.runsPerSample = runsPerSample;
+    this.samples = samples;
   }
 
-  /** Looks for the moment. */
+  /** Runs the search. */
   public Cause find() {
     long end = failure.timeNanos();
-    List<End> anew = ends(0, other -> other != End.SAME);
-    boolean avoidable = anew.stream().anyMatch(other -> other != End.SAME);
-    if (!avoidable && anew.size() < rolls) {
-      points.put(end, new Point(end, rolls, rolls, 0));
+    List<Outcome> fromStart = ends(0, other -> other != Outcome.SAME_FAILURE);
+    boolean avoidable = fromStart.stream().anyMatch(other -> other != Outcome.SAME_FAILURE);
+    if (!avoidable && fromStart.size() < runsPerSample) {
+      points.put(end, new Point(end, runsPerSample, runsPerSample, 0));
       return new Cause(
           failure, end, OptionalLong.empty(), List.copyOf(points.values()), runs, false);
     }
-    Span span = halved(new Span(0, avoidable ? end : 0));
-    for (int doubt = 0; doubt < DOUBTS && !workers.over(); doubt++) {
+    Span span = bisect(new Span(0, avoidable ? end : 0));
+    for (int round = 0; round < MAX_ROUNDS && !workers.over(); round++) {
       sample(span, end);
-      OptionalLong later = lastChanceAfter(span.inevitable());
+      OptionalLong later = lastAvoidableAfter(span.inevitable());
       if (later.isEmpty()) {
         break;
       }
-      span = halved(new Span(later.getAsLong(), end));
+      span = bisect(new Span(later.getAsLong(), end));
     }
-    span = closer(span);
-    points.putIfAbsent(end, new Point(end, rolls, rolls, 0));
+    span = narrow(span);
+    points.putIfAbsent(end, new Point(end, runsPerSample, runsPerSample, 0));
     return new Cause(
         failure,
         span.inevitable(),
-        span.inevitable() == 0 ? OptionalLong.empty() : OptionalLong.of(span.lastChance()),
+        span.inevitable() == 0 ? OptionalLong.empty() : OptionalLong.of(span.lastAvoidable()),
         List.copyOf(points.values()),
         runs,
         !workers.over());
   }
 
   /**
-   * Where the moment lies.
+   * The interval that contains the time searched for.
    *
-   * @param lastChance from here on some run does not fail
-   * @param inevitable from here on all of them do
+   * @param lastAvoidable at least one run reseeded here avoids the failure
+   * @param inevitable all runs reseeded here fail
    */
-  private record Span(long lastChance, long inevitable) {}
+  private record Span(long lastAvoidable, long inevitable) {}
 
-  private Span halved(Span wide) {
+  private Span bisect(Span wide) {
     Span span = wide;
-    long fine = Math.max(FINEST_NANOS, failure.timeNanos() / FINENESS);
-    while (span.inevitable() - span.lastChance() > fine && !workers.over()) {
-      long middle = (span.lastChance() + span.inevitable()) / 2;
-      boolean inevitable = look(middle);
+    long fine = Math.max(MIN_RESOLUTION_NANOS, failure.timeNanos() / RESOLUTION_DIVISOR);
+    while (span.inevitable() - span.lastAvoidable() > fine && !workers.over()) {
+      long middle = (span.lastAvoidable() + span.inevitable()) / 2;
+      boolean inevitable = isInevitable(middle);
       if (workers.over()) {
         break;
       }
-      span = inevitable ? new Span(span.lastChance(), middle) : new Span(middle, span.inevitable());
+      span =
+          inevitable ? new Span(span.lastAvoidable(), middle) : new Span(middle, span.inevitable());
     }
     return span;
   }
 
-  /** Moments all over the run, and some close to where it changes. */
+  /** Takes samples across the whole run and around the interval. */
   private void sample(Span span, long end) {
-    var wanted = new TreeSet<Long>();
-    int far = span.inevitable() == 0 ? moments : (moments + 1) / 2;
+    var selected = new TreeSet<Long>();
+    int far = span.inevitable() == 0 ? samples : (samples + 1) / 2;
     for (int i = 0; i < far; i++) {
-      wanted.add(end / Math.max(1, far - 1) * i);
+      selected.add(end / Math.max(1, far - 1) * i);
     }
-    long begin = Math.max(0, span.lastChance() - end / NEAR);
+    long begin = Math.max(0, span.lastAvoidable() - end / NEAR);
     long until = Math.min(end, span.inevitable() + end / NEAR);
-    int near = moments - far;
+    int near = samples - far;
     for (int i = 0; i < near; i++) {
-      wanted.add(begin + (until - begin) / Math.max(1, near - 1) * i);
+      selected.add(begin + (until - begin) / Math.max(1, near - 1) * i);
     }
-    wanted.add(span.lastChance());
-    wanted.add(span.inevitable());
-    for (long moment : wanted) {
-      if (moment < end && !points.containsKey(moment)) {
-        count(moment);
+    selected.add(span.lastAvoidable());
+    selected.add(span.inevitable());
+    for (long timeNanos : selected) {
+      if (timeNanos < end && !points.containsKey(timeNanos)) {
+        count(timeNanos);
       }
     }
   }
 
-  /** As close as the moments that were looked at have it. */
-  private Span closer(Span span) {
-    long lastChance = span.lastChance();
+  /** Narrows the interval using the existing samples. */
+  private Span narrow(Span span) {
+    long lastAvoidable = span.lastAvoidable();
     long inevitable = span.inevitable();
-    for (Point point : points.subMap(lastChance, inevitable).values()) {
+    for (Point point : points.subMap(lastAvoidable, inevitable).values()) {
       if (point.inevitable()) {
         inevitable = Math.min(inevitable, point.timeNanos());
       } else {
-        lastChance = point.timeNanos();
+        lastAvoidable = point.timeNanos();
         inevitable = span.inevitable();
       }
     }
-    return new Span(lastChance, inevitable);
+    return new Span(lastAvoidable, inevitable);
   }
 
-  private OptionalLong lastChanceAfter(long moment) {
-    return points.tailMap(moment).values().stream()
+  private OptionalLong lastAvoidableAfter(long timeNanos) {
+    return points.tailMap(timeNanos).values().stream()
         .filter(point -> !point.inevitable())
         .mapToLong(Point::timeNanos)
         .max();
   }
 
-  /** Whether the failure comes in every roll; the first that does without it is enough. */
-  private boolean look(long moment) {
-    return ends(moment, end -> end != End.SAME).stream().allMatch(end -> end == End.SAME);
+  /**
+   * Returns whether every run reseeded at this time fails the same way. Stops at the first that
+   * does not.
+   */
+  private boolean isInevitable(long timeNanos) {
+    return ends(timeNanos, end -> end != Outcome.SAME_FAILURE).stream()
+        .allMatch(end -> end == Outcome.SAME_FAILURE);
   }
 
-  private void count(long moment) {
-    List<End> ends = ends(moment, end -> false);
-    if (ends.size() == rolls) {
+  private void count(long timeNanos) {
+    List<Outcome> ends = ends(timeNanos, end -> false);
+    if (ends.size() == runsPerSample) {
       points.put(
-          moment, new Point(moment, rolls, count(ends, End.SAME), count(ends, End.OTHERWISE)));
+          timeNanos,
+          new Point(
+              timeNanos,
+              runsPerSample,
+              count(ends, Outcome.SAME_FAILURE),
+              count(ends, Outcome.OTHER_FAILURE)));
     }
   }
 
-  private static int count(List<End> ends, End wanted) {
-    return (int) ends.stream().filter(end -> end == wanted).count();
+  private static int count(List<Outcome> ends, Outcome selected) {
+    return (int) ends.stream().filter(end -> end == selected).count();
   }
 
-  private List<End> ends(long moment, Predicate<End> enough) {
-    var tasks = new ArrayList<Callable<End>>();
-    for (int salt = 1; salt <= rolls; salt++) {
-      var reroll = new Reroll(moment, salt);
-      tasks.add(() -> end(rerolled.run(reroll)));
+  private List<Outcome> ends(long timeNanos, Predicate<Outcome> enough) {
+    var tasks = new ArrayList<Callable<Outcome>>();
+    for (int salt = 1; salt <= runsPerSample; salt++) {
+      var reroll = new Reroll(timeNanos, salt);
+      tasks.add(() -> end(reseeded.run(reroll)));
     }
-    List<End> ends = workers.until(tasks, enough);
+    List<Outcome> ends = workers.until(tasks, enough);
     runs += ends.size();
     return ends;
   }
 
-  private End end(Optional<Failure> other) {
+  private Outcome end(Optional<Failure> other) {
     if (other.isEmpty()) {
-      return End.WELL;
+      return Outcome.PASSED;
     }
-    return other.get().signature().equals(failure.signature()) ? End.SAME : End.OTHERWISE;
+    return other.get().signature().equals(failure.signature())
+        ? Outcome.SAME_FAILURE
+        : Outcome.OTHER_FAILURE;
   }
 
-  /** How a run ends. */
-  private enum End {
-    SAME,
-    OTHERWISE,
-    WELL
+  /** Outcome of a reseeded run. */
+  private enum Outcome {
+    SAME_FAILURE,
+    OTHER_FAILURE,
+    PASSED
   }
 }

@@ -1,20 +1,20 @@
 package dev.swarmsim.simulator.cause;
 
 /**
- * How runs end that go as the failing one did up to a moment, and otherwise from then on.
+ * One sample: the outcomes of runs that follow the failing run up to a time and are reseeded there.
  *
- * @param timeNanos the moment, in virtual nanoseconds
+ * @param timeNanos the time of reseeding, in virtual nanoseconds
  * @param rolls how many runs there were
  * @param failed how many of them failed in the same way
  * @param failedOtherwise how many of them failed in another way
  */
 public record Point(long timeNanos, int rolls, int failed, int failedOtherwise) {
-  /** Whether the failure came in each of them. */
+  /** Returns whether every run failed in the same way. */
   public boolean inevitable() {
     return failed == rolls;
   }
 
-  /** How many of a hundred fail in the same way, rounded down. */
+  /** Returns the percentage of runs that failed in the same way, rounded down. */
   public int percent() {
     return rolls == 0 ? 0 : failed * 100 / rolls;
   }

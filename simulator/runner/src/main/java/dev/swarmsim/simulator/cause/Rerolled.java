@@ -5,11 +5,11 @@ import dev.swarmsim.simulator.run.Reroll;
 import java.util.Optional;
 
 /**
- * Runs the failing scenario with other dice from some moment on. Equal moments and salts come to
- * equal ends; may be asked on several threads at once.
+ * Reruns the failing scenario with reseeded random streams. Must be thread-safe, and deterministic
+ * for a given time and salt.
  */
 @FunctionalInterface
 public interface Rerolled {
-  /** What goes wrong then; empty if nothing does. */
+  /** Returns the failure of the reseeded run, if any. */
   Optional<Failure> run(Reroll reroll);
 }

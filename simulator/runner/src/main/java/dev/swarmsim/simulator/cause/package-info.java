@@ -1,11 +1,11 @@
 /**
- * Finds the moment from which a failure was inevitable: whatever the dice did after it, it came.
+ * Finds the time after which a failure was inevitable, regardless of later random choices.
  *
- * <p>Start at {@link dev.swarmsim.simulator.cause.Causes}. It runs a scenario again and again, lets
- * the dice fall otherwise from some moment on, and counts how often the same failure comes all the
- * same. Steps come when the scenario says so; whom a step draws by chance is drawn anew. What the
- * dice had decided before, as a timer that runs or a message on its way, stays decided.
+ * <p>Start at {@link dev.swarmsim.simulator.cause.Causes}. It reruns a scenario, reseeds the random
+ * streams at a given time, and counts how often the same failure still occurs. Steps keep their
+ * times, but random targets are drawn again. Earlier choices, such as running timers and messages
+ * in flight, stay in effect.
  *
- * <p>Nothing here knows a clock, a thread or a terminal: they are given.
+ * <p>This package has no clock, threads or output of its own; the caller supplies them.
  */
 package dev.swarmsim.simulator.cause;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.history;
 
-import dev.swarmsim.simulator.history.Registers.Sight;
+import dev.swarmsim.simulator.history.Registers.Entry;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Map;
@@ -10,31 +10,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** One client: does one thing after the other, with dice of its own. */
+/** A simulated client that runs one operation at a time, using its own random streams. */
 final class Client {
   private final int number;
   private final SimWorld world;
   private final ClientsPlan plan;
   private final Consumer<ClientOperation> log;
-  private final RandomGenerator dice;
-  private final Desk desk;
-  private final Map<String, Sight> seen = new TreeMap<>();
-  private Optional<Errand> underway = Optional.empty();
+  private final RandomGenerator random;
+  private final RequestSender sender;
+  private final Map<String, Entry> seen = new TreeMap<>();
+  private Optional<PendingOperation> current = Optional.empty();
   private long dueNanos;
   private int written;
 
   /**
-   * @param number from 1; it names the client's dice
-   * @param log told what each operation came to
+   * @param number from 1; part of the names of its random streams
+   * @param log receives each finished operation
    */
   Client(int number, SimWorld world, ClientsPlan plan, Consumer<ClientOperation> log) {
     this.number = number;
     this.world = world;
     this.plan = plan;
     this.log = log;
-    this.dice = world.streams().stream("client", Integer.toString(number));
-    this.desk =
-        new Desk(world, plan, world.streams().stream("client-asks", Integer.toString(number)));
+    this.random = world.streams().stream("client", Integer.toString(number));
+    this.sender =
+        new RequestSender(
+            world, plan, world.streams().stream("client-asks", Integer.toString(number)));
   }
 
   void schedule() {
@@ -42,10 +43,13 @@ final class Client {
     next();
   }
 
-  /** Waits so that all clients together keep the rate; one that is late begins at once. */
+  /**
+   * Schedules the next operation so that all clients together keep the rate. A client that is
+   * behind starts immediately.
+   */
   private void next() {
     double meanNanos = TimeUnit.SECONDS.toNanos(1) * (plan.clients() / plan.perSecond());
-    long waitNanos = Math.round(-StrictMath.log(1 - dice.nextDouble()) * meanNanos);
+    long waitNanos = Math.round(-StrictMath.log(1 - random.nextDouble()) * meanNanos);
     dueNanos = Math.max(dueNanos + waitNanos, world.nowNanos());
     if (dueNanos < plan.toNanos()) {
       world.queue().at(dueNanos, this::begin);
@@ -53,31 +57,33 @@ final class Client {
   }
 
   private void begin() {
-    String key = "key-" + (1 + dice.nextInt(plan.keys()));
-    ClientsPlan.Operation operation = plan.operations().get(dice.nextInt(plan.operations().size()));
+    String key = "key-" + (1 + random.nextInt(plan.keys()));
+    ClientsPlan.Operation operation =
+        plan.operations().get(random.nextInt(plan.operations().size()));
     written++;
-    var errand = new Errand(this, key, operation, "c" + number + "-" + written);
-    underway = Optional.of(errand);
-    errand.begin();
+    var pending = new PendingOperation(this, key, operation, "c" + number + "-" + written);
+    current = Optional.of(pending);
+    pending.begin();
   }
 
   /**
-   * An operation has ended.
+   * Records a finished operation and schedules the next.
    *
-   * @param detail what the trace keeps of its request and its answer
+   * @param detail hash of its request and response, for the trace
    */
   void ended(ClientOperation operation, long detail) {
-    underway = Optional.empty();
+    current = Optional.empty();
     world
         .trace()
-        .record(world.nowNanos(), "client " + number, TraceWords.of(operation.outcome()), detail);
+        .record(
+            world.nowNanos(), "client " + number, ClientTraceWords.of(operation.outcome()), detail);
     log.accept(operation);
     next();
   }
 
-  /** What it is doing. */
+  /** Returns the operation in progress, if any. */
   Optional<ClientOperation> unfinished() {
-    return underway.map(Errand::unfinished);
+    return current.map(PendingOperation::unfinished);
   }
 
   int number() {
@@ -88,8 +94,8 @@ final class Client {
     return plan;
   }
 
-  Desk desk() {
-    return desk;
+  RequestSender sender() {
+    return sender;
   }
 
   long nowNanos() {
@@ -100,12 +106,12 @@ final class Client {
     world.queue().after(delayNanos, action);
   }
 
-  Optional<Sight> seen(String key) {
+  Optional<Entry> seen(String key) {
     return Optional.ofNullable(seen.get(key));
   }
 
-  void saw(String key, Optional<Sight> sight) {
-    sight.ifPresentOrElse(there -> seen.put(key, there), () -> seen.remove(key));
+  void saw(String key, Optional<Entry> entry) {
+    entry.ifPresentOrElse(there -> seen.put(key, there), () -> seen.remove(key));
   }
 
   void forget(String key) {

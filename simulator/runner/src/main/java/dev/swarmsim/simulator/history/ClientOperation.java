@@ -4,20 +4,21 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What one operation of a client came to.
+ * Result of one client operation.
  *
  * @param client the client's number, from 1
- * @param key which object
+ * @param key name of the object
  * @param operation {@code put}, {@code get}, {@code cas} or {@code remove}
- * @param request what was last asked, for people, as in {@code c1-3 -> c2-7}; empty if nobody could
- *     be asked
+ * @param request the last request, for display, as in {@code c1-3 -> c2-7}; empty if no node was
+ *     available
  * @param outcome how it ended
- * @param answer what was answered, for people
- * @param node who was asked last; empty if nobody could be asked
+ * @param answer the response, for display
+ * @param node the last node contacted; empty if none was available
  * @param calledNanos when the client began it, in virtual nanoseconds
  * @param answeredNanos when the client knew how it had ended, or gave up, in virtual nanoseconds
  * @param attempts how many requests were made for it, reads included
- * @param judged what it says about the object; empty if it says nothing
+ * @param judged input for the linearizability check; empty if the operation reveals nothing about
+ *     the object
  */
 public record ClientOperation(
     int client,
@@ -31,13 +32,13 @@ public record ClientOperation(
     long answeredNanos,
     int attempts,
     Optional<Judged> judged) {
-  /** The ways an operation can end. {@code toString} is the word for it. */
+  /** Possible outcomes of an operation. {@code toString} returns the lower-case name. */
   public enum Outcome {
-    /** Done, and answered. */
+    /** Applied and acknowledged. */
     OK,
-    /** It is certain that it had no effect and never will. */
+    /** Definitely had no effect and never will. */
     FAIL,
-    /** Nobody answered in time: it may have taken effect, or may still. */
+    /** Timed out: it may have taken effect, or may do so later. */
     UNKNOWN;
 
     @Override
@@ -47,9 +48,9 @@ public record ClientOperation(
   }
 
   /**
-   * What an operation says about the object.
+   * An operation in terms of the object model.
    *
-   * @param answer empty if the outcome is unknown
+   * @param response empty if the outcome is unknown
    */
-  record Judged(ObjectModel.Call call, Optional<ObjectModel.Answer> answer) {}
+  record Judged(ObjectModel.Call call, Optional<ObjectModel.Response> response) {}
 }

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The clients of a scenario, and the log of what they did. */
+/** The clients of a scenario and the log of their operations. */
 public final class Clients {
   private final List<Client> clients = new ArrayList<>();
   private final List<ClientOperation> log = new ArrayList<>();
   private final Consumer<ClientOperation> listener;
 
   /**
-   * Clients of a world; nothing happens before {@link #schedule}.
+   * Creates the clients. They are idle until {@link #schedule}.
    *
-   * @param listener told of each operation when it has ended
+   * @param listener receives each finished operation
    */
   public Clients(SimWorld world, List<ClientsPlan> plans, Consumer<ClientOperation> listener) {
     this.listener = listener;
@@ -26,7 +26,7 @@ public final class Clients {
     }
   }
 
-  /** Lets them begin when it is their time. */
+  /** Schedules the first operation of each client. */
   public void schedule() {
     clients.forEach(Client::schedule);
   }
@@ -37,9 +37,9 @@ public final class Clients {
   }
 
   /**
-   * The run is over: what is under way ends as well as it can be told.
+   * Closes the operations in progress at the end of the run.
    *
-   * @return all operations, those that were under way last
+   * @return all operations, the unfinished ones last
    */
   public List<ClientOperation> end() {
     clients.forEach(client -> client.unfinished().ifPresent(this::ended));

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything that anybody asked the swarm to change, whether by a docker command or as a simulated
- * client: what was done and what may have been, object by object.
+ * History of all writes to the swarm that succeeded or may have succeeded, from both docker
+ * commands and simulated clients.
  *
- * <p>Objects are told apart by group, kind and name, nodes by their id. A removal tells an id only;
- * what its name is, the committed history knows.
+ * <p>Objects are identified by group, kind and name; nodes by id. A removal carries only an id, so
+ * its name is taken from the committed transactions.
  */
 public final class ControlHistory implements SwarmObserver {
   private final List<Operation<ControlModel.Call, Boolean>> operations = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class ControlHistory implements SwarmObserver {
   private final Map<String, Integer> clients = new HashMap<>();
   private int unknown;
 
-  /** Nothing recorded yet. */
+  /** Creates an empty history. */
   public ControlHistory() {}
 
   @Override
@@ -43,7 +43,7 @@ public final class ControlHistory implements SwarmObserver {
   }
 
   private <T> void learn(ObjectKind<T> kind, Object object) {
-    // An event's object is of its kind.
+    // The event's kind determines the type of its object.
     @SuppressWarnings("unchecked")
     T known = (T) object;
     names.putIfAbsent(kind + " " + kind.id(known), kind.name(known));
@@ -53,7 +53,10 @@ public final class ControlHistory implements SwarmObserver {
   public void controlled(ControlCall call) {
     Optional<ControlReply> reply = call.reply();
     boolean silent =
-        call.failure().map(Heard::failed).filter(Heard.Silence.class::isInstance).isPresent();
+        call.failure()
+            .map(RequestResult::failed)
+            .filter(RequestResult.Unknown.class::isInstance)
+            .isPresent();
     if (reply.isPresent() || silent) {
       ObjectWrite.of(call.request(), reply).ifPresent(write -> add(call, write));
     }
@@ -65,10 +68,10 @@ public final class ControlHistory implements SwarmObserver {
     if (call.reply().isPresent()) {
       operations.add(
           Operation.answered(
-              client, key, asked(write), true, call.calledNanos(), call.answeredNanos()));
+              client, key, toCall(write), true, call.calledNanos(), call.answeredNanos()));
     } else {
       unknown++;
-      operations.add(Operation.unanswered(client, key, asked(write), call.calledNanos()));
+      operations.add(Operation.unanswered(client, key, toCall(write), call.calledNanos()));
     }
   }
 
@@ -83,7 +86,7 @@ public final class ControlHistory implements SwarmObserver {
     return "%s %s of %s".formatted(write.kind(), name.toLowerCase(Locale.ROOT), call.group());
   }
 
-  private static ControlModel.Call asked(ObjectWrite write) {
+  private static ControlModel.Call toCall(ObjectWrite write) {
     return switch (write.verb()) {
       case CREATE -> new ControlModel.Create(write.id(), write.newVersion());
       case UPDATE ->
@@ -97,19 +100,19 @@ public final class ControlHistory implements SwarmObserver {
   }
 
   /**
-   * Judges it.
+   * Checks the history for linearizability.
    *
-   * @param budget after how many steps of the search for one object to give up, from 1
+   * @param budget maximum search steps per object, 1 or more
    */
-  public Verdict judge(long budget) {
+  public Verdict check(long budget) {
     return Linearizability.check(new ControlModel(), operations, budget);
   }
 
-  /** {@code 40 changes: 38 done, 2 unknown}. */
-  public String counted() {
+  /** Returns a summary such as {@code 40 write requests: 38 done, 2 unknown}. */
+  public String summary() {
     return String.format(
         Locale.ROOT,
-        "%d changes asked of the swarm: %d done, %d unknown",
+        "%d write requests: %d done, %d unknown",
         operations.size(),
         operations.size() - unknown,
         unknown);

@@ -3,27 +3,27 @@ package dev.swarmsim.simulator.history;
 import dev.swarmsim.raft.history.Model;
 
 /**
- * An object of the swarm as the control operations change it: it is created if nothing of its name
- * is there, changed if its version is the one that was seen, and removed.
+ * Sequential model of a swarm object under control operations. A create needs a free name; an
+ * update needs the current version.
  *
- * <p>The swarm itself changes objects too, between two control operations: it gives services
- * addresses and notes nodes' states. Such a change only makes the version higher. What is known of
- * an object is therefore its id and a version that it has at least; a change of a version lower
- * than that is one that was overtaken, and must have been refused.
+ * <p>The swarm also changes objects between control operations, for example to allocate addresses
+ * or record node states. Such changes only increase the version. The model therefore tracks the id
+ * and a lower bound for the version: an update based on a lower version is stale and must have been
+ * rejected.
  */
 final class ControlModel implements Model<ControlModel.State, ControlModel.Call, Boolean> {
-  /** What is known of the object. */
+  /** Known state of the object. */
   sealed interface State {}
 
-  /** Nothing: the swarm may have made it itself. */
-  record Anything() implements State {
+  /** Unknown state: the swarm may have created the object itself. */
+  record Unknown() implements State {
     @Override
     public String toString() {
       return "anything";
     }
   }
 
-  /** It is not there. */
+  /** The object does not exist. */
   record Absent() implements State {
     @Override
     public String toString() {
@@ -32,26 +32,26 @@ final class ControlModel implements Model<ControlModel.State, ControlModel.Call,
   }
 
   /**
-   * It is there.
+   * The object exists.
    *
-   * @param id its id; empty if nobody was told it
-   * @param leastVersion its version, or one that is lower
+   * @param id its id; empty if no response contained it
+   * @param leastVersion lower bound for its version
    */
-  record There(String id, long leastVersion) implements State {
+  record Present(String id, long leastVersion) implements State {
     @Override
     public String toString() {
       return "version " + leastVersion + (id.isEmpty() ? "" : " of " + id);
     }
   }
 
-  /** What is asked of it. */
+  /** A request to change the object. */
   sealed interface Call {}
 
   /**
-   * Be there.
+   * Creates the object.
    *
-   * @param id what the answer tells; empty without one
-   * @param version what the answer tells; 0 without one
+   * @param id from the response; empty without one
+   * @param version from the response; 0 without one
    */
   record Create(String id, long version) implements Call {
     @Override
@@ -61,9 +61,9 @@ final class ControlModel implements Model<ControlModel.State, ControlModel.Call,
   }
 
   /**
-   * Change, if your version is the one that was seen.
+   * Updates the object if it still has the version that the client read.
    *
-   * @param version what the answer tells; the one after the seen one without an answer
+   * @param version from the response; {@code seenVersion + 1} without one
    */
   record Update(String id, long seenVersion, long version) implements Call {
     @Override
@@ -72,7 +72,7 @@ final class ControlModel implements Model<ControlModel.State, ControlModel.Call,
     }
   }
 
-  /** Be gone. */
+  /** Removes the object. */
   record Remove(String id) implements Call {
     @Override
     public String toString() {
@@ -82,20 +82,20 @@ final class ControlModel implements Model<ControlModel.State, ControlModel.Call,
 
   @Override
   public State initial() {
-    return new Anything();
+    return new Unknown();
   }
 
-  /** The answer is whether it was done; refusals do not belong into a history of writes. */
+  /** The result is whether the call succeeds. A history of writes contains no rejected calls. */
   @Override
   public Step<State, Boolean> apply(State state, Call call) {
     return switch (call) {
       case Create(var id, var version) ->
-          state instanceof There
+          state instanceof Present
               ? new Step<>(state, false)
-              : new Step<>(new There(id, version), true);
+              : new Step<>(new Present(id, version), true);
       case Update(var id, var seen, var version) ->
           fits(state, id) && least(state) <= seen
-              ? new Step<>(new There(id, version), true)
+              ? new Step<>(new Present(id, version), true)
               : new Step<>(state, false);
       case Remove(var id) ->
           fits(state, id) ? new Step<>(new Absent(), true) : new Step<>(state, false);
@@ -104,13 +104,13 @@ final class ControlModel implements Model<ControlModel.State, ControlModel.Call,
 
   private static boolean fits(State state, String id) {
     return switch (state) {
-      case Anything() -> true;
+      case Unknown() -> true;
       case Absent() -> false;
-      case There(var known, var version) -> known.isEmpty() || known.equals(id);
+      case Present(var known, var version) -> known.isEmpty() || known.equals(id);
     };
   }
 
   private static long least(State state) {
-    return state instanceof There there ? there.leastVersion() : 0;
+    return state instanceof Present there ? there.leastVersion() : 0;
   }
 }

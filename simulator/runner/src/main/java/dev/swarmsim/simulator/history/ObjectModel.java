@@ -4,29 +4,28 @@ import dev.swarmsim.raft.history.Model;
 import java.util.Optional;
 
 /**
- * One object of the swarm that is created under a name, replaced on condition, and removed: what
- * clients see of a config. Every write writes a value that no other writes, so that a value stands
- * for the version that bears it.
+ * Sequential model of a config as clients see it: create, get, compare-and-set and remove. Every
+ * write has a unique value, so a value identifies a version.
  */
-final class ObjectModel implements Model<ObjectModel.Seen, ObjectModel.Call, ObjectModel.Answer> {
+final class ObjectModel implements Model<ObjectModel.Seen, ObjectModel.Call, ObjectModel.Response> {
   /**
-   * What an object is while it is there.
+   * State of an existing object.
    *
-   * @param born the value it was created with, which tells it from others of its name before and
-   *     after it
-   * @param value the value it has
+   * @param initialValue its initial value, which distinguishes it from earlier and later objects
+   *     with the same name
+   * @param value its current value
    */
-  record Held(String born, String value) {
+  record Held(String initialValue, String value) {
     @Override
     public String toString() {
       return value;
     }
   }
 
-  /** What a client can ask of it. */
+  /** A client request. */
   sealed interface Call {}
 
-  /** What is it? */
+  /** Reads the object. */
   record Get() implements Call {
     @Override
     public String toString() {
@@ -34,7 +33,7 @@ final class ObjectModel implements Model<ObjectModel.Seen, ObjectModel.Call, Obj
     }
   }
 
-  /** Be there, with that value. */
+  /** Creates the object with a value. */
   record Create(String value) implements Call {
     @Override
     public String toString() {
@@ -42,7 +41,7 @@ final class ObjectModel implements Model<ObjectModel.Seen, ObjectModel.Call, Obj
     }
   }
 
-  /** Have that value, if you are still as I saw you. */
+  /** Sets the value if the object is unchanged since it was read. */
   record Replace(Held seen, String value) implements Call {
     @Override
     public String toString() {
@@ -50,35 +49,35 @@ final class ObjectModel implements Model<ObjectModel.Seen, ObjectModel.Call, Obj
     }
   }
 
-  /** Be gone, if you are still the one I saw. */
-  record Remove(String born) implements Call {
+  /** Removes the object unless it has been recreated since it was read. */
+  record Remove(String initialValue) implements Call {
     @Override
     public String toString() {
-      return "remove the one of " + born;
+      return "remove the one of " + initialValue;
     }
   }
 
-  /** What it answers. */
-  sealed interface Answer {}
+  /** Response to a request. */
+  sealed interface Response {}
 
-  /** It is this, or not there. */
-  record Seen(Optional<Held> held) implements Answer {
+  /** Result of a read; empty if the object does not exist. */
+  record Seen(Optional<Held> held) implements Response {
     @Override
     public String toString() {
       return held.map(Held::toString).orElse("nothing there");
     }
   }
 
-  /** So it was done. */
-  record Done() implements Answer {
+  /** The write succeeded. */
+  record Done() implements Response {
     @Override
     public String toString() {
       return "done";
     }
   }
 
-  /** It is not as the client thinks. */
-  record Refused() implements Answer {
+  /** The object is not in the expected state. */
+  record Rejected() implements Response {
     @Override
     public String toString() {
       return "refused";
@@ -91,27 +90,33 @@ final class ObjectModel implements Model<ObjectModel.Seen, ObjectModel.Call, Obj
   }
 
   @Override
-  public Step<Seen, Answer> apply(Seen state, Call call) {
+  public Step<Seen, Response> apply(Seen state, Call call) {
     Optional<Held> held = state.held();
     return switch (call) {
       case Get() -> new Step<>(state, state);
       case Create(var value) -> done(state, held.isEmpty(), Optional.of(new Held(value, value)));
       case Replace(var seen, var value) ->
-          done(state, held.equals(Optional.of(seen)), Optional.of(new Held(seen.born(), value)));
-      case Remove(var born) ->
-          done(state, held.filter(it -> it.born().equals(born)).isPresent(), Optional.empty());
+          done(
+              state,
+              held.equals(Optional.of(seen)),
+              Optional.of(new Held(seen.initialValue(), value)));
+      case Remove(var initialValue) ->
+          done(
+              state,
+              held.filter(it -> it.initialValue().equals(initialValue)).isPresent(),
+              Optional.empty());
     };
   }
 
-  private static Step<Seen, Answer> done(Seen state, boolean can, Optional<Held> next) {
-    return can ? new Step<>(new Seen(next), new Done()) : new Step<>(state, new Refused());
+  private static Step<Seen, Response> done(Seen state, boolean can, Optional<Held> next) {
+    return can ? new Step<>(new Seen(next), new Done()) : new Step<>(state, new Rejected());
   }
 
   @Override
-  public boolean onlyReads(Call call, Answer answer) {
-    return switch (answer) {
+  public boolean onlyReads(Call call, Response response) {
+    return switch (response) {
       case Seen seen -> true;
-      case Refused refused -> true;
+      case Rejected rejected -> true;
       case Done done -> false;
     };
   }

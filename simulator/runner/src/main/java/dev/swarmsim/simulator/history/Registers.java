@@ -9,8 +9,8 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import java.util.Optional;
 
 /**
- * Keys as configs: the value is a label, and the config's data, which never changes, is the value
- * it was created with.
+ * Maps keys to configs. The current value is a label; the config's immutable data is the initial
+ * value.
  */
 final class Registers {
   private static final String LABEL = "value";
@@ -18,12 +18,12 @@ final class Registers {
   private Registers() {}
 
   /**
-   * A key as a client saw it.
+   * The state of a key as a client read it.
    *
    * @param id the config's id
    * @param version the version it had
    */
-  record Sight(String id, long version, ObjectModel.Held held) {}
+  record Entry(String id, long version, ObjectModel.Held held) {}
 
   static ControlRequest list() {
     return ControlRequest.newBuilder()
@@ -31,17 +31,17 @@ final class Registers {
         .build();
   }
 
-  /** What a list of all configs says of a key; empty if it is not there. */
-  static Optional<Sight> find(ControlReply reply, String key) {
+  /** Finds a key in a list of configs; empty if it does not exist. */
+  static Optional<Entry> find(ControlReply reply, String key) {
     return reply.getConfigs().getConfigsList().stream()
         .filter(config -> config.getSpec().getAnnotations().getName().equals(key))
         .findFirst()
-        .map(Registers::sight);
+        .map(Registers::entry);
   }
 
-  /** What the answer to a write says of the key. */
-  static Sight sight(Config config) {
-    return new Sight(
+  /** Extracts the state of a key from its config. */
+  static Entry entry(Config config) {
+    return new Entry(
         config.getId(),
         config.getMeta().getVersion(),
         new ObjectModel.Held(
@@ -57,7 +57,7 @@ final class Registers {
         .build();
   }
 
-  static ControlRequest replace(String key, Sight seen, String value) {
+  static ControlRequest replace(String key, Entry seen, String value) {
     return ControlRequest.newBuilder()
         .setUpdateConfig(
             ControlRequest.UpdateConfig.newBuilder()
@@ -67,7 +67,7 @@ final class Registers {
         .build();
   }
 
-  static ControlRequest remove(Sight seen) {
+  static ControlRequest remove(Entry seen) {
     return ControlRequest.newBuilder()
         .setRemoveConfig(ControlRequest.RemoveConfig.newBuilder().setId(seen.id()))
         .build();

@@ -1,18 +1,16 @@
 /**
- * Clients of a simulated swarm, and the verdict on what they were answered.
+ * Simulated clients, and the linearizability check of their history.
  *
- * <p>{@link dev.swarmsim.simulator.history.Clients} lets simulated clients read and write the
- * swarm's own objects while a scenario runs: a key is a config, its value is a label of it, and
- * every change goes through the control operations with the version that was last seen, as {@code
- * docker} does it. What each operation came to is a {@link
- * dev.swarmsim.simulator.history.ClientOperation}: done, refused, or unknown. {@link
- * dev.swarmsim.simulator.history.HistoryJudge} then looks for an order that explains all answers,
- * key by key.
+ * <p>Start at {@link dev.swarmsim.simulator.history.Clients}. The clients read and write swarm
+ * objects during a run: a key is a config, its value is a label, and every update carries the last
+ * version read, as with {@code docker}. Each {@link dev.swarmsim.simulator.history.ClientOperation}
+ * succeeds, fails or has an unknown outcome. {@link dev.swarmsim.simulator.history.HistoryChecker}
+ * then checks, key by key, that some order explains all responses. The search itself is in {@code
+ * raft.history}.
  *
- * <p>SwarmKit answers reads from the store of whoever holds itself for the leader, without asking a
- * quorum ({@code manager/controlapi}: {@code s.store.View}). A leader that was cut off goes on
- * answering from what it knew, until it steps down. Writes alone are therefore linearizable in a
- * swarm, reads are not; both can be asked for. A refusal is a read, too: it says what the object
- * was like.
+ * <p>SwarmKit serves reads from the leader's local store without consulting a quorum ({@code
+ * manager/controlapi}: {@code s.store.View}), so a partitioned leader returns stale data until it
+ * steps down. Writes are therefore linearizable and reads are not, and the two are checked
+ * separately. A rejection counts as a read, since it reveals the object's state.
  */
 package dev.swarmsim.simulator.history;

@@ -5,19 +5,19 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The page's parts that are kept as files beside these classes. */
+/** Loads the report page's HTML, CSS and script resources. */
 final class Asset {
   private Asset() {}
 
   /**
-   * Reads one.
+   * Reads a resource.
    *
-   * @throws IllegalStateException if it is not there: the program was packed wrongly
+   * @throws IllegalStateException if it is missing from the build
    */
   static String text(String name) {
     try (InputStream file = Asset.class.getResourceAsStream(name)) {
       if (file == null) {
-        throw new IllegalStateException("the report's part " + name + " is not in the program");
+        throw new IllegalStateException(name + " is missing from this build");
       }
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -20,28 +20,28 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Looks on while one scenario runs, and makes a {@link Film} of it. For one run only. */
+/** Observer that records the {@link Film} of a single run. */
 public final class Camera implements Observer {
   private final List<Film.Machine> machines;
   private final long beganNanos;
   private final Chronicle chronicle = new Chronicle();
   private final List<WorldChange> changes = new ArrayList<>();
-  private final MemberReel members = new MemberReel();
-  private final LetterReel letters = new LetterReel();
+  private final MemberRecorder members = new MemberRecorder();
+  private final MessageRecorder messages = new MessageRecorder();
   private final BandReel bands = new BandReel();
-  private final TaskReel tasks = new TaskReel();
+  private final TaskRecorder tasks = new TaskRecorder();
   private final List<DockerEnd> commands = new ArrayList<>();
   private final List<Film.Request> requests = new ArrayList<>();
   private final List<ClientOperation> operations = new ArrayList<>();
-  private final List<StoryLine> story = new ArrayList<>();
+  private final List<StoryLine> log = new ArrayList<>();
 
-  /** A camera for a scenario's cluster, in a world that begins at virtual time 0. */
+  /** Creates a recorder for a world that starts at virtual time 0. */
   public Camera(Scenario scenario) {
     this(scenario, 0);
   }
 
   /**
-   * A camera for a scenario's cluster.
+   * Creates a recorder for a scenario's cluster.
    *
    * @param beganNanos when the world begins, in virtual nanoseconds
    */
@@ -58,36 +58,39 @@ public final class Camera implements Observer {
     return new Film.Machine(plan.name(), plan.part() == NodePlan.Part.MANAGER, labels);
   }
 
-  /** The same run, with this camera looking on. */
+  /** Returns the options with this recorder attached. */
   public RunOptions on(RunOptions options) {
     return options.withChronicle(chronicle).watchedBy(this);
   }
 
-  /** What it has seen. */
+  /** Returns the timeline recorded so far. */
   public Film film() {
     return new Film(
         beganNanos,
         machines(),
         changes,
-        members.parts(),
+        members.roles(),
         members.logs(),
-        members.seats(),
+        members.memberships(),
         chronicle.elections(),
-        letters.letters(members::host),
-        letters.keptToNanos(),
+        messages.messages(members::host),
+        messages.keptToNanos(),
         bands.bands(),
         commands,
         requests,
         operations,
         chronicle.services().stream()
             .map(name -> new Film.ServiceStrip(name, chronicle.service(name)))
-            .sorted(Comparator.comparingLong(strip -> strip.moments().getFirst().timeNanos()))
+            .sorted(Comparator.comparingLong(strip -> strip.events().getFirst().timeNanos()))
             .toList(),
         tasks.strips(chronicle),
-        story);
+        log);
   }
 
-  /** Those of the scenario; where the run drew its own cluster, those that there were. */
+  /**
+   * Returns the machines that existed, which differ from the scenario's if the run drew a random
+   * cluster.
+   */
   private List<Film.Machine> machines() {
     if (changes.isEmpty()) {
       return machines;
@@ -104,7 +107,7 @@ public final class Camera implements Observer {
     return known;
   }
 
-  /** Somebody outside the world asked for something, and was answered or never will be. */
+  /** Records an external request that has completed or will never get a response. */
   public void asked(Film.Request request) {
     requests.add(request);
   }
@@ -117,7 +120,7 @@ public final class Camera implements Observer {
   @Override
   public void stepped(MemberStep step) {
     members.stepped(step);
-    letters.stepped(step);
+    messages.stepped(step);
   }
 
   @Override
@@ -153,7 +156,7 @@ public final class Camera implements Observer {
 
   @Override
   public void told(StoryLine line) {
-    story.add(line);
+    log.add(line);
     bands.told(line);
   }
 }

@@ -13,37 +13,36 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * All that a {@link Camera} saw of one run, as plain data. Times are virtual nanoseconds; lists are
- * in the order of time.
+ * Timeline of one run as plain data, recorded by a {@link Camera}. Times are virtual nanoseconds;
+ * lists are in chronological order.
  *
- * @param beganNanos the virtual time at which the run began; pictures count from there
+ * @param beganNanos start of the run; displayed times are relative to it
  * @param nodes the machines, in the order of the scenario
- * @param changes how machines and links stood, after each change
- * @param parts each change of a Raft member's role, term or leader
- * @param logs how far each member's log was written and known to be committed, after each change
- * @param seats who voted in which group, after each change
- * @param elections every candidacy, with its votes and their reasons
- * @param letters every Raft message
- * @param lettersToNanos from when on no messages were kept, because there were too many; empty if
- *     all were
+ * @param changes the state of machines and links after each change
+ * @param roles each change of a Raft member's role, term or leader
+ * @param logs each change of a member's last index or commit index
+ * @param memberships each change of a group's voters
+ * @param elections every election, with its votes and their reasons
+ * @param messages every Raft message
+ * @param messagesToNanos when the message limit was reached; empty if all messages were recorded
  * @param bands the faults
  * @param commands the docker commands that ended
- * @param requests what was asked from outside the world
- * @param operations what simulated clients asked for, and what came of it
- * @param services what became of each service
- * @param tasks what became of each task
- * @param story every line of the story
+ * @param requests requests from outside the simulation
+ * @param operations operations of simulated clients
+ * @param services the history of each service
+ * @param tasks the history of each task
+ * @param story the run's log
  */
 public record Film(
     long beganNanos,
     List<Machine> nodes,
     List<WorldChange> changes,
-    List<Part> parts,
+    List<RoleChange> roles,
     List<LogState> logs,
-    List<Seats> seats,
+    List<Membership> memberships,
     List<Election> elections,
-    List<Letter> letters,
-    OptionalLong lettersToNanos,
+    List<SentMessage> messages,
+    OptionalLong messagesToNanos,
     List<Band> bands,
     List<DockerEnd> commands,
     List<Request> requests,
@@ -54,11 +53,11 @@ public record Film(
   public Film {
     nodes = List.copyOf(nodes);
     changes = List.copyOf(changes);
-    parts = List.copyOf(parts);
+    roles = List.copyOf(roles);
     logs = List.copyOf(logs);
-    seats = List.copyOf(seats);
+    memberships = List.copyOf(memberships);
     elections = List.copyOf(elections);
-    letters = List.copyOf(letters);
+    messages = List.copyOf(messages);
     bands = List.copyOf(bands);
     commands = List.copyOf(commands);
     requests = List.copyOf(requests);
@@ -78,14 +77,15 @@ public record Film(
   public record Machine(String name, boolean manager, String labels) {}
 
   /**
-   * From then on a member had another role, term or leader.
+   * A change of a member's role, term or leader.
    *
    * @param leader the host name of the leader it knew; empty for none
    */
-  public record Part(long timeNanos, String node, Effect.Role role, long term, String leader) {}
+  public record RoleChange(
+      long timeNanos, String node, Effect.Role role, long term, String leader) {}
 
   /**
-   * From then on a member's log was this long.
+   * A change of a member's last index or commit index.
    *
    * @param commit the highest index it knew to be committed
    * @param last the index of its last entry
@@ -93,48 +93,48 @@ public record Film(
   public record LogState(long timeNanos, String node, long commit, long last) {}
 
   /**
-   * From then on these machines voted.
+   * A change of a Raft group's voters.
    *
    * @param group names the Raft group; a forced new cluster is a new group
    * @param voters their host names
    */
-  public record Seats(long timeNanos, String group, List<String> voters) {
-    public Seats {
+  public record Membership(long timeNanos, String group, List<String> voters) {
+    public Membership {
       voters = List.copyOf(voters);
     }
   }
 
   /**
-   * A message between two members.
+   * A Raft message between two members.
    *
    * @param sentNanos when its sender decided to send it; it may have waited for the disk
-   * @param arrivedNanos when its receiver looked at it; empty if it never did
+   * @param arrivedNanos when the receiver processed it; empty if it never did
    * @param from the sender's host name
    * @param to the receiver's host name
-   * @param kind what it was
+   * @param kind the message type
    * @param term the term it carried
-   * @param first a number that depends on the kind, see {@link LetterKind}
-   * @param second another one
+   * @param first a number that depends on the kind, see {@link RaftMessageKind}
+   * @param second the second such number
    */
-  public record Letter(
+  public record SentMessage(
       long sentNanos,
       OptionalLong arrivedNanos,
       String from,
       String to,
-      LetterKind kind,
+      RaftMessageKind kind,
       long term,
       long first,
       long second) {}
 
   /**
-   * A fault, or another step that was done to the world.
+   * The time span of a fault or other step.
    *
    * @param toNanos when it was over; empty if it lasted to the end
    * @param id the step's own id, or {@code step 3}
-   * @param text what was done, as the story tells it
-   * @param nodes the machines that were meant
-   * @param effect what it did, a line each
-   * @param lasting whether it lasts, or is over at once
+   * @param text its description in the log
+   * @param nodes the targeted machines
+   * @param effect its effects, one per line
+   * @param lasting false if it is instantaneous
    */
   public record Band(
       long fromNanos,
@@ -151,13 +151,13 @@ public record Film(
   }
 
   /**
-   * A request to an Engine's API, or to a published port.
+   * A request to an Engine's API or to a published port.
    *
-   * @param answeredNanos when it was answered; empty if it never was
-   * @param node the host name of the node that was asked
-   * @param line what was asked, as in {@code POST /services/create}
-   * @param status the status code of the answer; 0 for none
-   * @param answer what was said, where it was refused
+   * @param answeredNanos time of the response; empty if there was none
+   * @param node host name of the receiving node
+   * @param line the request line, as in {@code POST /services/create}
+   * @param status the response status; 0 for none
+   * @param answer the error message, if the request was rejected
    */
   public record Request(
       long askedNanos,
@@ -167,22 +167,22 @@ public record Film(
       int status,
       String answer) {}
 
-  /** What became of a service. */
-  public record ServiceStrip(String name, List<Moment> moments) {
+  /** History of a service. */
+  public record ServiceStrip(String name, List<Moment> events) {
     public ServiceStrip {
-      moments = List.copyOf(moments);
+      events = List.copyOf(events);
     }
   }
 
   /**
-   * What became of a task.
+   * History of a task.
    *
    * @param id the task's id
    * @param name {@code web.3}, or {@code web.w2} for a task of a global service
    * @param service the service's name
    * @param states each change of its state or node
-   * @param goneNanos when the managers forgot it; empty if they never did
-   * @param moments what happened to it, and why
+   * @param goneNanos when the managers deleted it; empty if they never did
+   * @param events its events, with reasons
    */
   public record TaskStrip(
       String id,
@@ -190,18 +190,18 @@ public record Film(
       String service,
       List<TaskStep> states,
       Optional<Long> goneNanos,
-      List<Moment> moments) {
+      List<Moment> events) {
     public TaskStrip {
       states = List.copyOf(states);
-      moments = List.copyOf(moments);
+      events = List.copyOf(events);
     }
   }
 
   /**
-   * From then on a task was in this state, as the managers had it.
+   * A change of a task's state in the managers' store.
    *
    * @param node the host name of its node; empty for none yet
-   * @param wanted whether it was still meant to run
+   * @param desired whether it was still meant to run
    */
-  public record TaskStep(long timeNanos, TaskState state, String node, boolean wanted) {}
+  public record TaskStep(long timeNanos, TaskState state, String node, boolean desired) {}
 }

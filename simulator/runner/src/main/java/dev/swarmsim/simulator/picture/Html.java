@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.picture;
 
-/** Text inside HTML and SVG. */
+/** Escaping for HTML and SVG. */
 final class Html {
   private Html() {}
 
-  /** Escapes what has a meaning in element content and in quoted attributes. */
+  /** Escapes text for element content and quoted attributes. */
   static String text(String text) {
     var escaped = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {

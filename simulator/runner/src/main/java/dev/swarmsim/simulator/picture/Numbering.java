@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** The numbers that stand for machines, services and repeated texts in a film's JSON. */
+/** Assigns indexes to the machines, services and repeated texts in a timeline's JSON. */
 final class Numbering {
   private static final long NANOS_PER_MICRO = 1_000;
 
@@ -17,13 +17,13 @@ final class Numbering {
   private final Map<String, Integer> services = new LinkedHashMap<>();
   private final Map<String, Integer> texts = new LinkedHashMap<>();
 
-  Numbering(Film film) {
-    beganNanos = film.beganNanos();
-    film.nodes().forEach(node -> nodes.put(node.name(), nodes.size()));
-    film.services().forEach(service -> services.put(service.name(), services.size()));
+  Numbering(Film timeline) {
+    beganNanos = timeline.beganNanos();
+    timeline.nodes().forEach(node -> nodes.put(node.name(), nodes.size()));
+    timeline.services().forEach(service -> services.put(service.name(), services.size()));
   }
 
-  /** The names of the machines, in the order of their numbers. */
+  /** Returns the machine names in index order. */
   List<String> nodeNames() {
     return List.copyOf(nodes.keySet());
   }
@@ -32,53 +32,53 @@ final class Numbering {
     return nodes.containsKey(node);
   }
 
-  /** A machine's number; -1 for none. */
+  /** Returns a machine's index; -1 if it is unknown. */
   int node(String name) {
     return nodes.getOrDefault(name, -1);
   }
 
-  /** The numbers of those machines that are known. */
+  /** Returns the indexes of the given machines, skipping unknown ones. */
   List<Integer> all(List<String> names) {
     return names.stream().filter(this::knows).map(this::node).toList();
   }
 
-  /** A service's number; that of the first for one that nobody knows. */
+  /** Returns a service's index; 0 if it is unknown. */
   int service(String name) {
     return services.getOrDefault(name, 0);
   }
 
-  /** A text's number. */
+  /** Returns a text's index, assigning one if necessary. */
   int text(String text) {
     return texts.computeIfAbsent(text, unused -> texts.size());
   }
 
-  /** All texts that were given a number so far, in the order of their numbers. */
+  /** Returns all texts in index order. */
   List<String> texts() {
     return List.copyOf(texts.keySet());
   }
 
-  /** Moments one after the other: time, what, why. */
-  List<Object> moments(List<Moment> moments) {
+  /** Flattens events into triples of time, text and reason. */
+  List<Object> events(List<Moment> events) {
     var flat = new ArrayList<>();
-    for (Moment moment : moments) {
-      flat.addAll(row(moment(moment.timeNanos()), text(moment.what()), text(moment.why())));
+    for (Moment time : events) {
+      flat.addAll(row(time(time.timeNanos()), text(time.what()), text(time.why())));
     }
     return flat;
   }
 
-  /** A list that may hold nothing in a place, which {@code List.of} may not. */
+  /** Returns a list that, unlike {@code List.of}, allows nulls. */
   static List<Object> row(Object... values) {
     return Arrays.asList(values);
   }
 
-  /** A virtual time, in microseconds since the run began. */
-  long moment(long nanos) {
+  /** Converts a virtual time to microseconds since the start of the run. */
+  long time(long nanos) {
     return micros(nanos - beganNanos);
   }
 
-  /** The same; -1 for never. */
-  long momentOrNever(OptionalLong nanos) {
-    return nanos.isPresent() ? moment(nanos.getAsLong()) : -1;
+  /** Converts an optional virtual time likewise; -1 if it is empty. */
+  long timeOrNever(OptionalLong nanos) {
+    return nanos.isPresent() ? time(nanos.getAsLong()) : -1;
   }
 
   static long micros(long nanos) {

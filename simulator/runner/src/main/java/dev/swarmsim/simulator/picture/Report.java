@@ -7,33 +7,33 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.Optional;
 
 /**
- * What a {@link ReportPage} is made from.
+ * Input of a {@link ReportPage}.
  *
- * @param scenario what was run
- * @param result what came of it
- * @param film what was seen
+ * @param scenario the scenario that was run
+ * @param result its result
+ * @param timeline its timeline
  * @param repeat the command that repeats the run
- * @param seed the seed as people write it
+ * @param seed the seed, formatted for display
  * @param version the version of the program that ran it
- * @param note a sentence about where the run comes from; empty if there is nothing to say
- * @param cause from when on its failure was inevitable; empty if nobody asked
+ * @param note a sentence about the origin of the run; may be empty
+ * @param cause when the failure became inevitable; empty if not requested
  */
 public record Report(
     Scenario scenario,
     RunResult result,
-    Film film,
+    Film timeline,
     String repeat,
     String seed,
     String version,
     String note,
     Optional<Cause> cause) {
 
-  /** The moment that the pictures show first: the first broken check, or the end. */
+  /** Returns the initial cursor position: the first failure, or the end of the run. */
   long cursorNanos() {
     return result.failure().map(Failure::timeNanos).orElse(result.virtualNanos());
   }
 
-  /** What went wrong first; empty if nothing did. */
+  /** Returns the first failure, if any. */
   Optional<Failure> failure() {
     return result.failure();
   }

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One run as one HTML file that opens from anywhere and loads nothing. Verdict, checks and the
- * command that repeats the run are plain text in it; the timeline is drawn by its script.
+ * Renders a run as a self-contained HTML file. The verdict, the checks and the command to repeat
+ * the run are static text; a script draws the timeline.
  */
 public final class ReportPage {
   private static final Pattern PLACE = Pattern.compile("\\{\\{([a-zA-Z]+)}}");
@@ -33,8 +33,8 @@ public final class ReportPage {
           "story.js",
           "page.js");
 
-  /** So many lines of the story are there without a script. */
-  private static final int PLAIN_STORY = 400;
+  /** Maximum number of log lines shown without JavaScript. */
+  private static final int MAX_PLAIN_LOG_LINES = 400;
 
   private final Report report;
 
@@ -80,9 +80,9 @@ public final class ReportPage {
     parts.put("checksSummary", checksSummary());
     parts.put("checksOpen", count(CheckResult.Outcome.BROKEN) > 1 ? " open" : "");
     parts.put("cursor", Times.clock(report.cursorNanos()));
-    parts.put("still", RingDrawing.svg(report.film(), report.cursorNanos()));
-    parts.put("plainStory", plainStory());
-    parts.put("film", FilmJson.of(report));
+    parts.put("still", RingDrawing.svg(report.timeline(), report.cursorNanos()));
+    parts.put("plainStory", plainLog());
+    parts.put("film", TimelineJson.of(report));
     return parts;
   }
 
@@ -104,26 +104,26 @@ public final class ReportPage {
   }
 
   private String machines() {
-    long managers = report.film().nodes().stream().filter(Film.Machine::manager).count();
-    long others = report.film().nodes().size() - managers;
+    long managers = report.timeline().nodes().stream().filter(Film.Machine::manager).count();
+    long nonManagers = report.timeline().nodes().size() - managers;
     return String.format(
         Locale.ROOT,
         "%d manager%s, %d other%s",
         managers,
         managers == 1 ? "" : "s",
-        others,
-        others == 1 ? "" : "s");
+        nonManagers,
+        nonManagers == 1 ? "" : "s");
   }
 
   private String failure(Failure failure) {
-    boolean wanted = report.result().held();
+    boolean expected = report.result().held();
     return "<div class=\"failure%s\"><strong>%s %s</strong> at %s%s<pre>%s</pre></div>"
         .formatted(
-            wanted ? " wanted" : "",
+            expected ? " wanted" : "",
             Html.text(failure.check()),
-            wanted ? "broke, as the scenario says it must" : "is broken",
+            expected ? "broke, as the scenario says it must" : "is broken",
             Times.clock(failure.timeNanos()),
-            wanted ? "" : "; the cursor stands there",
+            expected ? "" : "; the cursor stands there",
             Html.text(failure.text()));
   }
 
@@ -159,27 +159,27 @@ public final class ReportPage {
     String when =
         held ? "" : check.timeNanos().map(nanos -> " at " + Times.clock(nanos)).orElse("");
     String detail =
-        check.detail().isEmpty() || toldAbove(check)
+        check.detail().isEmpty() || shownAbove(check)
             ? ""
             : " <small>" + Html.text(check.detail()) + "</small>";
     return "      <li class=\"%s\"><b aria-label=\"%s\">%s</b>%s%s%s</li>\n"
         .formatted(check.outcome().name(), word, sign, Html.text(check.name()), when, detail);
   }
 
-  private boolean toldAbove(CheckResult check) {
-    return report.failure().filter(told -> told.text().equals(check.detail())).isPresent();
+  private boolean shownAbove(CheckResult check) {
+    return report.failure().filter(shown -> shown.text().equals(check.detail())).isPresent();
   }
 
-  /** What matters most of the story, for readers without a script. */
-  private String plainStory() {
-    return report.film().story().stream()
+  /** Renders the main log lines for browsers without JavaScript. */
+  private String plainLog() {
+    return report.timeline().story().stream()
         .filter(line -> matters(line.kind()))
-        .limit(PLAIN_STORY)
+        .limit(MAX_PLAIN_LOG_LINES)
         .map(
             line ->
                 "    <li>%10s  %s  %s</li>\n"
                     .formatted(
-                        Times.clock(line.timeNanos() - report.film().beganNanos()),
+                        Times.clock(line.timeNanos() - report.timeline().beganNanos()),
                         Html.text(line.node()),
                         Html.text(line.text())))
         .collect(Collectors.joining());

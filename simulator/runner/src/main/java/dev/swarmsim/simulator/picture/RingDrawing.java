@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * One moment of a run as an SVG picture: the managers on a ring with their roles and terms, the
- * workers around them with their tasks as dots, sides of a cut in colours, and in the middle who
- * can decide.
+ * Draws one point in time as SVG: managers on an inner ring with roles and terms, workers on an
+ * outer ring with tasks as dots, the sides of a partition in colours, and a quorum gauge in the
+ * centre.
  */
 public final class RingDrawing {
   private static final double MANAGER_RING = 104;
   private static final double WORKER_RING = 182;
   private static final double GAUGE = 42;
-  private static final int MOST_DOTS = 11;
+  private static final int MAX_DOTS = 11;
 
   private static final String OPENING =
       """
@@ -42,50 +42,50 @@ public final class RingDrawing {
 
   private record Point(double x, double y, double angle) {}
 
-  private final Film film;
+  private final Film timeline;
   private final long timeNanos;
-  private final Still still;
+  private final TimelineFrame frame;
   private final Svg svg = new Svg();
   private final List<String> managers = new ArrayList<>();
   private final List<String> workers = new ArrayList<>();
 
-  private RingDrawing(Film film, long timeNanos) {
-    this.film = film;
+  private RingDrawing(Film timeline, long timeNanos) {
+    this.timeline = timeline;
     this.timeNanos = timeNanos;
-    this.still = new Still(film, film.beganNanos() + timeNanos);
+    this.frame = new TimelineFrame(timeline, timeline.beganNanos() + timeNanos);
     var voters = new TreeSet<String>();
-    film.seats().forEach(seats -> voters.addAll(seats.voters()));
-    for (Film.Machine machine : film.nodes()) {
+    timeline.memberships().forEach(membership -> voters.addAll(membership.voters()));
+    for (Film.Machine machine : timeline.nodes()) {
       boolean manager = machine.manager() || voters.contains(machine.name());
       (manager ? managers : workers).add(machine.name());
     }
   }
 
   /**
-   * Draws one moment.
+   * Draws the swarm at a given time.
    *
-   * @param timeNanos the moment, in virtual nanoseconds since the run began
-   * @return a whole SVG document
+   * @param timeNanos virtual nanoseconds since the start of the run
+   * @return a complete SVG document
    */
-  public static String svg(Film film, long timeNanos) {
-    return new RingDrawing(film, timeNanos).draw();
+  public static String svg(Film timeline, long timeNanos) {
+    return new RingDrawing(timeline, timeNanos).draw();
   }
 
   private String draw() {
-    Optional<Still.Quorum> quorum = still.quorum();
+    Optional<TimelineFrame.Quorum> quorum = frame.quorum();
     String words = words(quorum);
     svg.raw(OPENING).tag("title").holding(words).raw(STYLE);
     svg.tag("rect").with("x", -230).with("y", -230).with("width", 460).with("height", 500);
     svg.with("fill", "var(--ground)").close();
     svg.tag("circle").with("r", MANAGER_RING).with("class", "orbit").close();
-    List<List<String>> groups = still.groups(managers);
+    List<List<String>> groups = frame.groups(managers);
     if (groups.size() > 1) {
       for (int i = 0; i < groups.size(); i++) {
         hull(groups.get(i), i);
       }
     }
     links();
-    Map<String, List<Still.Placed>> tasks = still.tasks();
+    Map<String, List<TimelineFrame.Placed>> tasks = frame.tasks();
     managers.forEach(node -> manager(node, quorum, tasks.getOrDefault(node, List.of())));
     workers.forEach(node -> worker(node, tasks.getOrDefault(node, List.of())));
     quorum.ifPresent(this::gauge);
@@ -94,7 +94,7 @@ public final class RingDrawing {
     return svg.raw("</svg>\n").toString();
   }
 
-  private static String words(Optional<Still.Quorum> quorum) {
+  private static String words(Optional<TimelineFrame.Quorum> quorum) {
     return quorum
         .map(
             now -> {
@@ -135,15 +135,16 @@ public final class RingDrawing {
   private void links() {
     for (String a : managers) {
       for (String b : managers) {
-        boolean bothUp = still.life(a) == MachineState.UP && still.life(b) == MachineState.UP;
+        boolean bothUp =
+            frame.machineState(a) == MachineState.UP && frame.machineState(b) == MachineState.UP;
         if (!a.equals(b) && bothUp) {
-          half(point(a), point(b), !still.passes(a, b));
+          half(point(a), point(b), !frame.passes(a, b));
         }
       }
     }
   }
 
-  /** The half of a link that is nearer to the sender, crossed out if nothing passes. */
+  /** Draws the sender's half of a link, crossed out if that direction is cut. */
   private void half(Point a, Point b, boolean cut) {
     line(a.x(), a.y(), (a.x() + b.x()) / 2, (a.y() + b.y()) / 2, cut ? "cut" : "link");
     if (cut) {
@@ -154,15 +155,16 @@ public final class RingDrawing {
     }
   }
 
-  private void manager(String node, Optional<Still.Quorum> quorum, List<Still.Placed> tasks) {
+  private void manager(
+      String node, Optional<TimelineFrame.Quorum> quorum, List<TimelineFrame.Placed> tasks) {
     Point at = point(node);
     double size = managerSize();
     boolean votes = quorum.filter(now -> now.voters().contains(node)).isPresent();
-    Optional<Film.Part> part = still.part(node).filter(known -> votes);
+    Optional<Film.RoleChange> part = frame.role(node).filter(known -> votes);
     String role = part.map(known -> known.role().name().substring(0, 1)).orElse("off");
-    String second = part.map(known -> "t" + known.term()).orElse(lifeWord(node));
+    String second = part.map(known -> "t" + known.term()).orElse(stateLabel(node));
     String words =
-        part.map(known -> word(known.role()) + " in term " + known.term()).orElse(lifeWord(node));
+        part.map(known -> word(known.role()) + " in term " + known.term()).orElse(stateLabel(node));
     circle(at, size, role, node + ": " + words);
     text(at.x(), at.y(), "on" + role, node);
     text(at.x(), at.y() + 12, "on" + role, second);
@@ -176,11 +178,11 @@ public final class RingDrawing {
     return role.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private void worker(String node, List<Still.Placed> tasks) {
+  private void worker(String node, List<TimelineFrame.Placed> tasks) {
     Point at = point(node);
     double size = workers.size() <= 12 ? 15 : Math.max(2.2, Math.min(13, 440.0 / workers.size()));
-    boolean up = still.life(node) == MachineState.UP;
-    circle(at, size, up ? "up" : "off", node + ": " + lifeWord(node));
+    boolean up = frame.machineState(node) == MachineState.UP;
+    circle(at, size, up ? "up" : "off", node + ": " + stateLabel(node));
     if (size > 9) {
       text(at.x(), at.y() + 4, "soft", node);
     }
@@ -189,8 +191,8 @@ public final class RingDrawing {
     }
   }
 
-  private String lifeWord(String node) {
-    return switch (still.life(node)) {
+  private String stateLabel(String node) {
+    return switch (frame.machineState(node)) {
       case UP -> "up";
       case PAUSED -> "paused";
       case WITHOUT_ENGINE -> "killed";
@@ -198,15 +200,15 @@ public final class RingDrawing {
     };
   }
 
-  /** Tasks on the side of their machine that looks outwards. */
-  private void dots(String node, Point at, double size, List<Still.Placed> tasks) {
-    boolean off = still.life(node) == MachineState.OFF;
+  /** Draws tasks as dots on the outer side of their machine. */
+  private void dots(String node, Point at, double size, List<TimelineFrame.Placed> tasks) {
+    boolean off = frame.machineState(node) == MachineState.OFF;
     double dot = size > 12 ? 4.2 : 2.6;
     double radius = size + dot + 2.5;
     double step = (dot * 2 + 1.6) / radius;
-    int shown = Math.min(MOST_DOTS, tasks.size());
+    int shown = Math.min(MAX_DOTS, tasks.size());
     for (int i = 0; i < shown; i++) {
-      Still.Placed placed = tasks.get(i);
+      TimelineFrame.Placed placed = tasks.get(i);
       double angle = at.angle() - step * (shown - 1) / 2 + i * step;
       String look = off ? "lost" : placed.state() == TaskState.RUNNING ? "runs" : "starts";
       var place =
@@ -215,13 +217,13 @@ public final class RingDrawing {
     }
   }
 
-  private int service(Still.Placed placed) {
-    List<String> names = film.services().stream().map(Film.ServiceStrip::name).toList();
+  private int service(TimelineFrame.Placed placed) {
+    List<String> names = timeline.services().stream().map(Film.ServiceStrip::name).toList();
     return Math.max(0, names.indexOf(placed.task().service()));
   }
 
-  /** As many segments as there are voters; those that can decide together are filled. */
-  private void gauge(Still.Quorum quorum) {
+  /** Draws the quorum gauge: one segment per voter, filled for each reachable one. */
+  private void gauge(TimelineFrame.Quorum quorum) {
     int voters = quorum.voters().size();
     int reach = quorum.reachable().size();
     String tone = reach < quorum.needed() ? "bad" : reach == quorum.needed() ? "tight" : "good";

@@ -13,7 +13,7 @@ final class Svg {
     return this;
   }
 
-  /** An attribute with a number, to a tenth. */
+  /** Adds a numeric attribute with one decimal place. */
   Svg with(String attribute, double value) {
     return with(attribute, number(value));
   }
@@ -29,21 +29,21 @@ final class Svg {
     return this;
   }
 
-  /** Ends the element with text in it. */
+  /** Ends the element with text content. */
   Svg holding(String content) {
     text.append('>').append(Html.text(content));
     text.append("</").append(open).append(">\n");
     return this;
   }
 
-  /** Ends the element with a title in it, which pointers and readers show. */
+  /** Ends the element with a title, for tooltips and screen readers. */
   Svg titled(String title) {
     text.append("><title>").append(Html.text(title)).append("</title></");
     text.append(open).append(">\n");
     return this;
   }
 
-  /** Markup as it is. */
+  /** Appends markup without escaping. */
   Svg raw(String markup) {
     text.append(markup);
     return this;

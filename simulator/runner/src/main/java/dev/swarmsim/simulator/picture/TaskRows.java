@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Services and their tasks as rows of a film's JSON. */
+/** Converts services and tasks to rows of a timeline's JSON. */
 final class TaskRows {
   private final Numbering numbers;
 
@@ -16,7 +16,7 @@ final class TaskRows {
   }
 
   Object service(Film.ServiceStrip service) {
-    return row(service.name(), numbers.moments(service.moments()));
+    return row(service.name(), numbers.events(service.events()));
   }
 
   static List<TaskState> states() {
@@ -31,17 +31,17 @@ final class TaskRows {
     for (Film.TaskStep step : task.states()) {
       steps.addAll(
           row(
-              numbers.moment(step.timeNanos()),
+              numbers.time(step.timeNanos()),
               states.indexOf(step.state()),
               numbers.node(step.node()),
-              step.wanted() ? 1 : 0));
+              step.desired() ? 1 : 0));
     }
     return row(
         task.id(),
         task.name(),
         numbers.service(task.service()),
         steps,
-        task.goneNanos().map(numbers::moment).orElse(-1L),
-        numbers.moments(task.moments()));
+        task.goneNanos().map(numbers::time).orElse(-1L),
+        numbers.events(task.events()));
   }
 }

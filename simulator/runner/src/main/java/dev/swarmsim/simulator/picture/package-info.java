@@ -1,13 +1,14 @@
 /**
- * Pictures of a run. A {@link dev.swarmsim.simulator.picture.Camera} looks on while a scenario runs
- * and makes a {@link dev.swarmsim.simulator.picture.Film}: who was up, who led which term, which
- * messages travelled, what was cut, what became of every task and why. A {@link
- * dev.swarmsim.simulator.picture.ReportPage} turns the film and the verdict into one HTML file that
- * needs nothing else, and a {@link dev.swarmsim.simulator.picture.RingDrawing} draws one moment of
- * it as SVG.
+ * The HTML report and SVG pictures of a run.
  *
- * <p>A camera changes nothing: a run leaves the same trace with and without one. The page's style
- * and script are resources beside these classes; they are put into the page when it is written, and
- * nothing is loaded from anywhere when it is opened.
+ * <p>Start at {@link dev.swarmsim.simulator.picture.Camera}, an observer that records a {@link
+ * dev.swarmsim.simulator.picture.Film}: machine states, leaders, messages, faults and task
+ * histories. {@link dev.swarmsim.simulator.picture.ReportPage} turns the timeline and the verdict
+ * into one HTML file; {@link dev.swarmsim.simulator.picture.RingDrawing} draws one point in time as
+ * SVG. Recording does not change the run's trace.
+ *
+ * <p>The page is the timeline as JSON plus plain script and CSS, inlined from this package's
+ * resources. It has no build step, uses no library and loads nothing, so that it still opens in ten
+ * years.
  */
 package dev.swarmsim.simulator.picture;

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How often things happened in a run.
+ * Event counts of a run.
  *
  * @param counts by name: {@code events}, {@code delivered}, {@code member-steps}, {@code
  *     member-starts}, {@code leaders}, {@code commits}, {@code faults}, {@code docker-commands}

@@ -7,16 +7,16 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.Optional;
 
 /**
- * Proves on one run that nothing but scenario and seed decides it: runs twice and compares event by
- * event. A difference is a mistake of this program, or of the JVM.
+ * Checks that a run depends only on its scenario and seed, by running it twice and comparing every
+ * event. A difference is a bug in swarmsim or the JVM.
  */
 public final class Determinism {
   /**
-   * Two runs of the same.
+   * Comparison of two runs.
    *
-   * @param first what came of the first
-   * @param second what came of the second
-   * @param difference where they part; empty if they are the same
+   * @param first result of the first run
+   * @param second result of the second run
+   * @param difference where they diverge; empty if they are identical
    */
   public record Proof(RunResult first, RunResult second, Optional<Difference> difference) {}
 
@@ -25,17 +25,17 @@ public final class Determinism {
   /**
    * Runs a scenario twice.
    *
-   * @param options whose observers, if any, look at the first run only
+   * @param options their observers see only the first run
    */
   public static Proof prove(Scenario scenario, RunOptions options) {
     return prove(scenario, options, options);
   }
 
   /**
-   * Runs a scenario in two ways that must come to the same, as over both wires.
+   * Runs a scenario with two sets of options that must give the same trace, such as the two wires.
    *
-   * @param options of the first run
-   * @param other of the second; their observers look at nothing
+   * @param options options of the first run
+   * @param other options of the second run; their observers are ignored
    */
   public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
     Tape first = Tape.whole();
@@ -46,7 +46,7 @@ public final class Determinism {
     return new Proof(one, two, Difference.between(first, second));
   }
 
-  /** Runs a scenario twice; empty if both runs are the same to the last event. */
+  /** Runs a scenario twice and returns the first difference, if any. */
   public static Optional<Difference> check(Scenario scenario, RunOptions options) {
     return prove(scenario, options).difference();
   }

@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where two traces part.
+ * The point at which two traces diverge.
  *
- * @param equal up to which record they are known to be the same
+ * @param equal number of the last record known to be equal
  * @param differsBy the number of a record at which they are known to differ; one more than {@code
  *     equal} if the first difference is found
- * @param one what the first trace has after {@code equal}; empty if it ends there, or does not keep
- *     it
- * @param other the same of the second trace
+ * @param one the first trace's record after {@code equal}; empty if the trace ends there or did not
+ *     retain it
+ * @param other the same for the second trace
  */
 public record Difference(
     long equal, long differsBy, Optional<TraceRecord> one, Optional<TraceRecord> other) {
 
-  /** Whether the first differing event is known, not only a stretch in which it lies. */
+  /** Returns whether the first differing event is known exactly, rather than as a range. */
   public boolean exact() {
     return differsBy == equal + 1;
   }
 
   /**
-   * Compares two traces: bisects their checkpoints, then looks at the records in between.
+   * Compares two traces: bisects their checkpoints, then scans the records in between.
    *
    * @return empty if they are the same
    */
@@ -41,7 +41,10 @@ public record Difference(
     return Optional.of(narrowed(one, other, equal, differs));
   }
 
-  /** How many checkpoints agree: once hashes part they stay apart, so halving finds it. */
+  /**
+   * Counts the equal checkpoints. Binary search works because chained hashes stay different once
+   * they diverge.
+   */
   private static int sameCheckpoints(Track one, Track other, int common) {
     int low = 0;
     int high = common;
@@ -61,7 +64,7 @@ public record Difference(
     for (long number = from; number <= differs; number++) {
       boolean ended = number > one.length() || number > other.length();
       if (ended || one.at(number).get().hash() != other.at(number).get().hash()) {
-        // The first of those that are kept may come after one that differs and is not kept.
+        // The first difference may precede the first retained record.
         long same = number == from ? equal : number - 1;
         return new Difference(same, number, one.at(same + 1), other.at(same + 1));
       }
@@ -70,16 +73,16 @@ public record Difference(
   }
 
   /**
-   * The difference in words, a line each.
+   * Describes the difference as lines of text.
    *
-   * @param oneName what to call the first run, e.g. {@code recorded}
-   * @param otherName what to call the second
+   * @param oneName label of the first run, such as {@code recorded}
+   * @param otherName label of the second run
    */
   public List<String> lines(String oneName, String otherName) {
     var lines = new ArrayList<String>();
     if (!exact()) {
       lines.add(
-          "the first difference is one of the events %d to %d; of these not every record is kept"
+          "the first difference is one of the events %d to %d; the trace does not contain all of them"
               .formatted(equal + 1, differsBy));
       return lines;
     }
@@ -95,6 +98,6 @@ public record Difference(
         + name
         + ":"
         + " ".repeat(width - name.length() + 2)
-        + record.map(TraceRecord::text).orElse("(it had ended)");
+        + record.map(TraceRecord::text).orElse("(end of trace)");
   }
 }

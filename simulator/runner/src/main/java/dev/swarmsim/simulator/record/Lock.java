@@ -13,21 +13,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The scenario of one run with every choice made: its seed, and in the place of «leader» or
- * «minority» the machines that were meant. It stands alone: the files that were read are in it.
+ * Builds the scenario of a lock file: one run with its seed fixed, targets such as {@code leader}
+ * replaced by machine names, and the files it read inlined. A lock file is an ordinary scenario
+ * with a comment header, so every command accepts it.
  *
- * <p>A target draws from dice of its own, so that naming the machines shifts no other dice: the
- * lock's run has the hash of the run it was made from. What never came, or found nobody, is left as
- * it was.
+ * <p>Targets use their own random streams, so resolving them affects no other stream and the trace
+ * hash stays the same. Steps that never ran or matched no node are left unchanged.
  */
 public final class Lock {
   private Lock() {}
 
   /**
-   * Makes the lock of a run.
+   * Returns the locked scenario of a run.
    *
-   * @param began the steps that began, their targets found
-   * @param files what was read beside the scenario, by path
+   * @param began the steps that started, with resolved targets
+   * @param files contents of the files that the run read, by path
    */
   static Scenario concrete(
       Scenario scenario,

@@ -15,12 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a lock file says in comments above its scenario.
+ * The comment header of a lock file.
  *
  * @param hash the hash that the run must have, 16 hexadecimal digits
  * @param events how many events it must have
  * @param build the build that recorded it
- * @param untilNanos when the run was stopped, in virtual nanoseconds; empty for its own end
+ * @param untilNanos when the run was stopped early, in virtual nanoseconds; empty if it completed
  */
 public record LockHeader(String hash, long events, Build build, OptionalLong untilNanos) {
   private static final Pattern LINE = Pattern.compile("# ([a-z]+): +(.*?) *");
@@ -30,14 +30,14 @@ public record LockHeader(String hash, long events, Build build, OptionalLong unt
   private static final String COMMIT = "# commit: ";
   private static final String UNKNOWN = "unknown";
 
-  /** The text of a lock file: this header, then the scenario. */
+  /** Returns the text of a lock file: this header followed by the scenario. */
   public String over(Scenario lock) {
     String until =
         untilNanos.isPresent()
             ? "# until:    " + Durations.format(untilNanos.getAsLong()) + "\n"
             : "";
     String header =
-        "# One run, every choice made and every target found. swarmsim replay repeats it.\n"
+        "# One run with all random choices and targets fixed. Repeat it with swarmsim replay.\n"
             + ("# hash:     " + hash + "\n")
             + ("# events:   " + events + "\n")
             + until
@@ -49,32 +49,34 @@ public record LockHeader(String hash, long events, Build build, OptionalLong unt
   }
 
   /**
-   * Compares a lock file with its checksum, which covers every other line. It is broken if the file
-   * was damaged, and if a person edited it.
+   * Verifies a lock file's checksum, which covers all other lines. Both damage and manual edits
+   * invalidate it.
    */
   public static Checksum.Seal seal(byte[] file) {
-    // A version control system may have written the line ends of another system.
+    // Version control may have converted the line endings.
     String text = new String(file, StandardCharsets.UTF_8).replace("\r\n", "\n");
     int scenario = text.indexOf("\nscenario:");
     String header = scenario < 0 ? text : text.substring(0, scenario + 1);
     Matcher line = CHECKSUM.matcher(header);
     if (line.find()) {
-      String others = text.substring(0, line.start()) + text.substring(line.end());
-      return Checksum.of(others).equals(line.group(1)) ? Checksum.Seal.SOUND : Checksum.Seal.BROKEN;
+      String covered = text.substring(0, line.start()) + text.substring(line.end());
+      return Checksum.of(covered).equals(line.group(1))
+          ? Checksum.Seal.SOUND
+          : Checksum.Seal.BROKEN;
     }
-    // Every build that writes its commit writes a checksum, too. A scenario of a person may have a
-    // comment that begins with one of these words.
+    // Every build that writes its commit also writes a checksum. Require both prefixes, since a
+    // handwritten scenario may have a comment that starts with one of them.
     return header.contains(COMMIT) && header.contains(VERSION)
         ? Checksum.Seal.BROKEN
         : Checksum.Seal.NONE;
   }
 
-  /** Reads the header of a file as it lies on the disk, whatever is in it. */
+  /** Parses the header from raw bytes, which need not be valid text. */
   public static Optional<LockHeader> of(byte[] file) {
     return of(new String(file, StandardCharsets.UTF_8));
   }
 
-  /** Reads the header of a file; empty if it is no lock file. */
+  /** Parses the header; empty if the text is not a lock file. */
   public static Optional<LockHeader> of(String text) {
     SortedMap<String, String> found = new TreeMap<>();
     text.lines()

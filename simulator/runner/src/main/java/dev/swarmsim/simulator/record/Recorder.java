@@ -16,20 +16,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Keeps what is needed to repeat one run and to look at it again. Give it to the run with {@link
- * #watching}, and ask for the {@link #recording} when the run is over.
+ * Records one run for replay and inspection. Run the scenario with the options from {@link
+ * #watching}, then call {@link #recording}.
  */
 public final class Recorder {
   private final Scenario scenario;
   private final RunOptions options;
   private final TraceLevel level;
-  private final Tape tape;
+  private final Tape trace;
   private final Remarks remarks = new Remarks();
-  private final Counting counting = new Counting();
-  private final Needs needs = new Needs();
+  private final EventCounter counting = new EventCounter();
+  private final LockInputs lockInputs = new LockInputs();
 
-  /** What the lock file needs: what steps meant, and what files held. */
-  private static final class Needs implements Observer {
+  /** Collects the resolved steps and file contents for the lock file. */
+  private static final class LockInputs implements Observer {
     private final List<FaultBegan> began = new ArrayList<>();
     private final SortedMap<String, String> files = new TreeMap<>();
 
@@ -45,34 +45,36 @@ public final class Recorder {
   }
 
   /**
-   * A recorder for one run.
+   * Creates a recorder for one run.
    *
-   * @param options how it will be run
+   * @param options the options of that run
    */
   public Recorder(Scenario scenario, RunOptions options, TraceLevel level) {
     this.scenario = Draw.concrete(scenario, options.seed().orElse(scenario.seed()));
     this.options = options;
     this.level = level;
-    this.tape = level.tape();
+    this.trace = level.newBuffer();
   }
 
-  /** Runs a scenario and keeps what is needed to repeat it. */
+  /** Runs and records a scenario. */
   public static Recording record(
-      Scenario scenario, RunOptions options, TraceLevel level, Consumer<StoryLine> story) {
+      Scenario scenario, RunOptions options, TraceLevel level, Consumer<StoryLine> log) {
     var recorder = new Recorder(scenario, options, level);
-    return recorder.recording(ScenarioRunner.run(scenario, recorder.watching(), story));
+    return recorder.recording(ScenarioRunner.run(scenario, recorder.watching(), log));
   }
 
-  /** The options with which the run has to be made. */
+  /** Returns the run options with this recorder's observers added. */
   public RunOptions watching() {
-    RunOptionsBuilder watched = options.but().watchedBy(tape).watchedBy(counting).watchedBy(needs);
+    RunOptionsBuilder watched =
+        options.but().watchedBy(trace).watchedBy(counting).watchedBy(lockInputs);
     return (level == TraceLevel.FULL ? watched.watchedBy(remarks) : watched).build();
   }
 
-  /** What was kept of the run. */
+  /** Returns the recording of the finished run. */
   public Recording recording(RunResult result) {
-    Scenario lock = Lock.concrete(scenario, options, result.seed(), needs.began, needs.files);
+    Scenario lock =
+        Lock.concrete(scenario, options, result.seed(), lockInputs.began, lockInputs.files);
     return new Recording(
-        result, level, tape, remarks.all(), counting.counters(), lock, options.untilNanos());
+        result, level, trace, remarks.all(), counting.counters(), lock, options.untilNanos());
   }
 }

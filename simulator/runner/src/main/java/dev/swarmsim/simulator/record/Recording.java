@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What is kept of a run.
+ * A recorded run.
  *
- * @param result what came of it
- * @param level how much its trace keeps
- * @param tape its trace
- * @param remarks what happened between the events; empty except on the level {@link
- *     TraceLevel#FULL}
- * @param counters how often things happened
- * @param lock the scenario that repeats it: every choice made, every target found
- * @param untilNanos when it was told to stop, in virtual nanoseconds; empty for its own end
+ * @param result its result
+ * @param level detail level of the trace
+ * @param tape the trace
+ * @param remarks annotations between events; empty below {@link TraceLevel#FULL}
+ * @param counters event counts
+ * @param lock the scenario that repeats the run, with all choices and targets fixed
+ * @param untilNanos when it was stopped early, in virtual nanoseconds; empty if it completed
  */
 public record Recording(
     RunResult result,

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.record;
 
 /**
- * Something in words between two events of a trace; no hash knows of it.
+ * An annotation between two events of a trace. It is not part of the trace hash.
  *
- * @param after the number of the event after which it was said
+ * @param after number of the preceding event
  * @param timeNanos when, in virtual nanoseconds
  * @param text a line
  */

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Writes down in words what happens between the events of a trace: the level «full». */
+/** Collects the annotations of a {@link TraceLevel#FULL} trace. */
 final class Remarks implements Observer {
-  private static final int LONGEST = 400;
+  private static final int MAX_LENGTH = 400;
 
   private final List<Remark> remarks = new ArrayList<>();
   private long number;
@@ -25,31 +25,31 @@ final class Remarks implements Observer {
 
   @Override
   public void stepped(MemberStep step) {
-    say(step.timeNanos(), step.node() + " takes " + words(step.input()));
+    add(step.timeNanos(), step.node() + " takes " + words(step.input()));
     for (Effect effect : step.effects()) {
-      say(step.timeNanos(), step.node() + " wants " + effect);
+      add(step.timeNanos(), step.node() + " wants " + effect);
     }
   }
 
   @Override
   public void told(StoryLine line) {
     String node = line.node().isEmpty() ? "" : line.node() + " ";
-    say(line.timeNanos(), "story: " + node + line.text());
+    add(line.timeNanos(), "story: " + node + line.text());
   }
 
   @Override
   public void faultBegan(FaultBegan fault) {
-    say(fault.timeNanos(), fault.id() + " begins: " + fault.action());
+    add(fault.timeNanos(), fault.id() + " begins: " + fault.action());
   }
 
   @Override
   public void faultEnded(FaultEnded fault) {
-    say(fault.timeNanos(), fault.id() + " ends");
+    add(fault.timeNanos(), fault.id() + " ends");
   }
 
   @Override
   public void marked(String mark) {
-    say(remarks.isEmpty() ? 0 : remarks.getLast().timeNanos(), "mark " + mark);
+    add(remarks.isEmpty() ? 0 : remarks.getLast().timeNanos(), "mark " + mark);
   }
 
   List<Remark> all() {
@@ -60,10 +60,12 @@ final class Remarks implements Observer {
     return input.toString();
   }
 
-  private void say(long timeNanos, String text) {
+  private void add(long timeNanos, String text) {
     String line = text.replace('\n', ' ');
     remarks.add(
         new Remark(
-            number, timeNanos, line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…"));
+            number,
+            timeNanos,
+            line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…"));
   }
 }

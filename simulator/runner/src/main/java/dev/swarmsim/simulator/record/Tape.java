@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the records of a run in memory: all of them, or a ring of the last ones. 32 bytes a record
- * and 8 bytes a checkpoint; nothing is made new once a ring is full.
+ * In-memory trace that retains all records, or the latest ones in a ring buffer. Uses 32 bytes per
+ * record and 8 per checkpoint; a full ring reuses its memory.
  */
 public final class Tape implements Observer, Track {
   private static final int CHUNK = 4096;
 
-  private final long mostChunks;
+  private final long maxChunks;
   private final ArrayList<Chunk> chunks = new ArrayList<>();
   private final ArrayDeque<Chunk> spare = new ArrayDeque<>();
   private long[] checkpoints = new long[16];
@@ -33,19 +33,19 @@ public final class Tape implements Observer, Track {
     int used;
   }
 
-  private Tape(long mostChunks) {
-    this.mostChunks = mostChunks;
+  private Tape(long maxChunks) {
+    this.maxChunks = maxChunks;
   }
 
-  /** A tape that keeps every record. */
+  /** Creates a buffer that retains every record. */
   public static Tape whole() {
     return new Tape(Long.MAX_VALUE);
   }
 
   /**
-   * A tape that keeps the last records, and the checkpoints of all.
+   * Creates a buffer that retains the latest records and all checkpoints.
    *
-   * @param records at least how many; at most 4096 more are kept. With 0 none is kept
+   * @param records minimum number to retain, exceeded by at most 4096; 0 retains none
    */
   public static Tape lastOf(long records) {
     return new Tape(records == 0 ? 0 : (records + CHUNK - 1) / CHUNK + 1);
@@ -64,7 +64,7 @@ public final class Tape implements Observer, Track {
     if (number % EVERY == 0) {
       checkpoint(hashNow);
     }
-    if (mostChunks == 0) {
+    if (maxChunks == 0) {
       firstKept = number + 1;
       return;
     }
@@ -80,7 +80,7 @@ public final class Tape implements Observer, Track {
   }
 
   private Chunk nextChunk() {
-    if (chunks.size() == mostChunks) {
+    if (chunks.size() == maxChunks) {
       spare.add(chunks.removeFirst());
       firstKept += CHUNK;
     }
@@ -145,7 +145,7 @@ public final class Tape implements Observer, Track {
             chunk.hashes[place]));
   }
 
-  /** The records from one number on, as far as they are kept; for those who show what is new. */
+  /** Returns the retained records from the given number on. */
   public List<TraceRecord> from(long number) {
     var records = new ArrayList<TraceRecord>();
     for (long next = Math.max(number, firstKept); next <= length; next++) {

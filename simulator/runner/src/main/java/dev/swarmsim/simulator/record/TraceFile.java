@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A trace that was read from what {@link TraceText} wrote. */
+/** A trace parsed from the format that {@link TraceText} writes. */
 public final class TraceFile implements Track {
   private static final Pattern EVENT =
       Pattern.compile("([0-9]+) ([0-9]+)\\.([0-9]{9}) (\\S+) (.+) (-?[0-9]+)");
@@ -25,9 +25,9 @@ public final class TraceFile implements Track {
   private TraceFile() {}
 
   /**
-   * Reads a trace.
+   * Parses a trace.
    *
-   * @throws TraceException if it is none, is cut off, or was changed
+   * @throws TraceException if the input is not a trace, is truncated or was modified
    */
   public static TraceFile read(Stream<String> lines) throws TraceException {
     var file = new TraceFile();
@@ -36,17 +36,16 @@ public final class TraceFile implements Track {
     }
     if (file.length < 0) {
       throw new TraceException(
-          file.lines, "the trace is cut off: its last line, «end», is missing");
+          file.lines, "the trace is cut off: the final \"end\" line is missing");
     }
     file.sum.check();
     return file;
   }
 
   /**
-   * Compares a trace with its checksum and reads nothing else of it. A trace of an older build has
-   * none, and passes.
+   * Verifies only the checksum of a trace. Traces from older builds have none and pass.
    *
-   * @throws TraceException if it was changed
+   * @throws TraceException if the trace was modified
    */
   public static void check(Stream<String> lines) throws TraceException {
     var sum = new TraceSum();
@@ -55,10 +54,10 @@ public final class TraceFile implements Track {
   }
 
   /**
-   * Reads a trace whose writer may have been killed: as far as it goes, without its last line if
-   * that is not the end of a whole trace.
+   * Parses a trace whose writer may have been killed. Drops the last line unless it is the {@code
+   * end} line.
    *
-   * @throws TraceException if it is none, or was changed
+   * @throws TraceException if the input is not a trace or was modified
    */
   public static TraceFile readAsFarAsItGoes(Stream<String> lines) throws TraceException {
     List<String> all = new ArrayList<>(lines.toList());
@@ -83,7 +82,7 @@ public final class TraceFile implements Track {
     if (lines == 1) {
       if (!line.equals(TraceText.FIRST_LINE)) {
         throw new TraceException(
-            lines, "this is no trace: the first line of one is «" + TraceText.FIRST_LINE + "»");
+            lines, "not a trace file: the first line must be \"" + TraceText.FIRST_LINE + "\"");
       }
     } else if (line.startsWith("=") || line.startsWith("end ")) {
       hashLine(line);
@@ -95,7 +94,7 @@ public final class TraceFile implements Track {
   private void event(String line) throws TraceException {
     Matcher parts = EVENT.matcher(line);
     if (!parts.matches()) {
-      throw new TraceException(lines, "this is no event: «" + line + "»");
+      throw new TraceException(lines, "invalid event: \"" + line + "\"");
     }
     long found = Long.parseLong(parts.group(1));
     if (found != number + 1) {
@@ -115,7 +114,7 @@ public final class TraceFile implements Track {
   private void hashLine(String line) throws TraceException {
     Matcher parts = HASH.matcher(line);
     if (!parts.matches()) {
-      throw new TraceException(lines, "this is no checkpoint: «" + line + "»");
+      throw new TraceException(lines, "invalid checkpoint: \"" + line + "\"");
     }
     long at = Long.parseLong(parts.group(2));
     long hash = Long.parseUnsignedLong(parts.group(3), 16);
@@ -161,8 +160,8 @@ public final class TraceFile implements Track {
   }
 
   @Override
-  public Optional<TraceRecord> at(long wanted) {
-    long index = wanted - firstKept();
+  public Optional<TraceRecord> at(long recordNumber) {
+    long index = recordNumber - firstKept();
     return index < 0 || index >= records.size()
         ? Optional.empty()
         : Optional.of(records.get((int) index));

@@ -2,28 +2,28 @@ package dev.swarmsim.simulator.record;
 
 import java.util.Locale;
 
-/** How much of a run its trace keeps. */
+/** Detail level of a recorded trace. */
 public enum TraceLevel {
-  /** Only hashes at checkpoints: enough to tell in which stretch two runs part. */
+  /** Only checkpoint hashes: enough to find the range of events in which two runs diverge. */
   OFF,
-  /** Checkpoints, and the last 65,536 events: a ring that costs little. */
+  /** Checkpoints and the last 65,536 events, in a cheap ring buffer. */
   LAST,
   /** Every event. */
   EVENTS,
-  /** Every event, and between them in words what was said, sent and done. */
+  /** Every event, annotated with log lines, Raft inputs and effects. */
   FULL;
 
-  /** How many events a ring keeps. */
+  /** Number of events that {@link #LAST} retains. */
   public static final int RING = 65_536;
 
-  /** As people write it. */
+  /** Returns the name used on the command line and in trace files. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** A tape for that level. */
-  Tape tape() {
+  /** Creates a buffer for this level. */
+  Tape newBuffer() {
     return switch (this) {
       case OFF -> Tape.lastOf(0);
       case LAST -> Tape.lastOf(RING);

@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.record;
 import dev.swarmsim.simulator.stored.Checksum;
 import java.util.Optional;
 
-/** Compares the lines of a trace with its line {@code sum}. */
+/** Verifies a trace file against its {@code sum} line. */
 final class TraceSum {
   private final Checksum found = new Checksum();
   private Optional<String> expected = Optional.empty();
-  private boolean demanded;
+  private boolean required;
   private long lines;
 
   /** Adds the next line of the file. */
@@ -17,24 +17,24 @@ final class TraceSum {
       expected = Optional.of(line.substring(TraceText.SUM.length()));
       return;
     }
-    // Every build that writes its name writes a sum, too.
-    demanded |= line.startsWith(TraceText.BUILD);
+    // Every build that writes a build line also writes a checksum.
+    required |= line.startsWith(TraceText.BUILD);
     found.add(line).add("\n");
   }
 
   /**
-   * Compares, when all lines were added.
+   * Verifies the checksum after the last line has been added.
    *
    * @throws TraceException if a line was changed
    */
   void check() throws TraceException {
-    if (expected.isEmpty() && demanded) {
-      throw new TraceException(lines, "the trace was changed: its line «sum» is missing");
+    if (expected.isEmpty() && required) {
+      throw new TraceException(lines, "the trace was changed: the \"sum\" line is missing");
     }
     if (expected.isPresent() && !expected.get().equals(found.toString())) {
       throw new TraceException(
           lines,
-          "the trace was changed: its lines have the checksum %s, and «sum» says %s"
+          "the trace was changed: its lines have the checksum %s, but the \"sum\" line has %s"
               .formatted(found, expected.get()));
     }
   }

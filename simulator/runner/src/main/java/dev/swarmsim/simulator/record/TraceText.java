@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes a trace as lines that {@code grep} and people read, and {@link TraceFile} reads back.
+ * Writes a trace as readable, greppable text, which {@link TraceFile} parses.
  *
  * <pre>
  * swarmsim trace 1
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * build swarmsim 0.1.0 (1a2b3c4)            the build that wrote it
  * = 12288 5d4c0a6ee2dfe2c1                 a checkpoint: how many events, and the hash over them
  * 12289 61.204118230 m2 m3 0               an event: number, seconds, node, what, detail
- * * 61.204118230 m2 takes Received[...]    in words what happened after it (level «full»)
+ * * 61.204118230 m2 takes Received[...]    an annotation of that event (level "full")
  * sum 5e0c91d7                             CRC-32C of all other lines
  * end 20480 8f3a...                        how many events there were, and the hash over all
  * </pre>
@@ -29,29 +29,29 @@ import java.util.function.Consumer;
  * their name have no {@code sum}, nor have those of sessions whose process was killed.
  */
 public final class TraceText {
-  /** With what every trace begins. */
+  /** First line of every trace file. */
   public static final String FIRST_LINE = "swarmsim trace 1";
 
-  /** Begins the line with the build that wrote the trace. */
+  /** Prefix of the line that names the build. */
   static final String BUILD = "build ";
 
-  /** Begins the line with the checksum of all others. */
+  /** Prefix of the checksum line. */
   static final String SUM = "sum ";
 
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-  private final Tape tape;
+  private final Tape trace;
   private final Consumer<String> lines;
 
-  private TraceText(Tape tape, Consumer<String> lines) {
-    this.tape = tape;
+  private TraceText(Tape trace, Consumer<String> lines) {
+    this.trace = trace;
     this.lines = lines;
   }
 
   /**
-   * Writes what was kept of a run, line by line.
+   * Writes the trace of a recording, line by line.
    *
-   * @param build the build that runs
+   * @param build the current build
    */
   public static void write(Recording recording, Build build, Consumer<String> lines) {
     var sum = new Checksum();
@@ -65,38 +65,38 @@ public final class TraceText {
     summed.accept("seed " + recording.result().seed());
     summed.accept("level " + recording.level().toString());
     summed.accept(buildLine(build));
-    Tape tape = recording.tape();
-    new TraceText(tape, summed).write(recording.remarks());
-    end(tape.length(), tape.hash(), sum).forEach(lines);
+    Tape trace = recording.tape();
+    new TraceText(trace, summed).write(recording.remarks());
+    end(trace.length(), trace.hash(), sum).forEach(lines);
   }
 
   private void write(List<Remark> remarks) {
-    long first = tape.firstKept();
+    long first = trace.firstKept();
     int checkpoint = 0;
-    while (checkpoint < tape.checkpoints() && (checkpoint + 1L) * Track.EVERY < first) {
-      checkpoint((checkpoint + 1L) * Track.EVERY, tape.checkpoint(checkpoint));
+    while (checkpoint < trace.checkpoints() && (checkpoint + 1L) * Track.EVERY < first) {
+      checkpoint((checkpoint + 1L) * Track.EVERY, trace.checkpoint(checkpoint));
       checkpoint++;
     }
-    if (first > 1 && first <= tape.length() && (first - 1) % Track.EVERY != 0) {
+    if (first > 1 && first <= trace.length() && (first - 1) % Track.EVERY != 0) {
       throw new IllegalStateException("a ring begins at a checkpoint, not at " + first);
     }
-    Iterator<Remark> said = remarks.iterator();
-    Remark next = say(said, said.hasNext() ? said.next() : null, 0);
-    for (long number = first; number <= tape.length(); number++) {
-      TraceRecord record = tape.at(number).orElseThrow();
+    Iterator<Remark> remaining = remarks.iterator();
+    Remark next = writeRemarks(remaining, remaining.hasNext() ? remaining.next() : null, 0);
+    for (long number = first; number <= trace.length(); number++) {
+      TraceRecord record = trace.at(number).orElseThrow();
       lines.accept(line(record));
       if (number % Track.EVERY == 0) {
         checkpoint(number, record.hash());
       }
-      next = say(said, next, number);
+      next = writeRemarks(remaining, next, number);
     }
   }
 
-  private Remark say(Iterator<Remark> said, Remark first, long upTo) {
+  private Remark writeRemarks(Iterator<Remark> remaining, Remark first, long upTo) {
     Remark next = first;
     while (next != null && next.after() <= upTo) {
       lines.accept("* " + seconds(next.timeNanos()) + " " + next.text());
-      next = said.hasNext() ? said.next() : null;
+      next = remaining.hasNext() ? remaining.next() : null;
     }
     return next;
   }
@@ -105,27 +105,27 @@ public final class TraceText {
     lines.accept(checkpointLine(number, hash));
   }
 
-  /** A checkpoint as a line of the file. */
+  /** Formats a checkpoint line. */
   public static String checkpointLine(long number, long hash) {
     return "= " + number + " " + Trace.hash(hash);
   }
 
-  /** The line with the build that writes the trace. */
+  /** Formats the build line. */
   public static String buildLine(Build build) {
     return BUILD + build;
   }
 
   /**
-   * The last lines of the file.
+   * Formats the last lines of the file.
    *
-   * @param sum over all lines before them, each with its line feed
+   * @param sum checksum of all earlier lines, including their line feeds
    */
   public static List<String> end(long length, long hash, Checksum sum) {
     String end = "end " + length + " " + Trace.hash(hash);
     return List.of(SUM + sum.add(end).add("\n"), end);
   }
 
-  /** One event as a line of the file. */
+  /** Formats an event line. */
   public static String line(TraceRecord record) {
     return record.number()
         + " "

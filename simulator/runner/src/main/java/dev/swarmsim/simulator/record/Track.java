@@ -2,32 +2,30 @@ package dev.swarmsim.simulator.record;
 
 import java.util.Optional;
 
-/**
- * The trace of a run, or what is left of it: checkpoints of all of it, and the records of its end.
- */
+/** Read access to a trace: all of its checkpoints, and the retained records at its end. */
 public interface Track {
-  /** After how many records a checkpoint follows. */
+  /** Number of records between checkpoints. */
   int EVERY = 1024;
 
-  /** How many records the run made. */
+  /** Returns the number of records that the run produced. */
   long length();
 
-  /** The hash over all records. */
+  /** Returns the hash over all records. */
   long hash();
 
-  /** How many checkpoints there are: {@link #length} by {@link #EVERY}, rounded down. */
+  /** Returns the number of checkpoints: {@link #length} divided by {@link #EVERY}, rounded down. */
   int checkpoints();
 
   /**
-   * The hash at a checkpoint.
+   * Returns the hash at a checkpoint.
    *
    * @param index from 0; the hash is that after {@code (index + 1) * EVERY} records
    */
   long checkpoint(int index);
 
-  /** The number of the first record that is kept; one more than the length if none is. */
+  /** Returns the number of the first retained record; {@code length() + 1} if there is none. */
   long firstKept();
 
-  /** The record of that number; empty if it is not kept, or was never made. */
+  /** Returns a record by number; empty if it was not retained or does not exist. */
   Optional<TraceRecord> at(long number);
 }

@@ -22,23 +22,22 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * A walk through a run: on event by event, back, and to any place in it. A world cannot be copied,
- * so going back is running again from the start; that is quick, and since a run repeats itself to
- * the letter it is the same run.
+ * Steps through a run like a debugger: forward, backward, or to any event or time. A world cannot
+ * be copied, so going back reruns the scenario from the start, which is fast and deterministic.
  */
 public final class Walk {
   private final Scenario scenario;
   private final RunOptions options;
-  private final Consumer<StoryLine> story;
+  private final Consumer<StoryLine> log;
   private ScenarioRunner run;
-  private Tape tape;
-  private Signs signs;
+  private Tape trace;
+  private BreakpointHits hits;
   private Consumer<StoryLine> listener;
   private long before;
   private long steps;
 
-  /** What happened on the way that somebody may want to stop at. */
-  private static final class Signs implements Observer {
+  /** Counts the occurrences of each kind of breakpoint. */
+  private static final class BreakpointHits implements Observer {
     private long faults;
     private long elections;
     private long violations;
@@ -66,91 +65,91 @@ public final class Walk {
     }
   }
 
-  /** What a walk can stop at, besides events. */
+  /** Kinds of breakpoint other than trace events. */
   public enum Sign {
     /** A step of the scenario begins. */
     FAULT,
-    /** A member stands for election. */
+    /** A member starts an election. */
     ELECTION,
-    /** A check breaks. */
+    /** A check fails. */
     VIOLATION
   }
 
   /**
-   * A walk that stands before the first event.
+   * Opens a run, positioned before its first event.
    *
-   * @param story told what happens on the way on; not again after going back
+   * @param log receives log lines when moving forward, but not during a rerun
    */
-  public Walk(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
+  public Walk(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
     this.scenario = scenario;
     this.options = options;
-    this.story = story;
-    this.listener = story;
+    this.log = log;
+    this.listener = log;
     start();
   }
 
   private void start() {
     before = 0;
     steps = 0;
-    tape = Tape.whole();
-    signs = new Signs();
-    RunOptions watched = options.but().watchedBy(tape).watchedBy(signs).build();
+    trace = Tape.whole();
+    hits = new BreakpointHits();
+    RunOptions watched = options.but().watchedBy(trace).watchedBy(hits).build();
     run = ScenarioRunner.open(scenario, watched, line -> listener.accept(line));
   }
 
-  /** The number of the last event that has happened; 0 before the first. */
+  /** Returns the number of the latest event; 0 before the first. */
   public long event() {
-    return tape.length();
+    return trace.length();
   }
 
-  /** The number of the last event before those that the last cause left. */
+  /** Returns the number of the last event before the latest step that produced events. */
   public long before() {
     return before;
   }
 
-  /** Virtual time now, in nanoseconds. */
+  /** Returns the current virtual time, in nanoseconds. */
   public long nowNanos() {
     return run.simWorld().nowNanos();
   }
 
-  /** Whether the run is over. */
+  /** Returns whether the run has finished. */
   public boolean over() {
     return run.nextNanos().isEmpty();
   }
 
-  /** The trace hash of the whole run; empty unless it is over. */
+  /** Returns the final trace hash; empty until the run has finished. */
   public Optional<String> endHash() {
-    return over() ? Optional.of(Trace.hash(tape.hash())) : Optional.empty();
+    return over() ? Optional.of(Trace.hash(trace.hash())) : Optional.empty();
   }
 
-  /** The names of all machines. */
+  /** Returns the names of all machines. */
   public List<String> nodes() {
     return run.simWorld().names();
   }
 
   /**
-   * All of one node, now.
+   * Returns the full current state of a node.
    *
-   * @throws IllegalArgumentException if there is none of that name
+   * @throws IllegalArgumentException if the node does not exist
    */
   public NodePage page(String node) {
     return new Inspector(run.simWorld()).page(node);
   }
 
-  /** The events from that number on, as far as they have happened. */
+  /** Returns the events from the given number up to the current position. */
   public List<TraceRecord> since(long number) {
-    return tape.from(number);
+    return trace.from(number);
   }
 
-  /** Goes on until that many events more have happened; one cause may have several at once. */
+  /** Advances by at least this many events; one simulation step may produce several. */
   public void next(long events) {
     long goal = Math.addExact(event(), events);
     while (event() < goal && step()) {
-      // Causes that leave no event are passed.
+      // Steps that produce no event do not count.
     }
   }
 
-  /** Goes on until everything up to a moment has happened; before now means to go back. */
+  /** Moves forward or back to a time, including all events at that time. */
   public void toTime(long timeNanos) {
     if (timeNanos < nowNanos()) {
       restart();
@@ -158,67 +157,64 @@ public final class Walk {
     while (!over() && run.nextNanos().getAsLong() <= timeNanos) {
       step();
     }
-    listener = story;
+    listener = log;
   }
 
-  /**
-   * Goes on to an event, or back to it. What has the same cause as that event has then happened,
-   * too.
-   */
+  /** Moves forward or back to an event, including the other events of the same simulation step. */
   public void toEvent(long number) {
     if (number < event()) {
       restart();
     }
     next(Math.max(0, number) - event());
-    listener = story;
+    listener = log;
   }
 
   /**
-   * Goes on to the next event that fits.
+   * Advances to the next matching event.
    *
-   * @return whether there is one; if not, the walk stays where it is
+   * @return false, with the position unchanged, if there is none
    */
   public boolean toNext(Predicate<TraceRecord> fits) {
-    return seek(known -> tape.from(known + 1).stream().anyMatch(fits));
+    return seek(known -> trace.from(known + 1).stream().anyMatch(fits));
   }
 
   /**
-   * Goes on to the next sign of that kind.
+   * Advances to the next breakpoint of a kind.
    *
-   * @return whether there is one; if not, the walk stays where it is
+   * @return false, with the position unchanged, if there is none
    */
-  public boolean toNext(Sign sign) {
-    long known = count(sign);
-    return seek(event -> count(sign) > known);
+  public boolean toNext(Sign breakpoint) {
+    long known = count(breakpoint);
+    return seek(event -> count(breakpoint) > known);
   }
 
   /**
-   * Goes on until something is there.
+   * Advances until a predicate holds.
    *
-   * @param there is given the number of the last event before each step
+   * @param there tested after each step with the number of the last event before that step
    */
   private boolean seek(LongPredicate there) {
     long from = steps;
-    var told = new ArrayList<StoryLine>();
-    listener = told::add;
+    var buffered = new ArrayList<StoryLine>();
+    listener = buffered::add;
     long known = event();
     while (step()) {
       if (there.test(known)) {
-        listener = story;
-        told.forEach(story);
+        listener = log;
+        buffered.forEach(log);
         return true;
       }
       known = event();
     }
     restart();
     while (steps < from && step()) {
-      // Back to where it was.
+      // Rerun up to the original position.
     }
-    listener = story;
+    listener = log;
     return false;
   }
 
-  /** The kinds of event that the whole run has, whatever their case. The walk stays where it is. */
+  /** Returns the kinds of event in the whole run as a case-insensitive set, without moving. */
   public SortedSet<String> kinds() {
     var all = new Walk(scenario, options, line -> {});
     all.toTime(Long.MAX_VALUE);
@@ -227,7 +223,7 @@ public final class Walk {
     return kinds;
   }
 
-  /** What has come of the run so far; the walk is over then. */
+  /** Ends the run at the current position and returns its result. */
   public RunResult end() {
     return run.end();
   }
@@ -244,15 +240,15 @@ public final class Walk {
     return stepped;
   }
 
-  private long count(Sign sign) {
-    return switch (sign) {
-      case FAULT -> signs.faults;
-      case ELECTION -> signs.elections;
-      case VIOLATION -> signs.violations;
+  private long count(Sign breakpoint) {
+    return switch (breakpoint) {
+      case FAULT -> hits.faults;
+      case ELECTION -> hits.elections;
+      case VIOLATION -> hits.violations;
     };
   }
 
-  /** Begins anew, and tells nothing of what has been told. */
+  /** Restarts the run with log output suppressed. */
   private void restart() {
     listener = line -> {};
     start();

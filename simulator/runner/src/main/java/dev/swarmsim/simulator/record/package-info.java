@@ -1,11 +1,15 @@
 /**
- * What is kept of a run, so that it can be looked at again, repeated to the letter, and compared.
+ * Records runs so that they can be replayed, inspected and compared.
  *
- * <p>The trace of a run is a list of records, each with the rolling hash over itself and all before
- * it: equal hashes mean equal pasts. {@link dev.swarmsim.simulator.record.Tape} keeps records in
- * memory, {@link dev.swarmsim.simulator.record.TraceFile} on disk; {@link
- * dev.swarmsim.simulator.record.Difference} finds where two of them part, and {@link
- * dev.swarmsim.simulator.record.Lock} writes the scenario that repeats a run. Nothing here changes
- * a run by looking at it.
+ * <p>Start at {@link dev.swarmsim.simulator.record.Recorder}. A trace is a list of records, each
+ * with a rolling hash over itself and all earlier ones, so equal hashes mean equal histories.
+ * {@link dev.swarmsim.simulator.record.Tape} holds a trace in memory, {@link
+ * dev.swarmsim.simulator.record.TraceText} writes it as text with the hash at checkpoints, and
+ * {@link dev.swarmsim.simulator.record.TraceFile} reads it back. {@link
+ * dev.swarmsim.simulator.record.Difference} bisects two traces to their first difference. {@link
+ * dev.swarmsim.simulator.record.Lock} builds the scenario that repeats a run, and {@link
+ * dev.swarmsim.simulator.record.Walk} steps through one.
+ *
+ * <p>Recording never changes a run. The hash itself is computed by the world's {@code Trace}.
  */
 package dev.swarmsim.simulator.record;

@@ -6,40 +6,40 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Where a stage's broken checks go: they throw, unless somebody listens. */
+/** Handler for the invariant violations of a stage: throws them, unless a listener is set. */
 public final class BreachDesk {
-  private final List<Violation> untold = new ArrayList<>();
+  private final List<Violation> pending = new ArrayList<>();
   private Optional<Consumer<Violation>> listener = Optional.empty();
 
   BreachDesk() {}
 
   void add(Violation violation) {
-    untold.add(violation);
+    pending.add(violation);
   }
 
   /**
-   * Tells what was broken by the last event.
+   * Reports the violations of the last event.
    *
-   * @throws BrokenInvariantException if anything was, and nobody listens
+   * @throws BrokenInvariantException if there is a violation and no listener
    */
-  void tell() {
-    if (untold.isEmpty()) {
+  void report() {
+    if (pending.isEmpty()) {
       return;
     }
     if (listener.isEmpty()) {
-      throw new BrokenInvariantException(untold.getFirst());
+      throw new BrokenInvariantException(pending.getFirst());
     }
-    List<Violation> told = List.copyOf(untold);
-    untold.clear();
-    told.forEach(listener.get());
+    List<Violation> batch = List.copyOf(pending);
+    pending.clear();
+    batch.forEach(listener.get());
   }
 
-  /** From now on a broken check is told, and the world goes on. */
+  /** Sends future violations to a listener, so that the simulation continues. */
   public void listen(Consumer<Violation> other) {
     listener = Optional.of(other);
   }
 
-  /** From now on a broken check throws a {@link BrokenInvariantException}, as at first. */
+  /** Restores the default: a violation throws a {@link BrokenInvariantException}. */
   public void throwing() {
     listener = Optional.empty();
   }

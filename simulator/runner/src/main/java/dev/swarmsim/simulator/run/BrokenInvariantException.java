@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.check.Violation;
 import java.util.Locale;
 
-/** A check was broken while somebody drove a stage. */
+/** Thrown when an invariant is violated on a {@link Stage}. */
 public final class BrokenInvariantException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final double NANOS = 1e9;
@@ -21,7 +21,7 @@ public final class BrokenInvariantException extends RuntimeException {
     this.violation = violation;
   }
 
-  /** What was broken, when and by whom. */
+  /** Returns the violation. */
   public Violation violation() {
     return violation;
   }

@@ -1,17 +1,17 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.history.HistoryJudge;
+import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.scenario.Expectations.History;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps what the clients of a run did, for somebody who wants to see it. */
+/** Collects the operations of a run's clients for display. */
 public final class ClientLog implements Observer {
   private final List<ClientOperation> operations = new ArrayList<>();
 
-  /** Nothing yet. */
+  /** Creates an empty log. */
   public ClientLog() {}
 
   @Override
@@ -19,16 +19,16 @@ public final class ClientLog implements Observer {
     operations.add(operation);
   }
 
-  /** All operations that have ended, in the order of their ends. */
+  /** Returns the finished operations, in order of completion. */
   public List<ClientOperation> operations() {
     return List.copyOf(operations);
   }
 
-  /** The history as a page for a browser, judged as the scenario wants its clients judged. */
+  /** Renders the history as an HTML page, checked as the scenario specifies. */
   public String page(Scenario scenario) {
     History expected = scenario.expect().history().orElse(History.STANDARD);
     boolean reads = expected.linearizable() == History.Linearizable.ALL;
-    return HistoryJudge.page(
+    return HistoryChecker.page(
         scenario.name() + ": what clients saw", operations, reads, expected.budget());
   }
 }

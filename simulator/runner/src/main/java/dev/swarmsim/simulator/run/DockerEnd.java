@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.run;
 
 /**
- * A docker command of a scenario has ended.
+ * Result of a scenario's docker command.
  *
- * @param startNanos when it was typed, in virtual nanoseconds
+ * @param startNanos when it started, in virtual nanoseconds
  * @param endNanos when it ended, in virtual nanoseconds
- * @param node where it was typed
+ * @param node the node it ran on
  * @param line the command without the word {@code docker}
  * @param exitCode its exit code
- * @param output what it printed, first to standard output, then to standard error
+ * @param output standard output followed by standard error
  */
 public record DockerEnd(
     long startNanos, long endNanos, String node, String line, int exitCode, String output) {}

@@ -16,25 +16,25 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Types a scenario's docker commands and looks at what they print. */
+/** Runs a scenario's docker commands and checks their output. */
 final class DockerSteps {
   private static final int NO_DAEMON = 1;
 
-  /** What is answered sooner stands close enough to its answer. */
+  /** A command that takes this long is logged again above its output. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The same, if another command was typed in between. */
+  /** Replaces {@link #LATE_NANOS} if another command has started in between. */
   private static final long CROSSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final SimWorld world;
   private final Observers observers;
   private final Ledger ledger;
   private final Workspace files;
-  private final Map<String, String> kept = new TreeMap<>();
-  private Asked latest = new Asked(0, "", "");
+  private final Map<String, String> variables = new TreeMap<>();
+  private Started latest = new Started(0, "", "");
 
-  /** A command that was typed. */
-  private record Asked(long atNanos, String node, String line) {}
+  /** A started command. */
+  private record Started(long atNanos, String node, String line) {}
 
   DockerSteps(SimWorld world, Observers observers, Ledger ledger, Workspace files) {
     this.world = world;
@@ -43,18 +43,18 @@ final class DockerSteps {
     this.files = files;
   }
 
-  /** Types a command; its check is decided when it ends. */
+  /** Starts a command. Its check is decided when it exits. */
   void run(Action.Docker step, int number, String node) {
-    String line = step.commandWith(kept);
+    String line = step.commandWith(variables);
     long startNanos = world.nowNanos();
-    var asked = new Asked(startNanos, node, line);
-    latest = asked;
+    var command = new Started(startNanos, node, line);
+    latest = command;
     observers.tell(StoryLine.Kind.COMMAND, node, "docker " + line);
     Optional<Engine> engine = world.engine(node);
     if (engine.isEmpty()) {
-      DockerResult refused = noDaemon(node);
-      ended(step, number, asked, refused);
-      observers.dockerEnded(end(startNanos, node, line, refused));
+      DockerResult unreachable = noDaemon(node);
+      ended(step, number, command, unreachable);
+      observers.dockerEnded(end(startNanos, node, line, unreachable));
       return;
     }
     CompletableFuture<?> unused =
@@ -65,7 +65,7 @@ final class DockerSteps {
                   if (failure != null) {
                     world.fail(failure);
                   } else {
-                    ended(step, number, asked, result);
+                    ended(step, number, command, result);
                     observers.dockerEnded(end(startNanos, node, line, result));
                   }
                 });
@@ -90,15 +90,15 @@ final class DockerSteps {
             + ":2375. Is the docker daemon running?\n");
   }
 
-  private void ended(Action.Docker step, int number, Asked asked, DockerResult result) {
-    String node = asked.node();
-    long age = world.nowNanos() - asked.atNanos();
+  private void ended(Action.Docker step, int number, Started command, DockerResult result) {
+    String node = command.node();
+    long age = world.nowNanos() - command.atNanos();
     boolean prints = !(result.stdout() + result.stderr()).isEmpty();
-    if (prints && age >= (latest.equals(asked) ? LATE_NANOS : CROSSED_NANOS)) {
+    if (prints && age >= (latest.equals(command) ? LATE_NANOS : CROSSED_NANOS)) {
       observers.tell(
           StoryLine.Kind.LATE,
           node,
-          "docker %s  (typed %s)".formatted(asked.line(), HumanDuration.ago(age)));
+          "docker %s  (typed %s)".formatted(command.line(), HumanDuration.ago(age)));
     }
     result.stdout().lines().forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, node, line));
     result.stderr().lines().forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, node, line));
@@ -109,41 +109,44 @@ final class DockerSteps {
             node,
             "docker",
             Phrase.hashOfOutput(result.stdout() + result.stderr()) * 31L + result.exitCode());
-    step.as().ifPresent(name -> kept.put(name, result.stdout().strip()));
-    Optional<String> wrong = wrong(step, result);
+    step.as().ifPresent(name -> variables.put(name, result.stdout().strip()));
+    Optional<String> mismatch = mismatch(step, result);
     ledger.decide(
         number,
-        wrong.isEmpty() ? Outcome.HELD : Outcome.BROKEN,
+        mismatch.isEmpty() ? Outcome.HELD : Outcome.BROKEN,
         world.nowNanos(),
-        wrong.orElse(""));
+        mismatch.orElse(""));
   }
 
-  private static Optional<String> wrong(Action.Docker step, DockerResult result) {
+  private static Optional<String> mismatch(Action.Docker step, DockerResult result) {
     String printed = result.stdout() + result.stderr();
     if (step.refused().isPresent()) {
       String text = step.refused().get();
       if (result.exitCode() == 0) {
-        return Optional.of("it was to be refused with \"" + text + "\", and succeeded");
+        return Optional.of("expected the error \"" + text + "\", but the command succeeded");
       }
       if (!contains(printed, text)) {
         return Optional.of(
-            "it was to be refused with \"%s\", and printed: %s".formatted(text, brief(printed)));
+            "expected the error \"%s\", but the output was: %s".formatted(text, brief(printed)));
       }
     }
-    int wanted = step.exit().orElse(0);
+    int expectedExit = step.exit().orElse(0);
     boolean exitMatters = step.exit().isPresent() || step.refused().isEmpty();
-    if (exitMatters && result.exitCode() != wanted) {
+    if (exitMatters && result.exitCode() != expectedExit) {
       return Optional.of(
-          "exit code %d instead of %d: %s".formatted(result.exitCode(), wanted, brief(printed)));
+          "exit code %d instead of %d: %s"
+              .formatted(result.exitCode(), expectedExit, brief(printed)));
     }
     for (String text : step.shows()) {
       if (!contains(printed, text)) {
-        return Optional.of("it does not show \"%s\": %s".formatted(text, brief(printed)));
+        return Optional.of(
+            "the output does not contain \"%s\": %s".formatted(text, brief(printed)));
       }
     }
     for (String text : step.lacks()) {
       if (contains(printed, text)) {
-        return Optional.of("it shows \"%s\": %s".formatted(text, brief(printed)));
+        return Optional.of(
+            "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
       }
     }
     return Optional.empty();

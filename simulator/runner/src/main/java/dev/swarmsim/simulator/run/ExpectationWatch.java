@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Watches a scenario's conditions. What must hold always or never is looked at after each moment at
- * which anything happens; what is to come true, every 100 ms of virtual time.
+ * Evaluates a scenario's expectations. {@code always} and {@code never} are evaluated after every
+ * instant that has events; {@code eventually} is polled every 100 ms of virtual time.
  */
 final class ExpectationWatch {
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final EventQueue queue;
   private final Facts facts;
@@ -24,8 +24,8 @@ final class ExpectationWatch {
   private final long endNanos;
   private final List<Span> open = new ArrayList<>();
 
-  /** A condition that must hold now, or must not. */
-  private record Span(int number, Condition that, boolean wanted) {}
+  /** An active {@code always} or {@code never} condition. */
+  private record Span(int number, Condition that, boolean required) {}
 
   ExpectationWatch(EventQueue queue, Facts facts, Ledger ledger, long endNanos) {
     this.queue = queue;
@@ -41,7 +41,7 @@ final class ExpectationWatch {
     expectations.eventually().forEach(this::watch);
   }
 
-  /** Looks whether conditions come true that some run of a campaign must reach. */
+  /** Polls the {@code sometimes} conditions, which at least one run of a campaign must reach. */
   void watch(List<Expectations.Sometimes> sometimes, Consumer<String> reached) {
     for (Expectations.Sometimes some : sometimes) {
       some.that().ifPresent(that -> lastAt(0, () -> await(that, reached)));
@@ -52,35 +52,35 @@ final class ExpectationWatch {
     if (that.holds(facts)) {
       reached.accept(that.text());
     } else {
-      lastAt(queue.nowNanos() + LOOK_NANOS, () -> await(that, reached));
+      lastAt(queue.nowNanos() + POLL_NANOS, () -> await(that, reached));
     }
   }
 
-  private void watch(Expectations.Moment moment) {
+  private void watch(Expectations.Moment expected) {
     int number =
         ledger.enter(
-            "at %s: %s".formatted(Durations.format(moment.timeNanos()), moment.that().text()),
-            moment.line());
-    lastAt(moment.timeNanos(), () -> decide(number, moment.that(), true));
+            "at %s: %s".formatted(Durations.format(expected.timeNanos()), expected.that().text()),
+            expected.line());
+    lastAt(expected.timeNanos(), () -> decide(number, expected.that(), true));
   }
 
-  private void watch(Expectations.During span, boolean wanted, String word) {
+  private void watch(Expectations.During span, boolean required, String word) {
     int number = ledger.enter(word + ": " + span.that().text(), span.line());
-    var watched = new Span(number, span.that(), wanted);
+    var watched = new Span(number, span.that(), required);
     lastAt(span.fromNanos(), () -> open.add(watched));
     lastAt(
         Math.min(span.toNanos(), endNanos),
         () -> {
-          decide(number, span.that(), wanted);
+          decide(number, span.that(), required);
           open.remove(watched);
         });
   }
 
-  /** Looks at what must hold now; to be called when all that was due at a moment has happened. */
-  void look() {
+  /** Evaluates the active conditions. Call it after the last event of an instant. */
+  void evaluate() {
     for (Span span : open) {
-      if (ledger.open(span.number()) && span.that().holds(facts) != span.wanted()) {
-        decide(span.number(), span.that(), span.wanted());
+      if (ledger.open(span.number()) && span.that().holds(facts) != span.required()) {
+        decide(span.number(), span.that(), span.required());
       }
     }
   }
@@ -105,12 +105,12 @@ final class ExpectationWatch {
     } else if (queue.nowNanos() >= last) {
       decide(number, expected.that(), true);
     } else {
-      lastAt(Math.min(last, queue.nowNanos() + LOOK_NANOS), () -> await(number, expected));
+      lastAt(Math.min(last, queue.nowNanos() + POLL_NANOS), () -> await(number, expected));
     }
   }
 
-  private void decide(int number, Condition that, boolean wanted) {
-    boolean held = that.holds(facts) == wanted;
+  private void decide(int number, Condition that, boolean required) {
+    boolean held = that.holds(facts) == required;
     ledger.decide(
         number,
         held ? Outcome.HELD : Outcome.BROKEN,
@@ -118,8 +118,8 @@ final class ExpectationWatch {
         held ? "" : that.explain(facts));
   }
 
-  /** After everything else that was due at that moment when it came. */
-  private void lastAt(long timeNanos, Runnable look) {
-    queue.at(timeNanos, () -> queue.after(0, look));
+  /** Schedules an action after all other events that are queued for that time when it arrives. */
+  private void lastAt(long timeNanos, Runnable evaluate) {
+    queue.at(timeNanos, () -> queue.after(0, evaluate));
   }
 }

@@ -3,13 +3,14 @@ package dev.swarmsim.simulator.run;
 import java.util.regex.Pattern;
 
 /**
- * The first thing that went wrong in a run.
+ * The first failure of a run.
  *
- * @param check what was broken, as the scenario says it
+ * @param check the failed check, as written in the scenario
  * @param timeNanos when, in virtual nanoseconds
- * @param text what was seen
- * @param signature the same for failures of one kind: without the names of machines, without ids,
- *     times and numbers
+ * @param text what was observed
+ * @param signature identifies the kind of failure: the check and the first line of the text, with
+ *     machine names, ids, times and numbers masked. It is stored in files, so it keeps the first
+ *     wording of reworded messages
  */
 public record Failure(String check, long timeNanos, String text, String signature) {
   private static final Pattern ID = Pattern.compile("\\b(?=[0-9a-z]*[0-9])[0-9a-z]{10,}\\b");
@@ -19,9 +20,9 @@ public record Failure(String check, long timeNanos, String text, String signatur
   private static final Pattern DURATION =
       Pattern.compile("\\b(?:[0-9]+(?:\\.[0-9]+)?(?:h|ms|us|ns|m|s))+\\b");
   private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
-  private static final int LONGEST_SIGNATURE = 200;
+  private static final int MAX_SIGNATURE_LENGTH = 200;
 
-  /** A failure whose signature is made from what it says. */
+  /** Creates a failure and derives its signature. */
   public static Failure of(String check, long timeNanos, String text) {
     return new Failure(check, timeNanos, text, masked(FirstWording.of(headline(check, text))));
   }
@@ -39,6 +40,6 @@ public record Failure(String check, long timeNanos, String text, String signatur
     String nameless = MACHINE.matcher(ID.matcher(headline).replaceAll("ID")).replaceAll("NODE");
     String timeless = DURATION.matcher(nameless).replaceAll("TIME");
     String plain = NUMBER.matcher(MACHINES.matcher(timeless).replaceAll("NODE")).replaceAll("#");
-    return plain.substring(0, Math.min(plain.length(), LONGEST_SIGNATURE));
+    return plain.substring(0, Math.min(plain.length(), MAX_SIGNATURE_LENGTH));
   }
 }

@@ -4,11 +4,11 @@ import dev.swarmsim.simulator.scenario.Action;
 import java.util.Optional;
 
 /**
- * A step of a scenario begins.
+ * Start of a scenario step.
  *
  * @param timeNanos when, in virtual nanoseconds
  * @param id the step's own id, or {@code step 3}
- * @param action what happens, to the machines that its targets stood for
- * @param forNanos after how many virtual nanoseconds it ends by itself
+ * @param action the action, with its targets resolved to machines
+ * @param forNanos duration after which it expires, in virtual nanoseconds
  */
 public record FaultBegan(long timeNanos, String id, Action action, Optional<Long> forNanos) {}

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.run;
 
 /**
- * What a step of a scenario began has ended by itself.
+ * Expiry of the fault that a step injected.
  *
  * @param timeNanos when, in virtual nanoseconds
  * @param id the step's own id, or {@code step 3}
- * @param effect what it did, in words; empty for nothing
+ * @param effect description of its effect; empty if it had none
  */
 public record FaultEnded(long timeNanos, String id, String effect) {}

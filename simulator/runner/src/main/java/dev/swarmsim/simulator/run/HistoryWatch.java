@@ -4,7 +4,7 @@ import dev.swarmsim.raft.history.Verdict;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.history.Clients;
 import dev.swarmsim.simulator.history.ControlHistory;
-import dev.swarmsim.simulator.history.HistoryJudge;
+import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Expectations.History;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets a scenario's clients work, and judges at the end what they saw. */
+/** Runs a scenario's clients and checks their history for linearizability at the end. */
 final class HistoryWatch {
   private final SimWorld world;
   private final Observers observers;
@@ -22,7 +22,7 @@ final class HistoryWatch {
   private final Optional<History> expected;
   private final ControlHistory control = new ControlHistory();
 
-  /** Clients whose history nobody asks about are held to what a swarm promises. */
+  /** Without an explicit {@code history:}, clients are checked against what Swarm guarantees. */
   HistoryWatch(SimWorld world, Observers observers, Ledger ledger, Scenario scenario) {
     this.world = world;
     this.observers = observers;
@@ -44,11 +44,11 @@ final class HistoryWatch {
   }
 
   /**
-   * The run is over: was there an order that explains all answers?
+   * Checks the history at the end of the run.
    *
-   * @param whole whether it ran to its end; what was cut short stays undecided
+   * @param whole whether the run completed; if not, the check remains undecided
    */
-  void judge(boolean whole) {
+  void check(boolean whole) {
     if (expected.isPresent()) {
       History history = expected.get();
       int number =
@@ -62,25 +62,25 @@ final class HistoryWatch {
       List<ClientOperation> seen = clients.end();
       Verdict verdict =
           switch (history.linearizable()) {
-            case WRITES -> HistoryJudge.writes(seen, history.budget());
-            case ALL -> HistoryJudge.all(seen, history.budget());
-            case CONTROL -> control.judge(history.budget());
+            case WRITES -> HistoryChecker.writes(seen, history.budget());
+            case ALL -> HistoryChecker.all(seen, history.budget());
+            case CONTROL -> control.check(history.budget());
           };
-      String counted =
+      String summary =
           history.linearizable() == History.Linearizable.CONTROL
-              ? control.counted()
-              : HistoryJudge.counted(seen);
-      decide(number, verdict, counted);
+              ? control.summary()
+              : HistoryChecker.summary(seen);
+      decide(number, verdict, summary);
     }
   }
 
-  private void decide(int number, Verdict verdict, String counted) {
+  private void decide(int number, Verdict verdict, String summary) {
     switch (verdict) {
       case Verdict.Linearizable fine ->
-          ledger.decide(number, Outcome.HELD, world.nowNanos(), counted);
+          ledger.decide(number, Outcome.HELD, world.nowNanos(), summary);
       case Verdict.Broken broken ->
-          ledger.decide(number, Outcome.BROKEN, world.nowNanos(), broken.report() + "\n" + counted);
-      case Verdict.GaveUp gaveUp -> ledger.leaveOpen(number, gaveUp + "\n" + counted);
+          ledger.decide(number, Outcome.BROKEN, world.nowNanos(), broken.report() + "\n" + summary);
+      case Verdict.GaveUp gaveUp -> ledger.leaveOpen(number, gaveUp + "\n" + summary);
     }
   }
 }

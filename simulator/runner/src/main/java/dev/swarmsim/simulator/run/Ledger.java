@@ -7,25 +7,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Keeps how each check stands, in the order in which they were entered. */
+/** Results of a run's checks, in order of registration. */
 final class Ledger {
   private final List<CheckResult> results = new ArrayList<>();
   private final List<Boolean> excused = new ArrayList<>();
   private final Map<Integer, String> named = new TreeMap<>();
 
   /**
-   * Enters a check that is not decided yet.
+   * Registers an undecided check.
    *
-   * @return its number, to decide it by
+   * @return its number, for {@link #decide}
    */
   int enter(String name, int line) {
     return enter(name, line, false);
   }
 
   /**
-   * Enters a check.
+   * Registers an undecided check.
    *
-   * @param mayFail whether it holds also when it is found broken; what was seen is kept
+   * @param mayFail whether a failure counts as held; its detail is kept
    */
   int enter(String name, int line, boolean mayFail) {
     excused.add(mayFail);
@@ -34,10 +34,10 @@ final class Ledger {
   }
 
   /**
-   * Enters a check that a scenario's verdict can name.
+   * Registers a check that a scenario's verdict can refer to.
    *
    * @param check its name
-   * @param title what the result is called
+   * @param title the title of its result
    */
   int enterNamed(String check, String title, int line) {
     int number = enter(title, line);
@@ -45,7 +45,7 @@ final class Ledger {
     return number;
   }
 
-  /** Whether that check is broken, if it was entered, and no other. */
+  /** Returns whether the named check, if registered, has failed and no other has. */
   boolean onlyBroken(String check) {
     for (int number = 0; number < results.size(); number++) {
       boolean broken = results.get(number).outcome() == Outcome.BROKEN;
@@ -56,7 +56,7 @@ final class Ledger {
     return true;
   }
 
-  /** Decides a check; the first decision stands. */
+  /** Decides a check. Later decisions are ignored. */
   void decide(int number, Outcome outcome, long timeNanos, String detail) {
     CheckResult open = results.get(number);
     if (open.outcome() == Outcome.UNDECIDED) {
@@ -71,7 +71,7 @@ final class Ledger {
     }
   }
 
-  /** Says why a check stays undecided. */
+  /** Records why a check remains undecided. */
   void leaveOpen(int number, String why) {
     CheckResult open = results.get(number);
     results.set(

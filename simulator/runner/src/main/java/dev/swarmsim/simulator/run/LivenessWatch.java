@@ -18,23 +18,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Plays the end of a scenario in which the swarm must come to life again: heals a core of managers
- * that can make progress, and all workers; leaves everything else as broken as it is, cut off from
- * the core; and demands that a write succeeds, that the core's managers have the same objects, and
- * that every service is whole or says why it is not.
+ * Checks that the swarm recovers at the end of a scenario.
+ *
+ * <p>Heals all workers and a core of managers that can make progress. The other machines keep their
+ * faults and are partitioned from the core. Then a write must succeed, the core's stores must be
+ * equal, and every service must converge or report why it cannot.
  */
 final class LivenessWatch {
   private static final String NAME = ExpectedVerdict.LIVENESS;
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A command that has no answer by then is typed anew, perhaps on another manager. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+  /** Timeout after which the write is retried on the next manager. */
+  private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final SimWorld world;
   private final Ledger ledger;
   private final StepRunner steps;
   private final LivenessPlan plan;
-  private final Core core;
+  private final LivenessCore core;
   private final int number;
   private List<String> managers = List.of();
   private CompletableFuture<DockerResult> write = new CompletableFuture<>();
@@ -43,9 +44,10 @@ final class LivenessWatch {
   private boolean written;
 
   /**
-   * @param core told of the members' steps from now on
+   * @param core must already be registered as an observer
    */
-  LivenessWatch(SimWorld world, Ledger ledger, StepRunner steps, LivenessPlan plan, Core core) {
+  LivenessWatch(
+      SimWorld world, Ledger ledger, StepRunner steps, LivenessPlan plan, LivenessCore core) {
     this.world = world;
     this.ledger = ledger;
     this.steps = steps;
@@ -58,14 +60,14 @@ final class LivenessWatch {
     world.queue().at(plan.healNanos(), this::heal);
   }
 
-  /** Whether it is known how it ends. */
+  /** Returns whether the check has been decided. */
   boolean decided() {
     return !ledger.open(number);
   }
 
   private void heal() {
     steps.freeze();
-    // Whose log is damaged may not start again, rightly.
+    // A manager with a damaged log is right not to start.
     List<String> intact =
         world.targets().managers().stream()
             .filter(name -> !world.faults().disks().damaged(name))
@@ -76,7 +78,7 @@ final class LivenessWatch {
           number,
           Outcome.HELD,
           world.nowNanos(),
-          "no group of the managers that are left (%s) is a quorum: being stuck is right"
+          "the remaining managers (%s) cannot form a quorum: no progress is expected"
               .formatted(String.join(", ", intact)));
       return;
     }
@@ -89,12 +91,12 @@ final class LivenessWatch {
     world.targets().workers().stream().filter(node -> !healed.contains(node)).forEach(healed::add);
     world.faults().revive(healed);
     separate(healed);
-    look();
+    poll();
   }
 
   /**
-   * Those outside the core stay broken, and are cut off from it: else one of them may lead with a
-   * part of the core, and the rest of the core waits for ever beside a swarm that works.
+   * Partitions the core from the other machines. Otherwise one of those could lead a part of the
+   * core, and the rest of the core would wait forever although the swarm works.
    */
   private void separate(List<String> healed) {
     List<String> outside = world.names().stream().filter(name -> !healed.contains(name)).toList();
@@ -103,7 +105,7 @@ final class LivenessWatch {
     }
   }
 
-  private void look() {
+  private void poll() {
     Optional<String> missing = missing();
     long now = world.nowNanos();
     if (missing.isEmpty()) {
@@ -114,7 +116,7 @@ final class LivenessWatch {
           number,
           Outcome.HELD,
           now,
-          "a change of the membership was on its way, after which %s are no quorum: being stuck is right"
+          "after a pending membership change, %s are not a quorum: no progress is expected"
               .formatted(String.join(", ", managers)));
     } else if (now >= plan.endNanos()) {
       ledger.decide(
@@ -128,11 +130,11 @@ final class LivenessWatch {
                   Durations.format(plan.withinNanos()),
                   String.join(", ", managers)));
     } else {
-      world.queue().at(Math.min(plan.endNanos(), now + LOOK_NANOS), this::look);
+      world.queue().at(Math.min(plan.endNanos(), now + POLL_NANOS), this::poll);
     }
   }
 
-  /** What is still to come; empty if the core has converged. */
+  /** Returns the first unmet requirement; empty if the core has converged. */
   private Optional<String> missing() {
     if (!written) {
       write();
@@ -148,7 +150,7 @@ final class LivenessWatch {
     if (!stores.stream().allMatch(store -> objects(store).equals(objects(stores.getFirst())))) {
       return Optional.of("the managers' objects differ");
     }
-    return Wholeness.wrong(stores.getFirst(), world.nowNanos());
+    return ServiceConvergence.problem(stores.getFirst(), world.nowNanos());
   }
 
   private void write() {
@@ -165,7 +167,7 @@ final class LivenessWatch {
     Optional<Engine> engine = world.engine(manager);
     attempts++;
     if (engine.isPresent()) {
-      writeUntilNanos = world.nowNanos() + PATIENCE_NANOS;
+      writeUntilNanos = world.nowNanos() + WRITE_TIMEOUT_NANOS;
       write =
           new DockerCli(engine.get(), world)
               .run(

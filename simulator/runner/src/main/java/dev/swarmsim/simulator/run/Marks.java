@@ -20,9 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts how often a run comes to places that are worth reaching. They are read off what members
- * and stores do, so that a run in which nobody counts pays nothing for them. Their names are {@link
- * ScenarioCatalogue#marks()}.
+ * Counts coverage marks: situations that a campaign should reach, listed in {@link
+ * ScenarioCatalogue#marks()}. They are derived from Raft steps and commits, so they cost nothing in
+ * a run that does not count them.
  */
 public final class Marks implements Observer {
   private final SortedMap<String, Long> counts = new TreeMap<>();
@@ -30,12 +30,12 @@ public final class Marks implements Observer {
   private final Map<String, Long> lastIndex = new TreeMap<>();
   private boolean formed;
 
-  /** How often each was reached so far; those never reached are missing. */
+  /** Returns the count of each mark that has been reached. */
   public SortedMap<String, Long> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }
 
-  /** The swarm has been formed: managers that come from now on are worth a mark. */
+  /** Starts counting manager starts and membership changes, once the initial swarm has formed. */
   void formed() {
     formed = true;
   }
@@ -69,7 +69,7 @@ public final class Marks implements Observer {
         case Effect.RoleChanged changed -> roleChanged(step.node(), changed.role());
         case Effect.Persist persist -> {
           persists(step.node(), persist.entries());
-          // Its own snapshot a member takes by another input.
+          // A local snapshot is triggered by a different input.
           if (persist.snapshot().isPresent() && step.input() instanceof Input.Received) {
             marked("snapshot-installed");
           }
@@ -83,7 +83,7 @@ public final class Marks implements Observer {
         case Effect.Send send -> {}
         case Effect.Apply apply -> {}
         case Effect.Accepted accepted -> {}
-        case Effect.Refused refused -> {}
+        case Effect.Refused rejected -> {}
         case Effect.ReadReady ready -> {}
       }
     }

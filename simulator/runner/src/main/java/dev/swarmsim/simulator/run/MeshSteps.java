@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Steps that use the swarm's networks: requests to published ports, names in containers. */
+/**
+ * Runs the {@code request} and {@code resolve} steps: connections to published ports, and DNS
+ * lookups in containers.
+ */
 final class MeshSteps {
   private final SimWorld world;
   private final Observers observers;
@@ -19,51 +22,47 @@ final class MeshSteps {
     this.observers = observers;
   }
 
-  /** Opens the connections; empty unless something is wrong with the answers. */
+  /** Sends the requests; returns an error if the responses are not as expected. */
   Optional<String> request(Action.Request request, String node) {
     var protocol = PortConfig.Protocol.valueOf(request.protocol().toUpperCase(Locale.ROOT));
-    var answers = new ArrayList<String>();
+    var responses = new ArrayList<String>();
     boolean allServed = true;
     for (int time = 0; time < request.times(); time++) {
-      Answer answer = world.mesh().request(node, protocol, request.port());
-      answers.add(answer.toString());
-      allServed &= answer instanceof Answer.Served;
+      Answer response = world.mesh().request(node, protocol, request.port());
+      responses.add(response.toString());
+      allServed &= response instanceof Answer.Served;
     }
-    return judge(request, answers, allServed, request.shows(), request.lacks());
+    return check(request, responses, allServed, request.shows(), request.lacks());
   }
 
-  /** Looks the name up; empty unless something is wrong with the answer. */
-  Optional<String> resolve(Action.Resolve question, String node) {
-    List<String> answer;
+  /** Looks up the name; returns an error if the result is not as expected. */
+  Optional<String> resolve(Action.Resolve lookup, String node) {
+    List<String> response;
     try {
-      answer = world.mesh().resolve(node, question.from(), question.name());
-    } catch (IllegalArgumentException nobody) {
-      return Optional.of(nobody.getMessage());
+      response = world.mesh().resolve(node, lookup.from(), lookup.name());
+    } catch (IllegalArgumentException noContainer) {
+      return Optional.of(noContainer.getMessage());
     }
-    boolean known = !answer.isEmpty();
-    return judge(
-        question,
-        known ? answer : List.of("no such name"),
-        known,
-        question.shows(),
-        question.lacks());
+    boolean known = !response.isEmpty();
+    return check(
+        lookup, known ? response : List.of("no such name"), known, lookup.shows(), lookup.lacks());
   }
 
-  private Optional<String> judge(
-      Action action, List<String> answers, boolean good, List<String> shows, List<String> lacks) {
+  private Optional<String> check(
+      Action action, List<String> responses, boolean good, List<String> shows, List<String> lacks) {
     observers.tell(StoryLine.Kind.COMMAND, "", action.toString());
-    answers.forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, "", line));
-    String told = String.join("; ", answers);
+    responses.forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, "", line));
+    String output = String.join("; ", responses);
     for (String text : shows) {
-      if (!FirstWording.contains(told, text)) {
-        return Optional.of("no answer shows \"%s\": %s".formatted(text, told));
+      if (!FirstWording.contains(output, text)) {
+        return Optional.of("no response contains \"%s\": %s".formatted(text, output));
       }
     }
     for (String text : lacks) {
-      if (FirstWording.contains(told, text)) {
-        return Optional.of("an answer shows \"%s\": %s".formatted(text, told));
+      if (FirstWording.contains(output, text)) {
+        return Optional.of("responses must not contain \"%s\": %s".formatted(text, output));
       }
     }
-    return good || !shows.isEmpty() ? Optional.empty() : Optional.of(told);
+    return good || !shows.isEmpty() ? Optional.empty() : Optional.of(output);
   }
 }

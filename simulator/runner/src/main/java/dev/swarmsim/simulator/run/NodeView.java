@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import java.util.List;
 
 /**
- * How a node stands at one moment, seen from outside.
+ * Snapshot of a node's externally visible state.
  *
  * @param name its host name
  * @param manager whether it is a manager
@@ -11,8 +11,7 @@ import java.util.List;
  * @param role for a manager that is up: {@code leader}, {@code follower}, {@code candidate} or
  *     {@code pre-candidate}; else empty
  * @param term for a manager that is up: its term; else 0
- * @param committed for a manager that is up: up to which entry of the log it knows that a quorum
- *     has it; else 0
+ * @param committed for a manager that is up: its commit index; else 0
  * @param running names of its running task containers, {@code web.1}, in order
  */
 public record NodeView(

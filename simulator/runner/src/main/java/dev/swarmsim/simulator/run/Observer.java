@@ -8,58 +8,61 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.history.ClientOperation;
 
 /**
- * Somebody who looks at a run while it happens. Looking changes nothing: a run leaves the same
- * trace with and without.
+ * Callbacks for the events of a run.
+ *
+ * <p>Observers must not change the world: a run has the same trace with and without them, so a
+ * failure can be repeated with more observers attached. Explanations, recordings, reports, coverage
+ * marks and client logs are all observers.
  */
 public interface Observer extends SwarmObserver {
   /**
-   * Whether it looks at the records of the trace and at nothing else. Such a one is told of them by
-   * the trace itself, which makes it cheap enough to be there always.
+   * Returns whether this observer only needs {@link #recorded}. The trace calls such observers
+   * directly, which makes them cheap enough for every run.
    */
   default boolean onlyRecords() {
     return false;
   }
 
   /**
-   * A record was added to the trace: one event of the run.
+   * Called when an event is added to the trace.
    *
    * @param number its number, from 1
-   * @param detail numbers that tell this event from others of its kind
+   * @param detail a value that distinguishes events of the same kind
    * @param hash the rolling hash over this and all earlier records
    */
   default void recorded(
       long number, long timeNanos, String node, String what, long detail, long hash) {}
 
-  /** An operation of a simulated client has ended, one way or another. */
+  /** Called when an operation of a simulated client ends, with any outcome. */
   default void clientEnded(ClientOperation operation) {}
 
-  /** One flush of messages reached a machine. */
+  /** Called when a flushed batch of messages reaches a machine. */
   default void delivered(long timeNanos, String from, String to) {}
 
-  /** A step of the scenario begins, its targets found. */
+  /** Called when a step starts, after its targets are resolved. */
   default void faultBegan(FaultBegan fault) {}
 
-  /** What a step began has ended by itself. */
+  /** Called when a step's fault expires. */
   default void faultEnded(FaultEnded fault) {}
 
   /**
-   * Machines or links are other than they were; also told once all machines have been switched on.
+   * Called when the state of a machine or link changes, and once after all machines have booted.
    */
   default void worldChanged(WorldChange change) {}
 
-  /** A docker command of the scenario has ended. */
+  /** Called when a docker command of the scenario exits. */
   default void dockerEnded(DockerEnd end) {}
 
-  /** A docker command of the scenario has read a file. */
+  /** Called when a docker command of the scenario reads a file. */
   default void fileRead(String path, String text) {}
 
-  /** A line of the story. */
+  /** Called for each line of the run's log. */
   default void told(StoryLine line) {}
 
-  /** The run came to a place in the code that is worth reaching. */
+  /** Called when the run reaches a coverage mark. */
   default void marked(String mark) {}
 
-  /** An observer of a run that looks at its members and transactions only. */
+  /** Adapts an observer of Raft members and transactions. */
   static Observer of(SwarmObserver observer) {
     return new Observer() {
       @Override

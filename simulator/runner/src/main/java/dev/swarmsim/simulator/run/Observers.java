@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The observers of a world, told in the order in which they were added, and the listener of its
- * story, told last.
+ * Dispatches a world's events to its observers in order of registration. The log consumer receives
+ * each line last.
  */
 public final class Observers implements WorldObserver {
   private final SimWorld world;
-  private final Consumer<StoryLine> story;
+  private final Consumer<StoryLine> logConsumer;
   private final List<Observer> all = new ArrayList<>();
   private final Observer broadcast = new ObserverList(all);
 
-  /** Has itself told what happens in that world from now on. */
-  public Observers(SimWorld world, Consumer<StoryLine> story) {
+  /** Subscribes to the events of a world. */
+  public Observers(SimWorld world, Consumer<StoryLine> logConsumer) {
     this.world = world;
-    this.story = story;
+    this.logConsumer = logConsumer;
     world.observedBy(this);
   }
 
@@ -100,14 +100,14 @@ public final class Observers implements WorldObserver {
     broadcast.faultEnded(fault);
   }
 
-  /** A line of the story that a step of the scenario tells, now. */
+  /** Logs a line for a scenario step at the current time. */
   void tell(StoryLine.Kind kind, String node, String text) {
     tell(new StoryLine(world.nowNanos(), kind, node, text));
   }
 
   public void tell(StoryLine line) {
     broadcast.told(line);
-    story.accept(line);
+    logConsumer.accept(line);
   }
 
   void clientEnded(ClientOperation operation) {

@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.run;
 import java.util.List;
 
 /**
- * Asks simulated swarms what the quorum formulas predict: for N managers, every subset of them is
- * crashed once, and then somebody tries to write.
+ * Tests the quorum formulas on simulated swarms: crashes each subset of N managers, then attempts a
+ * write.
  */
 public interface QuorumExperiment {
   /**
-   * Runs it.
+   * Runs the experiment.
    *
    * @param managers N, from 1 to 9
    * @return one outcome for each of the 2^N subsets, in the order of the subset's bits
@@ -16,7 +16,7 @@ public interface QuorumExperiment {
   List<Outcome> run(int managers);
 
   /**
-   * What came of one subset.
+   * Result for one subset.
    *
    * @param crashed the managers that were crashed
    * @param writable whether a write was then accepted

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.run;
 
 /**
- * From some moment on all dice fall otherwise than the seed has it.
+ * Reseeding of all random streams, including those already in use, at a given time in a run.
  *
- * @param atNanos from when, in virtual nanoseconds
- * @param salt which other way; 0 changes nothing
+ * @param atNanos virtual time in nanoseconds
+ * @param salt selects another random sequence for the same seed; 0 keeps the original one
  */
 public record Reroll(long atNanos, long salt) {}

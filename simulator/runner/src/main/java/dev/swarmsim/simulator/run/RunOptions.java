@@ -12,18 +12,18 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * How to run a scenario.
+ * Options for running a scenario.
  *
- * @param seed the seed of all dice; empty for the scenario's own
- * @param wire what carries the messages; empty for the scenario's own
- * @param members makes the Raft members; a test may hand in one with a bug
- * @param loops the loops of a leader besides its dispatcher; empty for all there are
- * @param trace told every record of the trace, a line each; empty for nobody
- * @param chronicle told what happens and why; empty for nobody
- * @param observers look at everything that happens
- * @param untilNanos when to stop, in virtual nanoseconds, if before the scenario's own end
- * @param marks whether the marks of the run are counted, also if the scenario asks for none
- * @param reroll from when on the dice fall otherwise; empty for never
+ * @param seed the seed of all random streams; empty for the scenario's seed
+ * @param wire the message transport; empty for the scenario's wire
+ * @param members creates the Raft members; a test may supply one with a planted bug
+ * @param loops the leader's control loops besides the dispatcher; empty for all of them
+ * @param trace receives each trace record as a line, if present
+ * @param chronicle collects explanations, if present
+ * @param observers receive the events of the run
+ * @param untilNanos virtual time at which to stop early, in nanoseconds
+ * @param marks whether to count coverage marks even if the scenario expects none
+ * @param reroll when to reseed the random streams; empty for never
  */
 public record RunOptions(
     OptionalLong seed,
@@ -36,7 +36,7 @@ public record RunOptions(
     OptionalLong untilNanos,
     boolean marks,
     Optional<Reroll> reroll) {
-  /** As the scenario says, with the real Raft. */
+  /** Runs the scenario as written, with the real Raft implementation. */
   public static final RunOptions DEFAULT =
       new RunOptions(
           OptionalLong.empty(),
@@ -55,47 +55,47 @@ public record RunOptions(
     observers = List.copyOf(observers);
   }
 
-  /** The same, to be changed. */
+  /** Returns a builder initialized with these options. */
   public RunOptionsBuilder but() {
     return new RunOptionsBuilder(this);
   }
 
-  /** The same with another seed. */
+  /** Returns a copy with another seed. */
   public RunOptions withSeed(long other) {
     return but().seed(other).build();
   }
 
-  /** The same over another wire. */
+  /** Returns a copy with another wire. */
   public RunOptions withWire(NetworkModel.Wire other) {
     return but().wire(other).build();
   }
 
-  /** The same with other Raft members. */
+  /** Returns a copy with another factory for Raft members. */
   public RunOptions withMembers(MemberFactory other) {
     return but().members(other).build();
   }
 
-  /** The same with somebody who reads the trace. */
+  /** Returns a copy that sends trace lines to a consumer. */
   public RunOptions withTrace(Consumer<String> lines) {
     return but().trace(lines).build();
   }
 
-  /** The same with a chronicle that is kept. */
+  /** Returns a copy that collects explanations in a chronicle. */
   public RunOptions withChronicle(Chronicle book) {
     return but().chronicle(book).build();
   }
 
-  /** The same with one more who looks. */
+  /** Returns a copy with an additional observer. */
   public RunOptions watchedBy(Observer observer) {
     return but().watchedBy(observer).build();
   }
 
-  /** The same with one more who looks at members and transactions. */
+  /** Returns a copy with an additional observer of Raft members and transactions. */
   public RunOptions watchedBy(SwarmObserver observer) {
     return watchedBy(Observer.of(observer));
   }
 
-  /** The same, stopping early: what was to come later has no verdict. */
+  /** Returns a copy that stops early. Later checks remain undecided. */
   public RunOptions until(long timeNanos) {
     return but().until(timeNanos).build();
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Changes single {@link RunOptions}, where each is described. */
+/** Builder for {@link RunOptions}, which describes each option. */
 public final class RunOptionsBuilder {
   private OptionalLong seed;
   private Optional<NetworkModel.Wire> wire;
@@ -36,7 +36,7 @@ public final class RunOptionsBuilder {
     reroll = from.reroll();
   }
 
-  /** The options. */
+  /** Builds the options. */
   public RunOptions build() {
     return new RunOptions(
         seed, wire, members, loops, trace, chronicle, observers, untilNanos, marks, reroll);
@@ -84,7 +84,10 @@ public final class RunOptionsBuilder {
     return this;
   }
 
-  /** Takes away everybody who looks at the run, so that another run can be made of the same. */
+  /**
+   * Removes the observers, trace consumer and chronicle, so that the options can be reused for
+   * another run.
+   */
   public RunOptionsBuilder unwatched() {
     observers.clear();
     trace = Optional.empty();

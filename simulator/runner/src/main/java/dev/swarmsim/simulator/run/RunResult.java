@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What came of a run.
+ * Result of a run.
  *
  * @param scenario the scenario's name
- * @param seed the seed of all its dice
+ * @param seed the seed of all random streams
  * @param held whether the scenario's expectations held; a scenario that expects a check to break
  *     holds when exactly that check broke
  * @param traceHash hash over every event of the run, 16 hexadecimal digits
- * @param virtualNanos how long the run was on the virtual clock
+ * @param virtualNanos duration in virtual nanoseconds
  * @param events how many events happened
- * @param checks each check and how it ended, in the order of the scenario
- * @param findings what is strange but breaks nothing, such as a fault without an effect
- * @param marks how often the run came to each place in the code that is worth reaching
+ * @param checks the result of each check, in scenario order
+ * @param findings warnings that do not fail the run, such as a fault that had no effect
+ * @param marks how often each coverage mark was reached
  */
 public record RunResult(
     String scenario,
@@ -39,14 +39,14 @@ public record RunResult(
   }
 
   /**
-   * What went wrong, whether or not the scenario wants it to: an invariant that is broken, for that
-   * ends the run; else the check that broke first; empty if all is well.
+   * Returns the run's failure, even if the scenario expects it. A violated invariant takes
+   * precedence because it ends the run; otherwise the earliest failed check is returned.
    */
   public Optional<Failure> failure() {
     return failure(checks, virtualNanos);
   }
 
-  /** What went wrong in a run of that length with these results. */
+  /** Returns the failure of a run with the given results and duration. */
   static Optional<Failure> failure(List<CheckResult> checks, long virtualNanos) {
     Comparator<CheckResult> invariantsFirst =
         Comparator.comparing(check -> invariant(check.name()).isEmpty());
@@ -58,12 +58,12 @@ public record RunResult(
                 Failure.of(check.name(), check.timeNanos().orElse(virtualNanos), check.detail()));
   }
 
-  /** What the result of a named check is called: {@code always one-leader-per-term}. */
+  /** Returns the result title of an invariant, such as {@code always one-leader-per-term}. */
   public static String title(String check) {
     return "always " + check;
   }
 
-  /** The named check that a result's name is about. */
+  /** Returns the invariant that a result title refers to, if any. */
   public static Optional<String> invariant(String name) {
     return Checks.names().stream().filter(check -> name.equals(title(check))).findFirst();
   }

@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Runs a scenario to its verdict. Equal scenarios, seeds and versions give equal runs, to the last
- * event; the trace hash says so.
+ * Runs a scenario and decides its verdict. The same scenario, seed and version always produce the
+ * same events, and so the same trace hash.
  */
 public final class ScenarioRunner {
   private final Scenario scenario;
@@ -42,11 +42,11 @@ public final class ScenarioRunner {
   private final HistoryWatch history;
   private final Marks marks = new Marks();
   private final boolean counts;
-  private final long lastWordNanos;
+  private final long lastExpectationNanos;
   private Optional<LivenessWatch> liveness = Optional.empty();
   private boolean broken;
 
-  private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> story) {
+  private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> log) {
     this.scenario = Draw.concrete(given, options.seed().orElse(given.seed()));
     this.seed = scenario.seed();
     for (Expectations.NamedCheck check : scenario.expect().checks()) {
@@ -60,16 +60,16 @@ public final class ScenarioRunner {
             scenario,
             scenario.cluster().nodes(),
             options,
-            story,
-            options.chronicle().isPresent() || asksWhy(scenario),
-            new Checks(named.keySet(), this::breach),
+            log,
+            options.chronicle().isPresent() || hasExplainStep(scenario),
+            new Checks(named.keySet(), this::onViolation),
             new BreachDesk());
     this.world = stage.world();
     this.endsNanos = Math.min(scenario.endsNanos(), options.untilNanos().orElse(Long.MAX_VALUE));
     this.reroll = options.reroll();
     this.history = new HistoryWatch(world, stage.observers(), ledger, scenario);
     this.counts = options.marks() || !scenario.expect().sometimes().isEmpty();
-    this.lastWordNanos =
+    this.lastExpectationNanos =
         Math.max(
             scenario.expect().lastNanos(),
             scenario.workload().stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));
@@ -79,13 +79,13 @@ public final class ScenarioRunner {
     named.put(check, ledger.enterNamed(check, RunResult.title(check), line));
   }
 
-  /** Reads what this runner can run: it knows all checks, and docker's commands and flags. */
+  /** Returns a scenario reader that validates check names, docker commands and their flags. */
   public static ScenarioReader reader() {
-    return new ScenarioReader(Checks.names(), ScenarioRunner::mistake);
+    return new ScenarioReader(Checks.names(), ScenarioRunner::validateCommand);
   }
 
-  /** What is wrong with a docker command line, if anything is. */
-  private static Optional<String> mistake(String line) {
+  /** Validates a docker command line and returns the error, if any. */
+  private static Optional<String> validateCommand(String line) {
     try {
       return DockerCli.validate(DockerCommandLine.parse(line));
     } catch (IllegalArgumentException e) {
@@ -96,29 +96,29 @@ public final class ScenarioRunner {
   /**
    * Runs a scenario.
    *
-   * @param story told what happens, as it happens
+   * @param log receives log lines as they occur
    */
-  public static RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
-    ScenarioRunner run = open(scenario, options, story);
+  public static RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    ScenarioRunner run = open(scenario, options, log);
     while (run.step()) {
-      // Each event decides what comes next.
+      // Events schedule their successors.
     }
     return run.end();
   }
 
   /**
-   * Opens a run that somebody walks through event by event.
+   * Opens a run that the caller advances with {@link #step}.
    *
-   * @param story told what happens, as it happens
+   * @param log receives log lines as they occur
    */
   public static ScenarioRunner open(
-      Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
-    var runner = new ScenarioRunner(scenario, options, story);
+      Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    var runner = new ScenarioRunner(scenario, options, log);
     runner.begin();
     return runner;
   }
 
-  private static boolean asksWhy(Scenario scenario) {
+  private static boolean hasExplainStep(Scenario scenario) {
     return scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Explain);
   }
 
@@ -128,7 +128,7 @@ public final class ScenarioRunner {
     CompletableFuture<Void> formed =
         scenario.cluster().managers().count() == 0
             ? CompletableFuture.completedFuture(null)
-            : new Formation(world, scenario.settings(), nodes).form();
+            : new InitialSwarm(world, scenario.settings(), nodes).form();
     CompletableFuture<?> unused =
         formed.whenComplete(
             (done, failure) -> {
@@ -143,7 +143,7 @@ public final class ScenarioRunner {
         .liveness()
         .ifPresent(
             plan -> {
-              var core = new Core(scenario.settings().raft().quorumRule());
+              var core = new LivenessCore(scenario.settings().raft().quorumRule());
               stage.observers().add(core);
               liveness = Optional.of(new LivenessWatch(world, ledger, steps, plan, core));
               liveness.get().schedule();
@@ -165,7 +165,7 @@ public final class ScenarioRunner {
     return text;
   }
 
-  /** The world that it happens in. */
+  /** Returns the simulated world. */
   public SimWorld simWorld() {
     return world;
   }
@@ -180,7 +180,7 @@ public final class ScenarioRunner {
     return (World) world;
   }
 
-  /** When the next event is due, in virtual nanoseconds; empty if the run is over. */
+  /** Returns the time of the next event, in virtual nanoseconds; empty if the run is over. */
   public OptionalLong nextNanos() {
     return over() ? OptionalLong.empty() : OptionalLong.of(world.queue().nextNanos());
   }
@@ -189,15 +189,20 @@ public final class ScenarioRunner {
     return broken || settled() || world.queue().nextNanos() > endsNanos;
   }
 
-  /** Whether nothing is left to be decided: a swarm that has converged proves no more. */
+  /**
+   * Returns whether the run can end early: liveness is decided and no expectation or workload
+   * remains.
+   */
   private boolean settled() {
-    return liveness.isPresent() && liveness.get().decided() && world.nowNanos() >= lastWordNanos;
+    return liveness.isPresent()
+        && liveness.get().decided()
+        && world.nowNanos() >= lastExpectationNanos;
   }
 
   /**
-   * Lets the next event happen.
+   * Executes the next event.
    *
-   * @return false if there is none: the run is over
+   * @return false if the run is over
    */
   public boolean step() {
     if (over()) {
@@ -206,7 +211,7 @@ public final class ScenarioRunner {
     world.queue().step();
     world.throwFailure();
     if (world.queue().nextNanos() > world.nowNanos()) {
-      expectations.look();
+      expectations.evaluate();
     }
     if (world.queue().executed() > scenario.limits().events()) {
       giveUp();
@@ -214,7 +219,7 @@ public final class ScenarioRunner {
     return true;
   }
 
-  /** Ends the run where it stands: what was to come later has no verdict. */
+  /** Ends the run at the current time and returns its result. Later checks get no verdict. */
   public RunResult end() {
     world.changed();
     steps.close();
@@ -231,7 +236,7 @@ public final class ScenarioRunner {
         marks.counts());
   }
 
-  /** A swarm at work has no endless storms. */
+  /** Fails a run that exceeds its event limit, which indicates an endless event storm. */
   private void giveUp() {
     broken = true;
     ledger.decide(
@@ -241,8 +246,8 @@ public final class ScenarioRunner {
         String.format(Locale.ROOT, "more than %d events", scenario.limits().events()));
   }
 
-  /** A broken invariant ends the run: what comes after it proves nothing. */
-  private void breach(Violation violation) {
+  /** Ends the run on a violated invariant, since later events would prove nothing. */
+  private void onViolation(Violation violation) {
     broken = true;
     ledger.decide(
         named.get(violation.check()), Outcome.BROKEN, violation.timeNanos(), violation.text());
@@ -264,16 +269,16 @@ public final class ScenarioRunner {
       for (int number = 0; number < ledger.results().size(); number++) {
         if (!stoppedEarly()) {
           ledger.decide(
-              number, Outcome.BROKEN, world.nowNanos(), "it had not ended when the run ended");
+              number, Outcome.BROKEN, world.nowNanos(), "still unfinished when the run ended");
         } else if (ledger.open(number)) {
           ledger.leaveOpen(number, "the run was stopped before that");
         }
       }
     }
-    history.judge(!broken);
+    history.check(!broken);
   }
 
-  /** Whether somebody wanted to see the beginning only: what is open then fails nothing. */
+  /** Returns whether the options stop the run early. Undecided checks then do not fail it. */
   private boolean stoppedEarly() {
     return endsNanos < scenario.endsNanos();
   }

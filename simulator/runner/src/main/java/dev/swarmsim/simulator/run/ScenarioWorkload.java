@@ -8,9 +8,9 @@ import dev.swarmsim.simulator.world.Workload;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Containers do what the scenario says of their service or image. */
+/** Gives each container the behaviour that the scenario defines for its service or image. */
 record ScenarioWorkload(Behaviours behaviours) implements Workload {
-  /** What `docker ps` shows for an image that brings its own command. */
+  /** The command that {@code docker ps} shows when the image's default is used. */
   private static final String IMAGE_COMMAND = "/docker-entrypoint.sh";
 
   @Override

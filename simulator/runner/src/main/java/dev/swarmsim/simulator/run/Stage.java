@@ -4,46 +4,46 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.List;
 
 /**
- * A simulated swarm that somebody drives step by step, for lessons and tests. Single-threaded: time
- * passes only inside {@link #runTo} and {@link #docker}.
+ * A simulated swarm that the caller drives step by step, for lessons and tests. Single-threaded:
+ * time advances only inside {@link #runTo} and {@link #docker}.
  */
 public interface Stage {
-  /** Virtual time now, in nanoseconds since the world began. */
+  /** Returns the current virtual time, in nanoseconds since the world started. */
   long nowNanos();
 
-  /** Lets time pass up to that moment, in virtual nanoseconds since the world began. */
+  /** Advances to a virtual time, in nanoseconds since the world started. */
   void runTo(long timeNanos);
 
-  /** Lets time pass for so many virtual nanoseconds. */
+  /** Advances virtual time by a duration in nanoseconds. */
   default void runFor(long nanos) {
     runTo(nowNanos() + nanos);
   }
 
   /**
-   * Types a docker command on a node and lets time pass until it ends.
+   * Runs a docker command on a node and advances time until it exits.
    *
    * @param line the command without the word {@code docker}
-   * @param patienceNanos how long to wait for its end, in virtual nanoseconds
-   * @return what it printed; if it did not end in time, exit code 124 and a text that says so
+   * @param timeoutNanos timeout in virtual nanoseconds
+   * @return its output; on timeout, exit code 124 and an error message
    */
-  Printed docker(String node, String line, long patienceNanos);
+  Printed docker(String node, String line, long timeoutNanos);
 
-  /** Machines lose power. */
+  /** Cuts the power of machines. */
   void crash(List<String> nodes);
 
-  /** Machines that are off, and Engines that do not run, start. */
+  /** Starts machines that are off and daemons that are not running. */
   void restart(List<String> nodes);
 
-  /** What can be asked of the swarm. */
+  /** Returns the facts that conditions are evaluated against. */
   Facts facts();
 
-  /** How each node stands, in the order of the cluster: managers, workers, spare ones. */
+  /** Returns the state of each node, in cluster order: managers, workers, spare machines. */
   List<NodeView> nodes();
 
   /**
-   * What a docker command printed.
+   * Exit code and output of a docker command.
    *
-   * @param exitCode as docker's; 124 if it did not end in time
+   * @param exitCode docker's exit code; 124 on timeout
    */
   record Printed(int exitCode, String stdout, String stderr) {}
 }

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.world.Inspector;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Optional;
 
-/** A look at a stage's world: its trace, its machines and links, its Raft members. */
+/** Read-only view of a stage's trace, machines, links and Raft members. */
 public final class StageLook {
   private final SimWorld world;
   private final Inspector inspector;
@@ -16,33 +16,33 @@ public final class StageLook {
     this.inspector = new Inspector(world, beganNanos);
   }
 
-  /** How many events have happened. */
+  /** Returns the number of events that the event queue has executed. */
   public long events() {
     return world.queue().executed();
   }
 
-  /** How many records the trace has: the events by which runs are compared. */
+  /** Returns the number of trace records, by which runs are compared. */
   public long recorded() {
     return world.trace().recorded();
   }
 
-  /** The hash of the trace so far, 16 hexadecimal digits. */
+  /** Returns the current trace hash as 16 hexadecimal digits. */
   public String traceHash() {
     return world.trace().hash();
   }
 
-  /** How machines and links stand now. */
+  /** Returns the current state of machines and links. */
   public WorldChange machines() {
     return Views.machines(world);
   }
 
-  /** The Raft member on a machine; empty if none runs there. */
+  /** Returns the state of a machine's Raft member; empty if none is running. */
   public Optional<RaftPage> raft(String node) {
     return inspector.raft(node);
   }
 
   /**
-   * All of one node, with times since the world began.
+   * Returns the full state of a node, with times relative to the start of the world.
    *
    * @throws IllegalArgumentException if there is no machine of that name
    */

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes steps in a world that somebody drives. */
+/** Runs scenario steps on a {@link Stage}. */
 final class StageSteps {
   private final SimWorld world;
   private final Observers observers;
@@ -23,22 +23,22 @@ final class StageSteps {
   }
 
   /**
-   * Takes a step now.
+   * Runs a step immediately.
    *
-   * @param settle lets happen what is due
-   * @return what is wrong with it; empty if it was taken
+   * @param settle executes the events that are due
+   * @return the error; empty if the step ran
    */
   Optional<String> now(Step step, Runnable settle) {
     var ledger = new Ledger();
     new StepRunner(world, observers, ledger, accounts, files).schedule(List.of(step));
     settle.run();
-    return wrong(ledger, 0);
+    return error(ledger, 0);
   }
 
   /**
-   * Lets steps come at their times.
+   * Schedules steps.
    *
-   * @param originNanos from when on their times count, in virtual nanoseconds
+   * @param originNanos the virtual time that their times are relative to
    */
   void later(List<Step> steps, long originNanos) {
     var shifted = new ArrayList<Step>();
@@ -53,15 +53,15 @@ final class StageSteps {
           .queue()
           .at(
               shifted.get(i).atNanos(),
-              () -> wrong(ledger, number).ifPresent(text -> tell(steps.get(number), text)));
+              () -> error(ledger, number).ifPresent(text -> logFailure(steps.get(number), text)));
     }
   }
 
-  private void tell(Step step, String wrong) {
-    observers.tell(StoryLine.Kind.CHECK, "", step.action() + " was not taken: " + wrong);
+  private void logFailure(Step step, String error) {
+    observers.tell(StoryLine.Kind.CHECK, "", step.action() + " failed: " + error);
   }
 
-  private static Optional<String> wrong(Ledger ledger, int number) {
+  private static Optional<String> error(Ledger ledger, int number) {
     CheckResult result = ledger.results().get(number);
     return result.outcome() == CheckResult.Outcome.BROKEN
         ? Optional.of(result.detail())

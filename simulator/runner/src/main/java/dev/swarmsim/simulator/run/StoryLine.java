@@ -1,22 +1,22 @@
 package dev.swarmsim.simulator.run;
 
 /**
- * One line of what happened.
+ * One line of a run's log.
  *
  * @param timeNanos when, in virtual nanoseconds
- * @param kind what sort of thing
+ * @param kind its category
  * @param node which node it is about; empty for none
  * @param text the line, without time and node
  */
 public record StoryLine(long timeNanos, Kind kind, String node, String text) {
 
-  /** The sorts of things that are told. */
+  /** Categories of log lines. */
   public enum Kind {
     /** A fault that a step caused, or its end. */
     FAULT,
     /** A docker command as it was typed. */
     COMMAND,
-    /** A docker command again, because much has happened since it was typed; its output follows. */
+    /** A slow docker command, repeated above its output. */
     LATE,
     /** A line that a docker command printed. */
     OUTPUT,

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Crashes each subset of managers in a fresh swarm, gives the rest two minutes of virtual time for
- * elections, and then types a command that writes on a manager that is left.
+ * Crashes each subset of managers in a fresh swarm, allows two minutes of virtual time for
+ * elections, then attempts a write on a surviving manager.
  */
 public final class SubsetExperiment implements QuorumExperiment {
   private static final long ELECTIONS_NANOS = TimeUnit.MINUTES.toNanos(2);
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final long seed;
 
-  /** An experiment whose worlds all have that seed. */
+  /** Creates an experiment that uses the same seed for every swarm. */
   public SubsetExperiment(long seed) {
     this.seed = seed;
   }
@@ -26,7 +26,8 @@ public final class SubsetExperiment implements QuorumExperiment {
   @Override
   public List<Outcome> run(int managers) {
     if (managers < 1 || managers > 9) {
-      throw new IllegalArgumentException("from 1 to 9 managers, not " + managers);
+      throw new IllegalArgumentException(
+          "the number of managers must be from 1 to 9, not " + managers);
     }
     Scenario scenario = managersOnly(managers);
     var outcomes = new ArrayList<Outcome>();
@@ -52,7 +53,7 @@ public final class SubsetExperiment implements QuorumExperiment {
         stage.docker(
             alive.getFirst(),
             "service create --detach --name web --replicas 0 nginx",
-            PATIENCE_NANOS);
+            WRITE_TIMEOUT_NANOS);
     return new Outcome(crashed, printed.exitCode() == 0);
   }
 

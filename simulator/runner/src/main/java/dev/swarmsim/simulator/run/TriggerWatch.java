@@ -6,11 +6,11 @@ import dev.swarmsim.simulator.time.EventQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the condition of a step: looks at it every 10 ms of virtual time, and lets the step
- * happen each time that it has become true, as often as it may.
+ * Polls a step's {@code when:} condition every 10 ms of virtual time. Runs the step each time the
+ * condition becomes true, up to the trigger's limit.
  */
 final class TriggerWatch {
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final EventQueue queue;
   private final Facts facts;
@@ -26,12 +26,12 @@ final class TriggerWatch {
     this.step = step;
   }
 
-  /** Whether the step has happened or is about to. */
+  /** Returns whether the step has run or is scheduled. */
   boolean hasFired() {
     return fired > 0;
   }
 
-  /** Looks now, and again until the step has happened as often as it may. */
+  /** Evaluates the condition, and keeps polling until the trigger's limit is reached. */
   void look() {
     boolean holds = trigger.that().holds(facts);
     if (holds && !held) {
@@ -40,7 +40,7 @@ final class TriggerWatch {
     }
     held = holds;
     if (fired < trigger.times()) {
-      queue.after(LOOK_NANOS, this::look);
+      queue.after(POLL_NANOS, this::look);
     }
   }
 }

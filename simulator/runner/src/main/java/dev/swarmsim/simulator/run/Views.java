@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A world's machines as they look from outside. */
+/** Creates snapshots of a world's nodes, machines and links. */
 public final class Views {
   private Views() {}
 
@@ -24,7 +24,7 @@ public final class Views {
         world.runningTasks(name));
   }
 
-  /** How all machines and links stand now. */
+  /** Returns the current state of all machines and links. */
   public static WorldChange machines(SimWorld world) {
     var states = new TreeMap<String, MachineState>();
     world.names().forEach(name -> states.put(name, state(world, name)));

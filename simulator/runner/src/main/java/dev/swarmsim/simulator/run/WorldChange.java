@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Machines or links are other than they were.
+ * State of all machines and links after a change.
  *
  * @param timeNanos when, in virtual nanoseconds
- * @param machines how each machine stands now, by name
- * @param cut the links on which nothing passes now, one way each
+ * @param machines the state of each machine, by name
+ * @param cut the links that are cut, one entry per direction
  */
 public record WorldChange(
     long timeNanos, SortedMap<String, MachineState> machines, List<CutLink> cut) {
@@ -19,18 +19,18 @@ public record WorldChange(
     cut = List.copyOf(cut);
   }
 
-  /** How a machine stands. */
+  /** State of a machine. */
   public enum MachineState {
-    /** Its Engine runs. */
+    /** The daemon is running. */
     UP,
-    /** Its Engine stands still. */
+    /** The daemon is paused. */
     PAUSED,
-    /** The machine runs, its Engine does not; containers go on. */
+    /** The daemon is down; the machine and its containers keep running. */
     WITHOUT_ENGINE,
-    /** It has no power. */
+    /** The machine is powered off. */
     OFF
   }
 
-  /** Nothing passes from one machine to another. */
+  /** A link that is cut in one direction. */
   public record CutLink(String from, String to) {}
 }

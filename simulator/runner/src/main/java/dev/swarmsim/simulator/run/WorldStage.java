@@ -31,46 +31,48 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A stage over a world of its own, on which all checks run: a breach throws, or is told to whom
- * {@link BreachDesk#listen} names.
+ * A {@link Stage} with its own world, in which all invariants are checked. A violation throws,
+ * unless a listener is set with {@link BreachDesk#listen}.
  */
 public final class WorldStage implements Stage {
   private static final int TIMED_OUT = 124;
   private static final long FORMATION_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** How long a docker process takes to start, so that no two commands are at one moment. */
+  /**
+   * Startup time of a docker process. Keeps consecutive commands from having the same timestamp.
+   */
   private static final long DOCKER_STARTS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final SimWorld world;
   private final Observers observers;
   private final Workspace files;
-  private final DockerTyping typing;
+  private final DockerLauncher launcher;
   private final Facts facts;
   private final BreachDesk breaches;
   private final Chronicle chronicle;
   private long beganNanos;
 
-  /** A stage whose machines are off, under every check. */
-  private static WorldStage dark(
-      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> story) {
+  /** Creates a stage with all checks enabled and all machines off. */
+  private static WorldStage poweredOff(
+      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> log) {
     var breaches = new BreachDesk();
     var checks = new Checks(Checks.names(), breaches::add);
-    return new WorldStage(scenario, nodes, options, story, true, checks, breaches);
+    return new WorldStage(scenario, nodes, options, log, true, checks, breaches);
   }
 
   /**
-   * A stage whose machines are off.
+   * Creates a stage with all machines off.
    *
-   * @param explains whether it keeps a chronicle
-   * @param checks run on it
-   * @param breaches where what they find broken may go
+   * @param explains whether to keep a chronicle
+   * @param checks the invariants to check
+   * @param breaches handler for their violations
    */
   @SuppressWarnings("deprecation") // ScenarioRunner.world() returns the deprecated subtype.
   WorldStage(
       Scenario scenario,
       List<NodePlan> nodes,
       RunOptions options,
-      Consumer<StoryLine> story,
+      Consumer<StoryLine> log,
       boolean explains,
       Checks checks,
       BreachDesk breaches) {
@@ -87,7 +89,7 @@ public final class WorldStage implements Stage {
                 options.members(),
                 options.loops().orElseGet(() -> loops(explains))),
             checks,
-            story);
+            log);
     this.world = created;
     this.observers = created.observers();
     options.trace().ifPresent(world.trace()::listen);
@@ -97,43 +99,45 @@ public final class WorldStage implements Stage {
     options.observers().forEach(observers::add);
     this.facts = new WorldFacts(world);
     this.files = scenario.files()::read;
-    this.typing = new DockerTyping(world, files);
+    this.launcher = new DockerLauncher(world, files);
   }
 
-  /** All loops there are; who keeps a chronicle is shown why tasks are placed where they are. */
+  /**
+   * Returns all control loops. They report placement decisions to the chronicle, if one is kept.
+   */
   private List<LoopFactory> loops(boolean explains) {
     return explains ? OrchestratorLoops.all(chronicle::placed) : OrchestratorLoops.all();
   }
 
   /**
-   * Opens a stage on a scenario's cluster; its steps and expectations are left aside. The swarm has
-   * been formed when this returns.
+   * Opens a stage with a scenario's cluster, ignoring its steps and expectations. Returns once the
+   * swarm has formed.
    */
-  public static WorldStage open(Scenario scenario, long seed, Consumer<StoryLine> story) {
-    return open(scenario, RunOptions.DEFAULT.withSeed(seed), story);
+  public static WorldStage open(Scenario scenario, long seed, Consumer<StoryLine> log) {
+    return open(scenario, RunOptions.DEFAULT.withSeed(seed), log);
   }
 
-  /** Opens a stage with other options; {@link RaftNode}s may be of another make. */
-  public static WorldStage open(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
-    return open(scenario, options, 0, story);
+  /** Opens a stage with run options, which may supply different {@link RaftNode}s. */
+  public static WorldStage open(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    return open(scenario, options, 0, log);
   }
 
   /**
-   * Opens a stage whose world begins at a later virtual time, so that its dates are later ones. A
-   * cluster without managers is left unformed.
+   * Opens a stage that starts at a later virtual time, and so at a later date. A cluster without
+   * managers forms no swarm.
    *
-   * @param beginsNanos when it begins, in virtual nanoseconds
+   * @param beginsNanos start time, in virtual nanoseconds
    */
   public static WorldStage open(
-      Scenario scenario, RunOptions options, long beginsNanos, Consumer<StoryLine> story) {
-    var stage = dark(scenario, scenario.cluster().nodes(), options, story);
+      Scenario scenario, RunOptions options, long beginsNanos, Consumer<StoryLine> log) {
+    var stage = poweredOff(scenario, scenario.cluster().nodes(), options, log);
     stage.world.queue().advanceTo(beginsNanos);
     stage.beganNanos = beginsNanos;
     stage.world.boot();
     if (scenario.cluster().managers().count() == 0) {
       return stage;
     }
-    var formation = new Formation(stage.world, scenario.settings(), scenario.cluster().nodes());
+    var formation = new InitialSwarm(stage.world, scenario.settings(), scenario.cluster().nodes());
     CompletableFuture<Void> formed = formation.form().thenCompose(done -> formation.ready());
     if (!stage.await(formed, FORMATION_NANOS)) {
       throw new IllegalStateException("the swarm was not formed within 60 s of virtual time");
@@ -143,61 +147,61 @@ public final class WorldStage implements Stage {
   }
 
   /**
-   * Opens a stage on machines that are in no swarm yet.
+   * Opens a stage whose machines are not yet in a swarm.
    *
-   * @param scenario whose settings hold; its cluster, steps and expectations are left aside
+   * @param scenario supplies the settings; its cluster, steps and expectations are ignored
    */
   public static WorldStage openUnformed(
-      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> story) {
-    var stage = dark(scenario, nodes, options, story);
+      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> log) {
+    var stage = poweredOff(scenario, nodes, options, log);
     stage.world.boot();
     return stage;
   }
 
-  /** What can be done to the world. */
+  /** Returns the fault injector. */
   public Faults faults() {
     return world.faults();
   }
 
-  /** The swarm's objects as that node's manager has them; empty if none runs there. */
+  /** Returns the store of a node's manager; empty if no manager is running there. */
   public Optional<StoreView> objects(String node) {
     return world.objects(node);
   }
 
   /**
-   * Types a docker command and lets time pass until it ends, or until somebody presses Ctrl-C.
+   * Runs a docker command and advances time until it exits or is interrupted with Ctrl-C.
    *
-   * @param args the words after {@code docker}
-   * @param interruptNanos how long after its start it is interrupted, in virtual nanoseconds
-   * @return what it printed by its end
+   * @param args the arguments after {@code docker}
+   * @param interruptNanos delay before the interrupt, in virtual nanoseconds
+   * @return its exit code and output
    */
   public Printed docker(String node, List<String> args, long interruptNanos) {
-    DockerTyping.Typed typed = typing.start(node, args);
+    DockerLauncher.Started command = launcher.start(node, args);
     long deadline = nowNanos() + interruptNanos;
-    if (!await(typed.printed(), interruptNanos)) {
+    if (!await(command.printed(), interruptNanos)) {
       runTo(Math.max(deadline, nowNanos()));
-      typed.interrupt().run();
+      command.interrupt().run();
     }
-    return typed.printed().join();
+    return command.printed().join();
   }
 
   /**
-   * Types a docker command; time passes elsewhere.
+   * Starts a docker command without advancing time.
    *
    * @param line the command without the word {@code docker}
-   * @param patienceNanos after how much virtual time somebody presses Ctrl-C
-   * @return what it printed, once it has ended
+   * @param timeoutNanos virtual time after which it is interrupted with Ctrl-C
+   * @return a future for its exit code and output
    */
-  public CompletableFuture<Printed> type(String node, String line, long patienceNanos) {
-    return typing.patiently(node, line, patienceNanos);
+  public CompletableFuture<Printed> type(String node, String line, long timeoutNanos) {
+    return launcher.startWithTimeout(node, line, timeoutNanos);
   }
 
-  /** The world underneath. */
+  /** Returns the underlying world. */
   SimWorld world() {
     return world;
   }
 
-  /** Those who look at it. */
+  /** Returns the world's observers. */
   Observers observers() {
     return observers;
   }
@@ -220,37 +224,37 @@ public final class WorldStage implements Stage {
   private void step() {
     world.queue().step();
     world.throwFailure();
-    breaches.tell();
+    breaches.report();
   }
 
-  /** Where broken checks go: it says whether they throw. */
+  /** Returns the handler for invariant violations. */
   public BreachDesk breaches() {
     return breaches;
   }
 
-  /** What there is to see beside nodes and objects. */
+  /** Returns a read-only view of the trace, machines, links and Raft members. */
   public StageLook look() {
     return new StageLook(world, beganNanos);
   }
 
-  /** Has somebody look at everything that happens from now on. */
+  /** Adds an observer for all future events. */
   public void watchedBy(Observer observer) {
     observers.add(observer);
   }
 
-  /** Has somebody look at members and transactions from now on. */
+  /** Adds an observer for future events of Raft members and transactions. */
   public void watchedBy(SwarmObserver observer) {
     observers.add(observer);
   }
 
-  /** When this world began, in virtual nanoseconds. */
+  /** Returns the start time of this world, in virtual nanoseconds. */
   public long beganNanos() {
     return beganNanos;
   }
 
-  /** Lets time pass until something is done; false if it was not in time. */
-  private boolean await(CompletableFuture<?> done, long patienceNanos) {
-    long deadline = nowNanos() + patienceNanos;
+  /** Advances time until a future completes; returns false on timeout. */
+  private boolean await(CompletableFuture<?> done, long timeoutNanos) {
+    long deadline = nowNanos() + timeoutNanos;
     while (!done.isDone() && world.queue().nextNanos() <= deadline) {
       step();
     }
@@ -258,18 +262,18 @@ public final class WorldStage implements Stage {
   }
 
   @Override
-  public Printed docker(String node, String line, long patienceNanos) {
+  public Printed docker(String node, String line, long timeoutNanos) {
     runFor(DOCKER_STARTS_NANOS);
-    DockerTyping.Typed typed = typing.start(node, DockerCommandLine.parse(line));
-    if (!await(typed.printed(), patienceNanos)) {
-      typed.interrupt().run();
+    DockerLauncher.Started command = launcher.start(node, DockerCommandLine.parse(line));
+    if (!await(command.printed(), timeoutNanos)) {
+      command.interrupt().run();
       return new Printed(
           TIMED_OUT,
           "",
-          "docker %s: no end after %d s of virtual time%n"
-              .formatted(line, TimeUnit.NANOSECONDS.toSeconds(patienceNanos)));
+          "docker %s: timed out after %d s of virtual time%n"
+              .formatted(line, TimeUnit.NANOSECONDS.toSeconds(timeoutNanos)));
     }
-    return typed.printed().join();
+    return command.printed().join();
   }
 
   @Override
@@ -282,12 +286,12 @@ public final class WorldStage implements Stage {
     world.faults().restart(nodes);
   }
 
-  /** The Engine on a machine; empty while it does not run or is paused. */
+  /** Returns a machine's Engine; empty while its daemon is down or paused. */
   public Optional<Engine> engine(String node) {
     return world.engine(node);
   }
 
-  /** The TCP ports at which a node answers for services. */
+  /** Returns the TCP ports that services publish on a node. */
   public SortedSet<Integer> publishedPorts(String node) {
     return world.mesh().ports(node);
   }
@@ -297,46 +301,52 @@ public final class WorldStage implements Stage {
     return world.mesh().request(node, PortConfig.Protocol.TCP, port);
   }
 
-  /** What has happened and why, told with times since this world began. */
+  /** Returns the explanations, with times relative to the start of this world. */
   public Accounts accounts() {
     return new Accounts(chronicle, beganNanos);
   }
 
   /**
-   * Takes a step now.
+   * Runs a step immediately.
    *
-   * @param step not a docker command: that goes to an Engine
-   * @return what is wrong with it, e.g. that no machine is meant; empty if it was taken
+   * @param step any step but a docker command, which goes to an Engine
+   * @return the error, such as a target that matches no machine; empty if the step ran
    */
   public Optional<String> act(Step step) {
     return new StageSteps(world, observers, accounts(), files).now(step, () -> runTo(nowNanos()));
   }
 
   /**
-   * Lets steps come at their times, counted from when this world began; what is past comes now.
+   * Schedules steps relative to the start of this world. Overdue steps run immediately.
    *
-   * @param steps a scenario's; one that meets nobody is told in the story
+   * @param steps a step whose target matches no node is reported in the log
    */
   public void schedule(List<Step> steps) {
     new StageSteps(world, observers, accounts(), files).later(steps, beganNanos);
   }
 
-  /** Completes when so much virtual time has passed. */
+  /** Returns a future that completes after a virtual delay. */
   public CompletableFuture<Void> sleep(long nanos) {
     return world.sleep(nanos);
   }
 
-  /** Whether an Engine runs on a machine; a paused one does, but answers nothing. */
+  /**
+   * Returns whether a machine's daemon is running. A paused daemon counts, although it does not
+   * respond.
+   */
   public boolean runs(String node) {
     return world.runs(node);
   }
 
-  /** The names of all machines, in the order of the plan. */
+  /** Returns the names of all machines, in plan order. */
   public List<String> names() {
     return world.names();
   }
 
-  /** When the next event is due, in virtual nanoseconds; {@link Long#MAX_VALUE} for never. */
+  /**
+   * Returns the time of the next event, in virtual nanoseconds; {@link Long#MAX_VALUE} if there is
+   * none.
+   */
   public long nextNanos() {
     return world.queue().nextNanos();
   }

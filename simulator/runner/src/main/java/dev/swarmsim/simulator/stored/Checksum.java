@@ -4,59 +4,59 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * CRC-32C of a text's UTF-8 bytes, as 8 hexadecimal digits. Every single changed byte changes it.
+ * CRC-32C of a text's UTF-8 bytes, as 8 hexadecimal digits. Detects any change of a single byte.
  */
 public final class Checksum {
   private static final int DIGITS = 8;
 
-  /** Stands between a JSON line's own fields and the digits of its checksum. */
+  /** Separates the fields of a JSON line from the digits of its checksum. */
   private static final String FIELD = ",\"crc\":\"";
 
   private static final String END = "\"}";
 
   private final CRC32C crc = new CRC32C();
 
-  /** What a line says about itself. */
+  /** Result of verifying a checksum. */
   public enum Seal {
-    /** Its checksum is right. */
+    /** The checksum matches. */
     SOUND,
-    /** It has none, as lines have that older builds wrote. */
+    /** There is no checksum, as in files from older builds. */
     NONE,
-    /** It has one that is wrong, or something stands behind it. */
+    /** The checksum does not match, or is followed by other text. */
     BROKEN
   }
 
-  /** Adds a text to what was added before. */
+  /** Updates the checksum with more text. */
   public Checksum add(String text) {
     crc.update(text.getBytes(StandardCharsets.UTF_8));
     return this;
   }
 
-  /** The sum of all that was added. */
+  /** Returns the checksum of all text added so far. */
   @Override
   public String toString() {
     String digits = Long.toHexString(crc.getValue());
     return "0".repeat(DIGITS - digits.length()) + digits;
   }
 
-  /** The sum of one text. */
+  /** Returns the checksum of a text. */
   public static String of(String text) {
     return new Checksum().add(text).toString();
   }
 
-  /** Adds a last field {@code crc} to a JSON object that has others: the sum of all before it. */
+  /** Appends a {@code crc} field to a non-empty JSON object. It covers everything before it. */
   public static String seal(String object) {
     String fields = object.substring(0, object.length() - 1);
     return fields + FIELD + of(fields) + END;
   }
 
-  /** Whether a line ends before its checksum does. */
+  /** Returns whether a line is truncated before the end of its checksum. */
   static boolean isCutOff(String line) {
     int at = line.lastIndexOf(FIELD);
     return at < 0 || line.length() < at + FIELD.length() + DIGITS + END.length();
   }
 
-  /** Compares a line with its field {@code crc}. */
+  /** Verifies a line against its {@code crc} field. */
   public static Seal sealOf(String line) {
     int at = line.lastIndexOf(FIELD);
     if (at < 0) {

@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Reads a file of JSON objects, one a line, and tells whole lines from damaged ones and from one
- * that was cut off because its writer was killed.
+ * Reads a JSON Lines file and classifies each line as intact, damaged, or truncated because its
+ * writer was killed.
  *
- * <p>Lines have a {@link Checksum}. Those of older builds have none: such a line is whole if it is
- * JSON. From the first line with a checksum on every line must have one.
+ * <p>Lines have a {@link Checksum}. Lines from older builds have none, and are intact if they are
+ * valid JSON. After the first line with a checksum, every line must have one.
  */
 public final class StoredLines implements Closeable {
   private final InputStream in;
@@ -28,13 +28,13 @@ public final class StoredLines implements Closeable {
   private long lineBegan;
   private long bytes;
 
-  /** Whether a line can be used. */
+  /** Integrity of a line. */
   public enum State {
-    /** It is as it was written. */
+    /** The line is intact. */
     WHOLE,
-    /** Something in it was changed. */
+    /** The line was modified. */
     DAMAGED,
-    /** Its end is missing: the writer was killed while it wrote. */
+    /** The line is truncated because the writer was killed. */
     CUT_OFF
   }
 
@@ -55,7 +55,7 @@ public final class StoredLines implements Closeable {
     return new StoredLines(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
   }
 
-  /** The next line that is not empty; empty at the end of the file. */
+  /** Returns the next non-empty line; empty at the end of the file. */
   public Optional<Line> next() throws IOException {
     while (true) {
       buffer.reset();
@@ -72,7 +72,7 @@ public final class StoredLines implements Closeable {
       bytes += buffer.size() + (ended ? 1 : 0);
       number++;
       String text = buffer.toString(StandardCharsets.UTF_8);
-      // A file that was copied through another system may have its line ends.
+      // A file copied through another system may have CRLF line endings.
       text = text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
       State state = text.isEmpty() ? State.WHOLE : state(text, ended);
       if (state == State.WHOLE) {
@@ -84,12 +84,12 @@ public final class StoredLines implements Closeable {
     }
   }
 
-  /** How many bytes there are up to the end of the last whole line that was read. */
+  /** Returns the byte offset of the end of the last intact line read. */
   public long wholeBytes() {
     return wholeBytes;
   }
 
-  /** How many bytes there are before the line that was read last. */
+  /** Returns the byte offset of the start of the last line read. */
   public long lineBegan() {
     return lineBegan;
   }
@@ -108,10 +108,10 @@ public final class StoredLines implements Closeable {
     }
     String most = text.substring(0, text.length() - 1);
     if (!ended) {
-      // Whole but for its last character: that was a line end, and was changed.
+      // Valid JSON plus one character means that the line feed was corrupted.
       return isJson(most) ? State.DAMAGED : State.CUT_OFF;
     }
-    // Builds that wrote no checksums left a line that was cut off in its place when they resumed.
+    // Builds without checksums left a truncated line in place when they resumed.
     boolean cutOff = text.startsWith("{") && !text.endsWith("}") && !isJson(most + "}");
     return cutOff ? State.CUT_OFF : State.DAMAGED;
   }

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Puts what a {@link Chronicle} knows into lines for people. */
+/**
+ * Formats the explanations in a {@link Chronicle} as lines of text: the output of {@code explain}.
+ */
 public final class Accounts {
-  /** The word that asks for all elections. */
+  /** The subject that selects all elections. */
   public static final String ELECTIONS = "elections";
 
   private static final String MARGIN = "            ";
@@ -20,15 +22,15 @@ public final class Accounts {
   private final Chronicle chronicle;
   private final long originNanos;
 
-  /** Tells from this chronicle, with times since the world began at virtual time 0. */
+  /** Creates a formatter that shows times relative to virtual time 0. */
   public Accounts(Chronicle chronicle) {
     this(chronicle, 0);
   }
 
   /**
-   * Tells from this chronicle.
+   * Creates a formatter that shows times relative to an origin.
    *
-   * @param originNanos the virtual time that is told as 0:00
+   * @param originNanos the virtual time that is shown as 0:00
    */
   public Accounts(Chronicle chronicle, long originNanos) {
     this.chronicle = chronicle;
@@ -36,10 +38,10 @@ public final class Accounts {
   }
 
   /**
-   * The account of something: {@code elections}, a service ({@code web}), a task by its name
-   * ({@code web.3}) or the beginning of its id, at least 6 characters.
+   * Explains a subject: {@code elections}, a service ({@code web}), or a task by name ({@code
+   * web.3}) or by an id prefix of at least 6 characters.
    *
-   * @throws UnknownSubjectException if nothing of that name was ever there; it names the nearest
+   * @throws UnknownSubjectException if the subject never existed; suggests the closest name
    */
   public List<String> of(String subject) {
     if (subject.equals(ELECTIONS)) {
@@ -51,7 +53,7 @@ public final class Accounts {
     }
     List<TaskLife> tasks = chronicle.tasks(subject);
     if (!tasks.isEmpty()) {
-      return tasks.stream().flatMap(life -> task(life).stream()).toList();
+      return tasks.stream().flatMap(history -> task(history).stream()).toList();
     }
     throw new UnknownSubjectException(subject, nearest(subject));
   }
@@ -67,7 +69,7 @@ public final class Accounts {
   private List<String> elections() {
     List<Election> elections = chronicle.elections();
     return elections.isEmpty()
-        ? List.of("nobody has stood for election yet")
+        ? List.of("no election has started yet")
         : elections.stream().flatMap(election -> election(election).stream()).toList();
   }
 
@@ -80,7 +82,7 @@ public final class Accounts {
                 Locale.ROOT,
                 "%s %s term %d: %s",
                 election.candidate(),
-                election.preVote() ? "asks whether it could win" : "stands for",
+                election.preVote() ? "starts a pre-vote for" : "starts an election for",
                 election.term(),
                 election.cause())));
     for (Election.Vote vote : election.votes()) {
@@ -90,7 +92,7 @@ public final class Accounts {
                   .formatted(vote.voter(), vote.granted() ? "yes" : "no", vote.reason()));
     }
     for (String voter : election.silent()) {
-      lines.add(MARGIN + voter + " is not heard");
+      lines.add(MARGIN + voter + " has not replied to the candidate");
     }
     long yes = 1 + election.votes().stream().filter(Election.Vote::granted).count();
     String count =
@@ -116,35 +118,35 @@ public final class Accounts {
     return lines;
   }
 
-  private List<String> service(String name, List<Moment> moments) {
+  private List<String> service(String name, List<Moment> events) {
     var lines = new ArrayList<String>();
     lines.add("service " + name);
-    moments.forEach(moment -> lines.add(line(moment)));
+    events.forEach(event -> lines.add(line(event)));
     List<TaskLife> tasks =
         chronicle.tasks().stream()
-            .filter(life -> life.service().equals(name) && !life.forgotten())
+            .filter(history -> history.service().equals(name) && !history.forgotten())
             .sorted(Comparator.comparing(TaskLife::name, NaturalOrder.INSTANCE))
             .toList();
-    lines.add("its tasks, and what was last of each");
-    for (TaskLife life : tasks) {
-      Moment last = life.moments().getLast();
-      lines.add(line(new Moment(last.timeNanos(), life.name() + " " + last.what(), last.why())));
+    lines.add("latest event of each task");
+    for (TaskLife history : tasks) {
+      Moment last = history.moments().getLast();
+      lines.add(line(new Moment(last.timeNanos(), history.name() + " " + last.what(), last.why())));
     }
     return lines;
   }
 
-  private List<String> task(TaskLife life) {
+  private List<String> task(TaskLife history) {
     var lines = new ArrayList<String>();
-    lines.add("task %s (%s)".formatted(life.name(), life.id()));
-    life.moments().forEach(moment -> lines.add(line(moment)));
-    chronicle.waiting(life.id()).forEach(reason -> lines.add(MARGIN + reason));
+    lines.add("task %s (%s)".formatted(history.name(), history.id()));
+    history.moments().forEach(event -> lines.add(line(event)));
+    chronicle.waiting(history.id()).forEach(reason -> lines.add(MARGIN + reason));
     return lines;
   }
 
-  private String line(Moment moment) {
+  private String line(Moment event) {
     return at(
-        moment.timeNanos(),
-        moment.why().isEmpty() ? moment.what() : moment.what() + ": " + moment.why());
+        event.timeNanos(),
+        event.why().isEmpty() ? event.what() : event.what() + ": " + event.why());
   }
 
   private String at(long nanos, String text) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An {@link Election} while it is under way. */
+/** Mutable state of an {@link Election} in progress. */
 final class Candidacy {
   private final long startedNanos;
   private final String candidate;
@@ -18,7 +18,7 @@ final class Candidacy {
   private final String cause;
   private final Configuration configuration;
   private final List<Election.Vote> votes = new ArrayList<>();
-  private final List<MemberId> heard = new ArrayList<>();
+  private final List<MemberId> replied = new ArrayList<>();
   private Optional<Election.Outcome> outcome = Optional.empty();
 
   Candidacy(
@@ -54,15 +54,15 @@ final class Candidacy {
     return preVote;
   }
 
-  /** Whether it is the one that a request from that member is about. */
-  boolean asks(MemberId from, long wantedTerm, boolean pre) {
-    return id.equals(from) && term == wantedTerm && preVote == pre;
+  /** Returns whether a vote request belongs to this election. */
+  boolean matches(MemberId from, long requestedTerm, boolean pre) {
+    return id.equals(from) && term == requestedTerm && preVote == pre;
   }
 
-  /** A voter decided; what it says a second time does not count. */
+  /** Records a vote. Only the first reply of each voter counts. */
   void vote(MemberId voter, Election.Vote vote) {
-    if (!heard.contains(voter)) {
-      heard.add(voter);
+    if (!replied.contains(voter)) {
+      replied.add(voter);
       votes.add(vote);
     }
   }
@@ -71,12 +71,12 @@ final class Candidacy {
     outcome = Optional.of(new Election.Outcome(timeNanos, won, how));
   }
 
-  /** What is known of it now. */
-  Election seen(Function<MemberId, String> names) {
+  /** Returns a snapshot of the election. */
+  Election snapshot(Function<MemberId, String> names) {
     List<String> silent =
         configuration.voters().stream()
             .map(Member::id)
-            .filter(voter -> !voter.equals(id) && !heard.contains(voter))
+            .filter(voter -> !voter.equals(id) && !replied.contains(voter))
             .map(names)
             .sorted()
             .toList();

@@ -12,16 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What happened in a world and why. Told as things happen, asked at any time. */
+/**
+ * Observer that records elections, tasks and services with their reasons. May be queried at any
+ * time.
+ */
 @SuppressWarnings("deprecation")
 public final class Chronicle implements SwarmObserver, ObserverShim {
   private final Map<String, Elections> elections = new TreeMap<>();
-  private final TaskLives tasks = new TaskLives();
-  private final ServiceLives services = new ServiceLives();
+  private final TaskHistories tasks = new TaskHistories();
+  private final ServiceHistories services = new ServiceHistories();
   private final Placements placements = new Placements();
   private Optional<StoreCommit> latest = Optional.empty();
 
-  /** Begins with nothing. */
+  /** Creates an empty chronicle. */
   public Chronicle() {}
 
   @Override
@@ -41,14 +44,14 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
     latest = Optional.of(commit);
   }
 
-  /** A task is about to be given a node. */
+  /** Records the scheduler's placement decision for a task, before it is committed. */
   public void placed(Placed placed) {
     placements.placed(placed);
   }
 
   /**
-   * What keeps a task waiting as things are, a line for each node or each thing it lacks; empty if
-   * it does not wait.
+   * Returns why a task is currently pending, one line per node or missing resource; empty if it is
+   * not pending.
    */
   public List<String> waiting(String taskId) {
     return latest
@@ -56,7 +59,7 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
         .orElse(List.of());
   }
 
-  /** All candidacies, of all Raft groups, in the order in which they began. */
+  /** Returns the elections of all Raft groups, ordered by start time. */
   public List<Election> elections() {
     var all = new ArrayList<Election>();
     elections.values().forEach(group -> all.addAll(group.all()));
@@ -64,28 +67,28 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
     return List.copyOf(all);
   }
 
-  /** The names of all services there were, sorted. */
+  /** Returns the sorted names of all services, including removed ones. */
   public List<String> services() {
     return services.names();
   }
 
-  /** What became of a service; empty if there was none of that name. */
+  /** Returns the history of a service; empty if it never existed. */
   public List<Moment> service(String name) {
     return services.of(name);
   }
 
-  /** What became of every task there was, oldest first. */
+  /** Returns the history of every task, oldest first. */
   public List<TaskLife> tasks() {
     return tasks.all();
   }
 
-  /** The tasks of that name, {@code web.3}, or the one of that id; oldest first. */
+  /** Returns the tasks with a name such as {@code web.3}, or with an id prefix; oldest first. */
   public List<TaskLife> tasks(String nameOrId) {
     return tasks().stream()
         .filter(
-            life ->
-                life.name().equals(nameOrId)
-                    || (nameOrId.length() >= 6 && life.id().startsWith(nameOrId)))
+            history ->
+                history.name().equals(nameOrId)
+                    || (nameOrId.length() >= 6 && history.id().startsWith(nameOrId)))
         .toList();
   }
 

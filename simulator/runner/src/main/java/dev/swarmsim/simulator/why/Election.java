@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One candidacy: a member stood for a term, and what came of it (Raft §5.2).
+ * One election: its candidate, votes and outcome (Raft §5.2).
  *
- * @param startedNanos when it stood, in virtual nanoseconds
- * @param candidate its host name
- * @param term the term it stood for
- * @param preVote whether it only asked whether it could win (dissertation §9.6)
- * @param cause why it stood, as a clause
- * @param managers how many may vote, the candidate among them
- * @param quorum how many votes it needed
- * @param votes what the others answered, in the order of their answers
- * @param silent the voters that answered nothing while it stood, by name
+ * @param startedNanos start time, in virtual nanoseconds
+ * @param candidate host name of the candidate
+ * @param term the term of the election
+ * @param preVote whether it is only a pre-vote (dissertation §9.6)
+ * @param cause why it started, as a clause
+ * @param managers number of voters, including the candidate
+ * @param quorum number of votes needed to win
+ * @param votes the replies of the other voters, in order
+ * @param silent names of the voters that did not reply
  * @param outcome how it ended; empty if it is still open
  */
 public record Election(
@@ -34,21 +34,21 @@ public record Election(
   }
 
   /**
-   * What one voter made of the request.
+   * One voter's reply to the vote request.
    *
    * @param timeNanos when it decided, in virtual nanoseconds
    * @param voter its host name
-   * @param granted whether it gave its vote
+   * @param granted whether it granted its vote
    * @param reason why, as a clause
    */
   public record Vote(long timeNanos, String voter, boolean granted, String reason) {}
 
   /**
-   * How a candidacy ended.
+   * Outcome of an election.
    *
    * @param timeNanos when, in virtual nanoseconds
-   * @param won whether it became leader, or, for a pre-vote, may stand
-   * @param how as a clause
+   * @param won whether the candidate became leader or, after a pre-vote, may start the election
+   * @param how the reason, as a clause
    */
   public record Outcome(long timeNanos, boolean won, String how) {}
 }

@@ -16,37 +16,37 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Watches one Raft group's members and keeps every candidacy. A vote is explained by the voter's
- * own state when it answered, which the candidate never learns.
+ * Records the elections of one Raft group. Each vote is explained from the voter's state at the
+ * time of its reply, which the candidate cannot see.
  */
 final class Elections {
   /**
-   * When a member last heard a leader.
+   * The last message that a member received from a leader.
    *
    * @param timeNanos in virtual nanoseconds
    */
-  private record Heard(long timeNanos, MemberId leader) {}
+  private record LeaderContact(long timeNanos, MemberId leader) {}
 
   private final Map<MemberId, String> names = new TreeMap<>();
-  private final Map<MemberId, Heard> heard = new TreeMap<>();
+  private final Map<MemberId, LeaderContact> lastContact = new TreeMap<>();
   private final List<Candidacy> candidacies = new ArrayList<>();
 
-  /** All candidacies, in the order in which they began. */
+  /** Returns all elections, ordered by start time. */
   List<Election> all() {
-    return candidacies.stream().map(candidacy -> candidacy.seen(this::name)).toList();
+    return candidacies.stream().map(candidacy -> candidacy.snapshot(this::name)).toList();
   }
 
-  /** A member starts, perhaps anew: what it stood for before it ended is over. */
+  /** Handles the start of a member. A restart ends any election that it had started. */
   void started(MemberStart start) {
     names.forEach(
         (id, name) -> {
           if (name.equals(start.node())) {
-            heard.remove(id);
+            lastContact.remove(id);
           }
         });
     for (Candidacy candidacy : candidacies) {
       if (candidacy.open() && candidacy.by(start.node())) {
-        candidacy.end(start.timeNanos(), false, "its Engine had ended");
+        candidacy.end(start.timeNanos(), false, "its daemon had stopped");
       }
     }
   }
@@ -66,13 +66,13 @@ final class Elections {
 
   private void received(MemberStep step, MemberId self, MemberId from, Message message) {
     switch (message) {
-      case Message.AppendRequest append -> heardLeader(step, self, from, append.term());
-      case Message.Heartbeat heartbeat -> heardLeader(step, self, from, heartbeat.term());
-      case Message.SnapshotChunk chunk -> heardLeader(step, self, from, chunk.term());
+      case Message.AppendRequest append -> onLeaderMessage(step, self, from, append.term());
+      case Message.Heartbeat heartbeat -> onLeaderMessage(step, self, from, heartbeat.term());
+      case Message.SnapshotChunk chunk -> onLeaderMessage(step, self, from, chunk.term());
       case Message.VoteRequest request ->
-          asked(step, self, from, new Ballot(request.term(), request.tip(), false));
+          onVoteRequest(step, self, from, new Ballot(request.term(), request.tip(), false));
       case Message.PreVoteRequest request ->
-          asked(step, self, from, new Ballot(request.term(), request.tip(), true));
+          onVoteRequest(step, self, from, new Ballot(request.term(), request.tip(), true));
       case Message.VoteReply reply -> {}
       case Message.PreVoteReply reply -> {}
       case Message.AppendAccepted reply -> {}
@@ -85,24 +85,25 @@ final class Elections {
     }
   }
 
-  private void heardLeader(MemberStep step, MemberId self, MemberId from, long term) {
+  private void onLeaderMessage(MemberStep step, MemberId self, MemberId from, long term) {
     if (term == step.raft().term()) {
-      heard.put(self, new Heard(step.timeNanos(), from));
+      lastContact.put(self, new LeaderContact(step.timeNanos(), from));
     }
   }
 
   /**
-   * What a candidate asks with.
+   * The content of a vote or pre-vote request.
    *
-   * @param tip the end of its log
+   * @param tip the end of the candidate's log
    */
   private record Ballot(long term, LogPosition tip, boolean preVote) {}
 
-  private void asked(MemberStep step, MemberId self, MemberId from, Ballot ballot) {
+  private void onVoteRequest(MemberStep step, MemberId self, MemberId from, Ballot ballot) {
     for (Candidacy candidacy : candidacies) {
-      if (candidacy.asks(from, ballot.term(), ballot.preVote())) {
+      if (candidacy.matches(from, ballot.term(), ballot.preVote())) {
         boolean granted = granted(step, from);
-        String reason = granted ? grantedBecause(step, ballot) : refusedBecause(step, self, ballot);
+        String reason =
+            granted ? grantedBecause(step, ballot) : rejectedBecause(step, self, ballot);
         candidacy.vote(self, new Election.Vote(step.timeNanos(), step.node(), granted, reason));
       }
     }
@@ -129,24 +130,25 @@ final class Elections {
             .formatted(words(ballot.tip()), words(own));
   }
 
-  private String refusedBecause(MemberStep step, MemberId self, Ballot ballot) {
+  private String rejectedBecause(MemberStep step, MemberId self, Ballot ballot) {
     LogPosition own = step.raft().log().last();
     if (step.raft().term() > ballot.term()) {
-      return String.format(Locale.ROOT, "it is in term %d already", step.raft().term());
+      return String.format(
+          Locale.ROOT, "its own term is already %d, which is higher", step.raft().term());
     }
     Optional<MemberId> votedFor = step.raft().votedFor();
     if (!ballot.preVote() && step.raft().term() == ballot.term() && votedFor.isPresent()) {
       return votedFor.get().equals(self)
-          ? "it stands itself"
-          : "it gave its vote to %s".formatted(name(votedFor.get()));
+          ? "it is a candidate itself"
+          : "it has already voted for %s".formatted(name(votedFor.get()));
     }
     if (own.compareTo(ballot.tip()) > 0) {
-      return "its log has more (%s; the candidate's ends at %s)"
+      return "its log is more up to date (%s; the candidate's ends at %s)"
           .formatted(words(own), words(ballot.tip()));
     }
-    Heard last = heard.get(self);
+    LeaderContact last = lastContact.get(self);
     if (last != null) {
-      return "it heard leader %s %s ago"
+      return "its last contact with leader %s was %s ago"
           .formatted(name(last.leader()), ago(step.timeNanos() - last.timeNanos()));
     }
     return "it may not vote";
@@ -155,26 +157,26 @@ final class Elections {
   private void roleChanged(MemberStep step, MemberId self, Effect.RoleChanged changed) {
     switch (changed.role()) {
       case CANDIDATE -> {
-        close(step, self, "it may stand: a majority would vote for it");
-        stand(step, self, changed.term(), false);
+        close(step, self, "a majority would vote for it, so the election can start");
+        startElection(step, self, changed.term(), false);
       }
       case PRE_CANDIDATE -> {
         close(step, self, "no majority in time");
-        stand(step, self, changed.term() + 1, true);
+        startElection(step, self, changed.term() + 1, true);
       }
       case LEADER -> {
         if (latest(self).isEmpty()) {
-          // A sole member wins in the step in which it stands.
-          stand(step, self, changed.term(), false);
+          // A sole member wins in the same step that starts its election.
+          startElection(step, self, changed.term(), false);
         }
         latest(self)
             .ifPresent(open -> open.end(step.timeNanos(), true, "leads term " + changed.term()));
-        heard.put(self, new Heard(step.timeNanos(), self));
+        lastContact.put(self, new LeaderContact(step.timeNanos(), self));
       }
       case FOLLOWER -> {
         if (leads(self)) {
-          // From now on it waits for another; until now it was its own leader.
-          heard.put(self, new Heard(step.timeNanos(), self));
+          // It was its own leader until now, so its wait for another leader starts here.
+          lastContact.put(self, new LeaderContact(step.timeNanos(), self));
         }
         latest(self)
             .ifPresent(
@@ -185,12 +187,12 @@ final class Elections {
                         changed
                             .leader()
                             .map(leader -> name(leader) + " leads term " + changed.term())
-                            .orElse("it heard of term " + changed.term())));
+                            .orElse("it received a message with term " + changed.term())));
       }
     }
   }
 
-  /** The same member stands anew: what was open before has ended. */
+  /** Ends a member's open election because it starts a new one. */
   private void close(MemberStep step, MemberId self, String ifPreVote) {
     latest(self)
         .ifPresent(
@@ -206,7 +208,7 @@ final class Elections {
         .findFirst();
   }
 
-  private void stand(MemberStep step, MemberId self, long term, boolean preVote) {
+  private void startElection(MemberStep step, MemberId self, long term, boolean preVote) {
     candidacies.add(
         new Candidacy(
             step.timeNanos(),
@@ -220,25 +222,25 @@ final class Elections {
 
   private String cause(MemberStep step, MemberId self) {
     if (step.input() instanceof Input.Received(MemberId from, Message.TimeoutNow order)) {
-      return "leader %s handed its office over".formatted(name(from));
+      return "leader %s transferred leadership to it".formatted(name(from));
     }
     if (step.raft().configuration().voters().size() == 1) {
       return "it is the only manager";
     }
-    Heard last = heard.get(self);
+    LeaderContact last = lastContact.get(self);
     if (leads(self)) {
-      return "it led until %s ago, and has heard of no other leader since"
+      return "it was leader until %s ago, and no other leader has contacted it since"
           .formatted(ago(step.timeNanos() - last.timeNanos()));
     }
     return last == null
-        ? "it has heard no leader since it started"
-        : "it had heard nothing from leader %s for %s"
+        ? "no leader has contacted it since it started"
+        : "it received no heartbeat from leader %s for %s"
             .formatted(name(last.leader()), ago(step.timeNanos() - last.timeNanos()));
   }
 
-  /** Whether the last leader that a member knows of is the member itself. */
+  /** Returns whether the last leader known to a member is the member itself. */
   private boolean leads(MemberId self) {
-    return heard.containsKey(self) && heard.get(self).leader().equals(self);
+    return lastContact.containsKey(self) && lastContact.get(self).leader().equals(self);
   }
 
   private String name(MemberId id) {
@@ -249,7 +251,7 @@ final class Elections {
     return String.format(Locale.ROOT, "entry %d of term %d", position.index(), position.term());
   }
 
-  /** To the millisecond: finer times are noise to a reader. */
+  /** Formats a duration in whole milliseconds; more digits would be noise. */
   private static String ago(long nanos) {
     long millis = 1_000_000;
     return Durations.format(nanos / millis * millis);

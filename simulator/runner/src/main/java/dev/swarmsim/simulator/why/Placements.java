@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Why tasks went to the nodes they went to, and why others still wait. */
+/** Explains why tasks were assigned to their nodes, or why they are still pending. */
 final class Placements {
   private final Map<String, Placed.Why> byTask = new TreeMap<>();
 
@@ -25,14 +25,19 @@ final class Placements {
     byTask.put(placed.task().getId(), placed.why());
   }
 
-  /** Why a task was given its node, as a clause; empty if nobody chose. */
-  String whyThere(Task task, Causes causes) {
+  /**
+   * Returns why a task was assigned to its node, as a clause; empty if the scheduler did not choose
+   * the node.
+   */
+  String whyThere(Task task, TaskReasons causes) {
     Placed.Why why = byTask.get(task.getId());
     if (why == null) {
       return "";
     }
     String branch =
-        why.branch().isEmpty() ? "" : "branch %s is due; there ".formatted(why.branch());
+        why.branch().isEmpty()
+            ? ""
+            : "the spread preference selects %s; within it, ".formatted(why.branch());
     if (why.runnerUp().isPresent()) {
       Rank next = why.runnerUp().get();
       return "%s%s than %s"
@@ -40,13 +45,16 @@ final class Placements {
     }
     return branch
         + switch (why.nodesPassed()) {
-          case 0 -> "the lightest node that can take it";
-          case 1 -> "the only node that can take it";
+          case 0 -> "the least loaded suitable node";
+          case 1 -> "the only suitable node";
           default -> String.format(Locale.ROOT, "the best of %d", why.nodesPassed());
         };
   }
 
-  /** What keeps a task from its addresses or its node now, a line each; empty if nothing does. */
+  /**
+   * Returns what blocks the allocation or placement of a task, one reason per line; empty if
+   * nothing does.
+   */
   static List<String> whyWaiting(StoreView view, String taskId, long nowNanos) {
     var lines = new ArrayList<String>();
     view.get(ObjectKind.TASK, taskId)
@@ -68,8 +76,9 @@ final class Placements {
       String name = node.hostname().isEmpty() ? node.nodeId() : node.hostname();
       lines.add(
           node.firstRefusal()
-              .map(refusal -> "%s: %s: %s".formatted(name, refusal.filter(), refusal.detail()))
-              .orElse(name + ": can take it"));
+              .map(
+                  rejection -> "%s: %s: %s".formatted(name, rejection.filter(), rejection.detail()))
+              .orElse(name + ": suitable for this task"));
     }
   }
 }

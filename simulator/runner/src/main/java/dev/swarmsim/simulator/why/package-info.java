@@ -1,10 +1,16 @@
 /**
- * Why things happened: what no swarm tells. A {@link dev.swarmsim.simulator.why.Chronicle} is told
- * the same as the checks, every step of every manager's Raft member and every committed
- * transaction, and answers afterwards: who stood for election and why, who gave a vote and who
- * refused it on what ground, what made a task come, move and go, which task stopped an update.
+ * Explanations of elections, tasks and services: the source of {@code explain}.
  *
- * <p>It looks on and changes nothing, so that a run with a chronicle and one without leave the same
- * trace. It sees all managers at once, which nobody in a real swarm can.
+ * <p>Start at {@link dev.swarmsim.simulator.why.Chronicle}. It observes the same events as the
+ * checks: every Raft step and every committed transaction. From them it derives why an election
+ * started, why a vote was granted or rejected, why a task was created, placed and stopped, and
+ * which task stopped an update. {@link dev.swarmsim.simulator.why.Accounts} formats the result.
+ *
+ * <p>Reasons are observed, never requested from the swarm, so a run has the same trace with and
+ * without a chronicle. It also sees the state of all managers together, which is impossible in a
+ * real swarm.
+ *
+ * <p>Scenarios match these texts with {@code shows:}; read {@code run.FirstWording} before
+ * rewording one.
  */
 package dev.swarmsim.simulator.why;

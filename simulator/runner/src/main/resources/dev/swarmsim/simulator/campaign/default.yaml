@@ -1,13 +1,13 @@
 scenario: 1
 name: default-campaign
-about: >-
+about: >-  # Stored results include this text; changing it prevents resuming them.
   Up to five managers and three workers under any faults, while people go on working. Whatever happens, nothing
   unsafe may; and when a majority is made whole again, the swarm must come back to life.
 seeds: 0..99999
 cluster: {managers: 5, workers: 3}
 network: {delay: {min: 0.2ms, exp: 0.3ms}, wire: direct}
 steps:
-  # Over a bad network it may still wait for its quorum when the first fault comes.
+  # On a bad network this command may still be waiting for a quorum when the first fault starts.
   - {at: 2s, id: begin, on: m1, docker: service create --detach --name s0 --replicas 2 nginx, may-fail: true}
 swarm:
   pick: 2..14
@@ -29,7 +29,7 @@ swarm:
       any:
         - {}
         - {tick: 100ms, pre-vote: true, snapshot-every: 20, entries-kept: 5}
-        # One entry a message, so that a leader may fall between two of them.
+        # One entry per message, so that a leader can fail between two entries.
         - {tick: 100ms, message-bytes: 1}
         - {tick: 100ms, message-bytes: 1, snapshot-every: log:10..1000, entries-kept: 0..50}
         - {tick: 100ms, snapshot-every: log:10..1000, entries-kept: 0..50}
@@ -41,7 +41,7 @@ swarm:
         - {wire: direct, delay: {min: 1ms, exp: 50ms}}
         - {wire: direct, delay: {min: 0.2ms, exp: 1ms}, model: datagram, loss: log:0.001..0.1,
            duplicate: log:0.001..0.1, reorder: true}
-        # Late enough to come from another term.
+        # Delays long enough for messages to arrive in a later term.
         - {wire: direct, delay: {min: 1ms, exp: 50ms}, model: datagram, loss: log:0.01..0.2,
            duplicate: log:0.01..0.3, reorder: true}
 liveness: {heal: 80s, core: random-majority, converge-within: 8m}

@@ -1,11 +1,11 @@
-// ---- What led to an event: back over messages to the timer, the command or the fault at its root.
+// ---- Causal chains: from an event back through messages to the timer, command or fault that caused it.
 
 const LONGEST_CHAIN = 24;
 const arrivals = nodes.map(() => []);
 letters.forEach(([, arrived, , to], index) => { if (arrived >= 0) arrivals[to].push([arrived, index]); });
 arrivals.forEach(list => list.sort((a, b) => a[0] - b[0] || a[1] - b[1]));
 
-/** The message that a member was looking at when something happened to it; -1 if there was none. */
+/** Returns the message that a member was processing at a given time; -1 if there was none. */
 function letterBehind(node, t) {
   const index = before(arrivals[node], t);
   return index >= 0 && arrivals[node][index][0] === t ? arrivals[node][index][1] : -1;
@@ -13,7 +13,7 @@ function letterBehind(node, t) {
 
 const did = {L: "becomes the leader of", F: "becomes a follower in", C: "stands for election in", P: "asks whether it could win"};
 
-/** What a member became at that very moment; empty if it stayed what it was. */
+/** Describes a member's role change at exactly that time; empty if there was none. */
 function becomes(node, t) {
   const index = before(nodes[node].parts, t);
   const row = nodes[node].parts[index];
@@ -24,8 +24,8 @@ function becomes(node, t) {
 }
 
 /**
- * The steps that led to what happened to a member at t, the last one first. Each has a moment, a text, and perhaps a
- * reason, something to pick and a message.
+ * Returns the steps that led to a member's event at t, latest first. Each has a time and a text, and optionally a
+ * reason, an item to select and a message.
  */
 function causesOf(node, t, through = -1) {
   const steps = [];
@@ -52,7 +52,7 @@ function causesOf(node, t, through = -1) {
   return steps;
 }
 
-/** Who had voted for a new leader by then. */
+/** Names the members that had voted for a new leader by then. */
 function votesFor(node, t) {
   const election = film.elections.filter(one => one[1] === node && !one[3] && one[0] <= t).at(-1);
   if (!election) return "";
@@ -60,13 +60,13 @@ function votesFor(node, t) {
   return names.length ? `votes of ${[nodes[node].name, ...names].join(", ")}; ${election[5]} were needed` : "";
 }
 
-/** The commands that were under way. */
+/** Returns the commands that were in progress. */
 function asked(t) {
   const open = commands.filter(command => command.from <= t && command.to >= t).map(command => command.whole);
   return open.length ? "under way: " + open.slice(0, 2).join("; ") : "";
 }
 
-/** What no message caused: a start, a wait that ran out, somebody's wish. */
+/** Returns a root cause that is not a message: a start, a timeout or a request. */
 function rootOf(node, t, part) {
   const name = nodes[node].name;
   const life = before(nodes[node].lives, t);
@@ -78,7 +78,7 @@ function rootOf(node, t, part) {
   return [{t, node, text: why ? `${name} is asked, or its clock or disk moves it` : `the clock or the disk of ${name}`, why}];
 }
 
-/** Why a member stood for election, or waits for a leader: whom it had last heard, when, and what lay between. */
+/** Explains why a member started an election or has no leader: its last leader contact, and what happened since. */
 function silence(node, t, waits = false) {
   const parts = nodes[node].parts.slice(0, before(nodes[node].parts, t) + (waits ? 1 : 0));
   const known = parts.reverse().find(row => row[3] >= 0 && row[3] !== node);
@@ -104,7 +104,7 @@ function faultsAround(from, to, targets) {
   return list.length ? "fault: " + list.slice(-2).map(band => band.text).join("; ") : "";
 }
 
-/** How the managers that a failure names came to be what they were; or else the leader, or whoever waits for one. */
+/** Explains the roles of the managers named in a failure; otherwise of the leader, or of members without one. */
 function failureChains() {
   const words = new Set(film.failureText.match(/[A-Za-z0-9_.-]+/g) || []);
   const quorum = quorumAt(film.failure);
@@ -117,7 +117,7 @@ function failureChains() {
   });
 }
 
-/** The chains of causes of what is picked, one for each member that it is about. */
+/** Returns the causal chains of a selection, one for each member involved. */
 function chainsOf(kind, key) {
   const [node, t] = key.split("@").map(Number);
   switch (kind) {
@@ -134,7 +134,7 @@ function chainsOf(kind, key) {
 
 const causes = {of: null, chains: []};
 
-/** The chains for what is picked now; worked out once. */
+/** Returns the cached chains of the current selection. */
 function causesShown() {
   if (causes.of !== picked) {
     causes.of = picked;
@@ -151,7 +151,7 @@ function causesText() {
   return `<h4>What led to this <button type="button" data-do="causes" title="Show all of it (c)">show</button></h4>${forgotten}` + chains.map(chain => `<ol class="causes">${chain.map(step => `<li><button type="button" data-t="${step.t}" ${step.pick ? `data-pick="${step.pick}"` : ""}><time>${clock(step.t)}</time><span>${escaped(step.text)}${step.why ? `<br><em>${escaped(step.why)}</em>` : ""}</span></button></li>`).join("")}</ol>`).join("");
 }
 
-/** Draws the chains over the managers' lanes: their messages as thick arrows, their turns as dots. */
+/** Draws the chains over the managers' lanes: messages as thick arrows, state changes as dots. */
 function drawCauses(sheet) {
   for (const chain of causesShown()) {
     for (const step of chain) {
@@ -169,7 +169,7 @@ function drawCauses(sheet) {
   }
 }
 
-/** Shows the stretch from the root to the event. */
+/** Zooms to the range from the root cause to the event. */
 function showCauses() {
   const times = causesShown().flat().flatMap(step => step.letter === undefined ? [step.t] : [step.t, Math.max(step.t, letters[step.letter][1])]);
   if (!times.length) return;

@@ -1,4 +1,4 @@
-// ---- How likely the failure was: in how many runs it came whose dice fell otherwise from some moment on.
+// ---- Failure probability: the share of runs that still fail when reseeded at a given time.
 
 const chances = film.chances === null ? null : {last: film.chances[0], inevitable: film.chances[1], points: film.chances[2]};
 

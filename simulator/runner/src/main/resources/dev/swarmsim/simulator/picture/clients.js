@@ -1,4 +1,4 @@
-// ---- What simulated clients asked for, a row for each client.
+// ---- Operations of simulated clients, one row per client.
 
 const OUTCOME = {ok: "good", fail: "bad", unknown: "tight"};
 const operations = film.operations.map(([from, to, client, what, request, outcome, answer, node, attempts], index) => ({index, from, to, client, what: said(what), request: said(request), outcome, answer: said(answer), node, attempts}));

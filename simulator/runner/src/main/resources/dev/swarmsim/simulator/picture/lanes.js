@@ -4,7 +4,7 @@ const ROLE = {L: "leader", F: "follower", C: "candidate", P: "pre-candidate"};
 const FILL = {L: "leader", F: "follower", C: "candidate", P: "asking"};
 const open = {workers: workers.length <= 24};
 
-/** Collects the picture of all lanes from top to bottom. */
+/** Accumulates the drawing of all lanes, from top to bottom. */
 class Sheet {
   constructor() { this.parts = []; this.y = 0; this.middles = new Map(); }
   add(svg) { this.parts.push(svg); }
@@ -13,10 +13,7 @@ class Sheet {
   rule(y) { this.add(`<line x1="${SVG_LEFT}" x2="${view.width - SVG_RIGHT}" y1="${y}" y2="${y}" stroke="var(--line)"/>`); }
 }
 
-/**
- * A bar over a stretch of time, cut to what is shown; empty if it is not. Of several words for it the first that has
- * room is written.
- */
+/** Draws a bar over a time range, clipped to the view; empty if it is outside. Uses the first label that fits. */
 function bar(from, to, y, height, attributes, title, words, wordsFill) {
   if (to < view.from || from > view.to) return "";
   const left = Math.max(x(from), SVG_LEFT), right = Math.min(x(to), view.width - SVG_RIGHT);
@@ -37,7 +34,7 @@ function drawAxis(sheet) {
   }
 }
 
-/** Puts bars into as few rows as they need. */
+/** Packs bars into as few rows as possible. */
 function packed(list, from, to, pixelsBetween = 4) {
   const rows = [];
   const gap = (view.to - view.from) / view.width * pixelsBetween;
@@ -59,7 +56,7 @@ function drawFaults(sheet) {
   const fits = band => (Math.min(band.to, view.to) - Math.max(band.from, view.from)) / perPixel > band.text.length * 6.3 + 7;
   const words = band => band.text.length * 6.4 + 24;
   const inside = band => band.lasts && fits(band);
-  // Near the right edge a name stands before its fault.
+  // Near the right edge, the label goes to the left of its fault.
   const before = band => !inside(band) && x(band.to) + words(band) > view.width && x(band.from) - words(band) > SVG_LEFT;
   const rows = packed(bands,
     band => before(band) ? band.from - perPixel * words(band) : band.from,
@@ -82,7 +79,7 @@ function drawFaults(sheet) {
   sheet.faultsEnd = sheet.y;
 }
 
-/** Faint red behind everything, while something is broken. */
+/** Draws a faint red background while a fault is active. */
 function drawShadows(sheet) {
   for (const band of bands) {
     if (band.lasts) sheet.parts.unshift(bar(band.from, band.to, 34, 4000, 'fill="var(--fault-soft)" pointer-events="none"', "", ""));
@@ -126,7 +123,7 @@ function drawQuorum(sheet) {
   sheet.y += height + 16;
 }
 
-/** A tick for each pixel in which something was committed. */
+/** Draws a tick for each pixel that contains a commit. */
 function drawCommits(sheet, y) {
   const ticks = new Set();
   let most = 0;
@@ -141,7 +138,7 @@ function drawCommits(sheet, y) {
   if (path) sheet.add(`<path d="${path}" stroke="var(--good)" stroke-width="1" opacity=".8"><title>entries committed</title></path>`);
 }
 
-/** What a manager was, stretch by stretch: role and term while it is up. */
+/** Returns a manager's states as time ranges, with role and term while it is up. */
 function memberSpans(node) {
   if (node.spans) return node.spans;
   const times = [...new Set([...node.parts.map(part => part[0]), ...node.lives.map(life => life[0])])].sort((a, b) => a - b);
@@ -227,7 +224,7 @@ function drawWorkers(sheet) {
   sheet.y += 4;
 }
 
-/** Docker commands, and what clients asked for at the API of an Engine. */
+/** Draws docker commands and Engine API requests. */
 const commands = [
   ...film.commands.map(([from, to, node, line, exit, output]) => ({from, to, node, line, whole: "docker " + line, good: exit === 0, fate: "exit code " + exit, output})),
   ...film.requests.map(([from, to, node, line, status, answer]) => ({from, to, node, line: said(line), whole: said(line), good: status < 400, fate: status ? "answered with " + status : "hung up on", output: said(answer)})),
@@ -245,7 +242,7 @@ function drawCommands(sheet) {
   const wordsOf = command => `${nodes[command.node].name}$ ${command.line}`;
   const room = command => command.from + (view.to - view.from) / view.width * Math.min(214, wordsOf(command).length * 6.7 + 18);
   let rows = packed(commands, command => command.from, command => Math.max(command.to, room(command)));
-  // Too many to name them all: then each is a bar, and those on the same spot are one.
+  // Too many to label: draw plain bars and merge those at the same position.
   const crowded = rows > MOST_ROWS_WITH_NAMES, drawn = [];
   if (crowded) rows = packed(commands, command => command.from, command => command.to, 0);
   for (const command of commands) {

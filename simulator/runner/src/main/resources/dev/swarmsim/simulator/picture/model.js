@@ -1,4 +1,4 @@
-// ---- The run as data: how everything stood at any moment.
+// ---- Data model: the state of the run at any time.
 
 const film = JSON.parse(document.getElementById("film").textContent);
 const END = Math.max(1, film.end);
@@ -79,7 +79,7 @@ function cutsAt(t) {
   return index < 0 ? NO_CUTS : cutSets[index];
 }
 
-/** Whether a manager's Raft member runs: its Engine is up, and has begun since it came up. */
+/** Whether a manager's Raft member is running: its daemon is up and has started the member. */
 function takesPart(node, t) {
   let index = before(node.lives, t);
   if (index < 0 || node.lives[index][1] !== UP) return false;
@@ -89,7 +89,7 @@ function takesPart(node, t) {
   return part !== null && (part.from >= since || node.parts.some(row => row[0] >= since && row[0] <= t));
 }
 
-/** Who can decide: the voters, those that the best placed of them reaches, and the leader. */
+/** Returns the quorum status: the voters, those that the best-connected voter reaches, and the leader. */
 function quorumAt(t) {
   const index = before(seats, t);
   if (index < 0) return null;
@@ -110,7 +110,7 @@ function quorumAt(t) {
   return {voters, need, reach, best, leader: best && best.leads && reach.length >= need ? best : null, writable: reach.length >= need};
 }
 
-/** Groups of managers that hear one another, both ways, directly or through other managers. */
+/** Returns the connected components of managers, over links that are open in both directions. */
 function groupsAt(t) {
   const cuts = cutsAt(t);
   const alive = managers.filter(node => lifeAt(node, t) === UP);
@@ -136,7 +136,7 @@ function groupsAt(t) {
 
 const connected = (cuts, a, b) => !cuts.has(a.index + ">" + b.index) && !cuts.has(b.index + ">" + a.index);
 
-/** The number of the one group that a worker hears; -1 if it hears several, -2 if none. */
+/** Returns the index of the only group that a worker reaches; -1 if it reaches several, -2 if none. */
 function sideOf(worker, groups, t) {
   const cuts = cutsAt(t);
   const heard = groups.map((group, index) => group.some(node => connected(cuts, node, worker)) ? index : -1).filter(index => index >= 0);
@@ -183,6 +183,6 @@ const usualDelay = delays.length ? delays[delays.length >> 1] : 1000;
 const LATE = Math.max(usualDelay * 8, 20000);
 const longestDelay = delays.length ? delays.at(-1) : 0;
 
-/** All moments at which something happened, for stepping. */
+/** The times of all events, for stepping. */
 const moments = [...new Set([0, END, ...film.story.map(line => line[0]), ...film.parts.map(part => part[0]), ...film.changes.map(change => change[0]), ...film.bands.flatMap(band => band[1] < 0 ? [band[0]] : [band[0], band[1]])])]
   .filter(t => t <= END).sort((a, b) => a - b);

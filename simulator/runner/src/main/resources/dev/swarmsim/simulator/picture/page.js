@@ -1,4 +1,4 @@
-// ---- Putting it together: drawing, pointer, keys, playing.
+// ---- Page controller: rendering, pointer, keyboard and playback.
 
 const plot = document.getElementById("plot"), lanes = document.getElementById("lanes"), overview = document.getElementById("overview");
 const PATTERNS = `<defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6" fill="var(--bad-soft)"/><line x1="0" y1="0" x2="0" y2="6" stroke="var(--fault)" stroke-width="1.2" opacity=".35"/></pattern>`
@@ -38,7 +38,7 @@ function drawAll() {
   document.getElementById("hint").textContent = shown.letters ? arrowsNote + (film.lettersTo === null ? "" : `; kept up to ${clock(film.lettersTo)}`) : `showing ${clock(view.from)} to ${clock(view.to)}`;
 }
 
-/** The whole run in small: faults, roles, and the stretch shown below. */
+/** Draws the overview of the whole run: faults, roles and the visible range. */
 function drawOverview() {
   const width = view.width, scale = t => SVG_LEFT + t / END * (width - SVG_LEFT - SVG_RIGHT);
   const svg = [`<text class="head" x="12" y="26">WHOLE RUN</text>`];
@@ -88,7 +88,7 @@ function stepTo(direction) {
   if (next !== undefined) moveTo(next);
 }
 
-/** Goes to a line of the story; one about a member of Raft, or a broken check, is picked with it. */
+/** Jumps to a log line, and selects it if it concerns a Raft member or a failed check. */
 function followLine(line) {
   moveTo(line.t);
   if (line.kind === "R" && line.node >= 0 && nodes[line.node].manager) pick(`event:${line.node}@${line.t}`);
@@ -171,7 +171,7 @@ document.addEventListener("click", event => {
   if (mark) pick(mark.dataset.i);
 });
 
-/** Dragging in the lanes moves what is shown; a click sets the cursor and picks what is there. */
+/** Dragging in the lanes pans the view; a click sets the cursor and selects the item under it. */
 let drag = null;
 lanes.addEventListener("pointerdown", event => {
   if (event.button !== 0) return;

@@ -67,7 +67,7 @@ function half(a, b, cut) {
   return `<line x1="${a.x}" y1="${a.y}" x2="${mx}" y2="${my}" stroke="var(--fault)" stroke-width="1.2" stroke-dasharray="3 4" opacity=".8"/><path d="M${cx - 4} ${cy - 4}l8 8m0 -8l-8 8" stroke="var(--fault)" stroke-width="2"><title>nothing passes from ${escaped(a.name)} to ${escaped(b.name)}</title></path>`;
 }
 
-/** Messages that are on their way at the cursor. */
+/** Draws the messages in flight at the cursor. */
 function flying() {
   const svg = [];
   for (let i = before(letters, cursor); i >= 0 && letters[i][0] >= cursor - longestDelay; i--) {
@@ -119,7 +119,7 @@ function workerMark(node, running) {
     + (life === OFF ? cross(node.x, node.y, r * .75) : "") + (workers.length <= 60 ? dots(node, running, r) : "") + `</g>`;
 }
 
-/** Tasks as dots round their machine, on the side that looks outwards. */
+/** Draws tasks as dots on the outer side of their machine. */
 function dots(node, running, r) {
   const most = 11, off = lifeAt(node, cursor) === OFF;
   const size = r > 12 ? 4.2 : 2.6, radius = r + size + 2.5, step = (size * 2 + 1.6) / radius;
@@ -135,7 +135,7 @@ function dots(node, running, r) {
   return svg.join("");
 }
 
-/** As many segments as there are voters; those that can decide together are filled. */
+/** Draws the quorum gauge: one segment per voter, filled for each reachable one. */
 function gauge(quorum) {
   const n = quorum.voters.length, r = 42, gap = n > 1 ? .07 : 0, tone = quorumTone(quorum.reach.length, quorum.need);
   const svg = [];
@@ -152,7 +152,7 @@ function gauge(quorum) {
   return svg.join("");
 }
 
-/** Each side of a cut says what it has. */
+/** Labels each side of a partition. */
 function groupLabel(group, index, quorum) {
   const here = group.filter(node => quorum.voters.includes(node) && takesPart(node, cursor));
   if (!here.length) return "";
@@ -164,7 +164,7 @@ function groupLabel(group, index, quorum) {
   return `<rect x="${px - width / 2}" y="${py - 13}" width="${width}" height="18" rx="9" fill="var(--panel)" stroke="var(--h${index % 4})"/><text x="${px}" y="${py}" text-anchor="middle" style="font-size:11px;fill:var(--${enough ? "good" : "bad"})">${words}</text>`;
 }
 
-/** Leaders that reach too few: they believe in their office until they count who answers. */
+/** Stale leaders: they reach no quorum, but keep their role until their next quorum check. */
 function staleLeaders(quorum) {
   const cuts = cutsAt(cursor);
   return quorum.voters.filter(node => {

@@ -1,4 +1,4 @@
-// ---- The story as a list, and what is known of the thing that was picked.
+// ---- The log list and the details of the selection.
 
 const STORY_PAGE = 400;
 const PROGRESS = /^(overall progress: .*|[0-9]+\/[0-9]+: .*|verify: Waiting .*|\s*)$/;
@@ -6,7 +6,7 @@ const story = {lines: film.story.map(line => ({t: line[0], kind: line[1], node: 
 
 function storyList() { return story.found || story.lines; }
 
-/** Finds lines that hold a word; an empty one finds all. */
+/** Finds the lines that contain a word; an empty word matches all. */
 function findInStory(word) {
   const wanted = word.trim().toLowerCase();
   story.found = wanted ? story.lines.filter(line => line.text.toLowerCase().includes(wanted) || (line.node >= 0 && nodes[line.node].name.includes(wanted))) : null;
@@ -24,7 +24,7 @@ function storyIndexAt(t) {
   return low - 1;
 }
 
-/** Writes the part of the list that is near the cursor, and marks what happened last. */
+/** Renders the part of the list near the cursor and highlights the latest event. */
 function drawStory() {
   const list = storyList(), at = storyIndexAt(cursor), box = document.getElementById("story");
   const near = Math.max(0, at);

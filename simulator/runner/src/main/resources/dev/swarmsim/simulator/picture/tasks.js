@@ -18,7 +18,7 @@ function rowsOf(service) {
   return service.rows;
 }
 
-/** Some rows of many: those first in which a task failed or was replaced. */
+/** Selects a subset of the rows, preferring those with a failed or replaced task. */
 function tellingRows(rows) {
   const tells = ({row}) => row.length > 1 || row.some(task => task.ending === "FAILED" || task.ending === "REJECTED");
   const some = new Set([...rows.filter(tells), ...rows].slice(0, ROWS_SHOWN));
@@ -67,7 +67,7 @@ function drawTask(sheet, task, y) {
   }
 }
 
-/** While a machine has no power nothing runs there, whatever the managers believe. */
+/** No task runs on a machine that is off, whatever its state in the managers' store. */
 function drawLost(sheet, node, from, to, y) {
   node.lives.forEach(([begin, life], index) => {
     const end = index + 1 < node.lives.length ? node.lives[index + 1][0] : END;

@@ -1,4 +1,4 @@
-// ---- Time on paper: words for moments, and the stretch that is shown.
+// ---- The time axis: formatting and the visible range.
 
 const SVG_LEFT = 128, SVG_RIGHT = 14;
 const view = {from: 0, to: END, width: 800};
@@ -23,7 +23,7 @@ const x = t => SVG_LEFT + (t - view.from) / (view.to - view.from) * (view.width 
 const timeAt = pixel => view.from + (pixel - SVG_LEFT) / (view.width - SVG_LEFT - SVG_RIGHT) * (view.to - view.from);
 const within = t => Math.max(0, Math.min(END, t));
 
-/** A step for the axis so that ticks are some 110 pixels apart. */
+/** Returns an axis step that puts ticks about 110 pixels apart. */
 function tickStep(span, pixels) {
   const wanted = span / Math.max(1, pixels / 110);
   for (const step of [1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 1e4, 2e4, 5e4, 1e5, 2e5, 5e5, 1e6, 2e6, 5e6, 1e7, 1.5e7, 3e7, 6e7, 1.2e8, 3e8, 6e8, 1.8e9, 3.6e9]) {
@@ -37,7 +37,7 @@ function tickText(t, step) {
   return step >= 1000 ? clock(t) : clock(t) + String(t % 1000).padStart(3, "0");
 }
 
-/** Shows a stretch; it is kept inside the run and no shorter than 200 microseconds. */
+/** Sets the visible range, clamped to the run and at least 200 microseconds long. */
 function show(from, to) {
   const span = Math.max(200, Math.min(END, to - from));
   view.from = Math.max(0, Math.min(END - span, from));

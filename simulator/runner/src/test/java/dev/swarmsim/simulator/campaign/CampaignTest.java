@@ -264,7 +264,8 @@ class CampaignTest {
     ResultLog.create(file, header(scenario(true), "1.0")).close();
 
     assertEquals(
-        "its results are of other scenarios: \"quick\" was changed since; name another folder",
+        "its results belong to different scenarios: \"quick\" has changed; choose another"
+            + " directory",
         refusal(file, header(scenario(false), "1.1")));
   }
 

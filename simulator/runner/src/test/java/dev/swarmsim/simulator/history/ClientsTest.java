@@ -164,7 +164,7 @@ class ClientsTest {
     var log = new ArrayList<ClientOperation>();
     run(TWO_SWARMS, 1, log);
 
-    String page = HistoryJudge.page("two halves", log, false, 1_000_000);
+    String page = HistoryChecker.page("two halves", log, false, 1_000_000);
 
     assertTrue(page.contains("id=\"first-error\""));
     assertTrue(page.contains("class=\"culprit\""));

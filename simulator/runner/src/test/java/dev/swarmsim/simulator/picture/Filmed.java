@@ -74,7 +74,7 @@ record Filmed(Scenario scenario, RunResult result, Film film) {
     return (Map<?, ?>) Json.parse(page.substring(from, page.indexOf("</script>", from)));
   }
 
-  Still at(long seconds) {
-    return new Still(film, TimeUnit.SECONDS.toNanos(seconds));
+  TimelineFrame at(long seconds) {
+    return new TimelineFrame(film, TimeUnit.SECONDS.toNanos(seconds));
   }
 }

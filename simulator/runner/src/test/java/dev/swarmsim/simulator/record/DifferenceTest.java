@@ -41,7 +41,7 @@ class DifferenceTest {
 
   @Test
   void whatARingHasForgottenIsNamedAsAStretch() {
-    Tape ring = TapeTest.filled(Tape.lastOf(4_096), 50_000, -1);
+    Tape ring = TraceBufferTest.filled(Tape.lastOf(4_096), 50_000, -1);
 
     Difference found = between(ring, whole(50_000, 10_000)).orElseThrow();
 
@@ -50,14 +50,14 @@ class DifferenceTest {
     assertEquals(10 * 1024, found.differsBy());
     assertEquals(
         List.of(
-            "the first difference is one of the events 9217 to 10240; of these not every record is"
-                + " kept"),
+            "the first difference is one of the events 9217 to 10240; the trace does not contain"
+                + " all of them"),
         found.lines("recorded", "now"));
   }
 
   @Test
   void aDifferenceAtTheFirstEventOfARingMayBeAnEarlierOne() {
-    Tape ring = TapeTest.filled(Tape.lastOf(4_096), 50_000, -1);
+    Tape ring = TraceBufferTest.filled(Tape.lastOf(4_096), 50_000, -1);
     int first = (int) ring.firstKept();
 
     Difference found = between(ring, whole(50_000, first)).orElseThrow();
@@ -83,6 +83,6 @@ class DifferenceTest {
   }
 
   private static Tape whole(int events, int odd) {
-    return TapeTest.filled(Tape.whole(), events, odd);
+    return TraceBufferTest.filled(Tape.whole(), events, odd);
   }
 }

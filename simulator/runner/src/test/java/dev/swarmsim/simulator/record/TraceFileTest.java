@@ -34,7 +34,7 @@ class TraceFileTest {
 
   @Test
   void aRingIsReadBackFromWhereItBegins() throws TraceException {
-    Tape ring = TapeTest.filled(Tape.lastOf(4_096), 50_000, -1);
+    Tape ring = TraceBufferTest.filled(Tape.lastOf(4_096), 50_000, -1);
     Recording recording = recorded(TraceLevel.LAST);
 
     TraceFile read = TraceFile.read(lines(with(recording, ring)).stream());
@@ -82,7 +82,7 @@ class TraceFileTest {
         assertThrows(TraceException.class, () -> TraceFile.read(List.of("scenario: 1").stream()));
 
     assertEquals(
-        "line 1: this is no trace: the first line of one is «swarmsim trace 1»",
+        "line 1: not a trace file: the first line must be \"swarmsim trace 1\"",
         thrown.getMessage());
   }
 

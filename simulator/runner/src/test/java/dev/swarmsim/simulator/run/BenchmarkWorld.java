@@ -90,7 +90,7 @@ final class BenchmarkWorld {
     var made = new BenchmarkWorld(cluster, lane, seed);
     made.world.boot();
     CompletableFuture<Void> formed =
-        new Formation(made.world, Settings.docker(), cluster.nodes()).form();
+        new InitialSwarm(made.world, Settings.docker(), cluster.nodes()).form();
     made.runUntil(formed::isDone);
     formed.join();
     return made;

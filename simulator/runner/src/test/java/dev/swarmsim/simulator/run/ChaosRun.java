@@ -103,7 +103,7 @@ final class ChaosRun {
   private void form() {
     world.boot();
     CompletableFuture<Void> formed =
-        new Formation(world, plan.settings(), plan.cluster().nodes()).form();
+        new InitialSwarm(world, plan.settings(), plan.cluster().nodes()).form();
     while (!formed.isDone() && world.queue().nextNanos() <= FORMATION_NANOS) {
       step();
     }

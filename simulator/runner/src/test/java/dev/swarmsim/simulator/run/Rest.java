@@ -98,7 +98,7 @@ final class Rest {
           task.getStatus().getState().getNumber() <= TaskState.PENDING.getNumber()
               && stage.nowNanos() - task.getMeta().getCreatedAt() > TURN_NANOS;
       String last = lines.getLast();
-      if (waits && (last.endsWith("can take it") || lines.size() < 3)) {
+      if (waits && (last.endsWith("suitable for this task") || lines.size() < 3)) {
         return told(name + ": a task waits and nobody says why", lines);
       }
       if (waits) {
@@ -113,13 +113,12 @@ final class Rest {
         whole.contains("non-zero exit")
             || whole.contains("no such image")
             || whole.contains("fail");
-    boolean paused =
-        whole.contains("paused") || whole.contains("nobody says that it is completed until");
+    boolean paused = whole.contains("paused") || whole.contains("is not marked as completed until");
     boolean nobodyFollows =
         view.all(ObjectKind.TASK).stream()
             .filter(task -> task.getServiceId().equals(service.getId()))
             .flatMap(task -> stage.accounts().of(task.getId()).stream())
-            .anyMatch(line -> line.contains("nothing takes its place"));
+            .anyMatch(line -> line.contains("so it is not replaced"));
     return fails || paused || nobodyFollows || (ended && whole.contains("complete"))
         ? List.of()
         : told(name + ": it has not converged, and nobody says why", account);

@@ -44,7 +44,7 @@ final class SwarmTrial {
                 bug.loops()),
             new Checks(Checks.names(), breaches::add));
     world.boot();
-    await(new Formation(world, Settings.docker(), cluster.nodes()).form());
+    await(new InitialSwarm(world, Settings.docker(), cluster.nodes()).form());
     run(1);
   }
 

@@ -28,7 +28,7 @@ class ChronicleTest {
 
     Election second = wonBy(election -> election.term() > 2);
     assertTrue(
-        second.cause().startsWith("it had heard nothing from leader m1 for "), second.cause());
+        second.cause().startsWith("it received no heartbeat from leader m1 for "), second.cause());
     assertEquals(List.of("m1"), second.silent());
     assertEquals(1, second.votes().size());
     assertTrue(second.votes().getFirst().granted());
@@ -76,7 +76,8 @@ class ChronicleTest {
             .map(Election.Vote::reason)
             .toList();
     assertTrue(
-        refusals.stream().anyMatch(reason -> reason.startsWith("its log has more (entry ")),
+        refusals.stream()
+            .anyMatch(reason -> reason.startsWith("its log is more up to date (entry ")),
         refusals.toString());
   }
 
@@ -93,7 +94,7 @@ class ChronicleTest {
 
     List<String> account = new Accounts(chronicle).of("one.1");
     assertTrue(
-        account.stream().anyMatch(line -> line.contains("nothing takes its place")),
+        account.stream().anyMatch(line -> line.contains("so it is not replaced")),
         account.toString());
   }
 
@@ -111,7 +112,7 @@ class ChronicleTest {
 
     List<String> account = new Accounts(chronicle).of("all");
     assertTrue(
-        account.stream().anyMatch(line -> line.contains("no task was there to be replaced")),
+        account.stream().anyMatch(line -> line.contains("there was no task to replace")),
         account.toString());
   }
 
@@ -129,7 +130,7 @@ class ChronicleTest {
     run(THREE_AND_THREE, "  - {at: 30s, on: m1, docker: node demote m1}\n");
 
     assertEquals(
-        "leader m1 handed its office over", wonBy(election -> election.term() > 2).cause());
+        "leader m1 transferred leadership to it", wonBy(election -> election.term() > 2).cause());
   }
 
   @Test
@@ -143,13 +144,15 @@ class ChronicleTest {
 
     List<TaskLife> lives = chronicle.tasks("web.1");
     assertEquals(2, lives.size());
-    assertTrue(says(lives.get(0), "is to stop", "node w"), lives.toString());
-    assertTrue(says(lives.get(0), "is to stop", "is down: heartbeat failure"), lives.toString());
+    assertTrue(says(lives.get(0), "is marked for shutdown", "node w"), lives.toString());
+    assertTrue(
+        says(lives.get(0), "is marked for shutdown", "is down: heartbeat failure"),
+        lives.toString());
     assertTrue(
         says(
             lives.get(1),
-            "created, to start when its turn comes",
-            "in place of " + lives.get(0).id().substring(0, 12)),
+            "created with a delayed start",
+            "replaces task " + lives.get(0).id().substring(0, 12)),
         lives.toString());
   }
 
@@ -163,7 +166,8 @@ class ChronicleTest {
         """);
 
     TaskLife removed = chronicle.tasks("web.2").getFirst();
-    assertTrue(says(removed, "is to be removed", "the service wants 1 replicas"), removed + "");
+    assertTrue(
+        says(removed, "is marked for removal", "the service specifies 1 replicas"), removed + "");
     assertTrue(removed.forgotten());
   }
 
@@ -182,7 +186,9 @@ class ChronicleTest {
             .findFirst()
             .orElseThrow();
     assertTrue(
-        paused.why().matches("that is web\\.\\d on [mw]\\d, \"No such image: nginx:bad\""),
+        paused
+            .why()
+            .matches("the task in question is web\\.\\d on [mw]\\d, \"No such image: nginx:bad\""),
         paused.why());
   }
 

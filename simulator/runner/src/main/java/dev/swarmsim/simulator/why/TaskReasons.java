@@ -16,20 +16,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads from the committed objects what made a task come or go. The rules are the orchestrators'
- * own, asked backwards: of all that may end a task, the first that holds is named.
+ * Infers from the committed objects why a task was created or stopped. Applies the orchestrators'
+ * rules in reverse, and reports the first one that matches.
  */
-final class Causes {
+final class TaskReasons {
   private final StoreView store;
 
   /**
    * @param store the objects right after the transaction in question
    */
-  Causes(StoreView store) {
+  TaskReasons(StoreView store) {
     this.store = store;
   }
 
-  /** Why a task is to stop, or has been given up; and that nobody takes its place, if so. */
+  /** Returns why a task is being stopped, and notes if it will not be replaced. */
   String ofStop(Task task) {
     Optional<Service> service = store.get(ObjectKind.SERVICE, task.getServiceId());
     boolean lost =
@@ -38,8 +38,7 @@ final class Causes {
             && (ofEnd(task).isPresent() || ofNode(task, service.get()).isPresent());
     boolean alone =
         lost && Defaults.restartCondition(task.getSpec()) == RestartPolicy.Condition.NONE;
-    return reason(task)
-        + (alone ? "; its restart condition is none, so nothing takes its place" : "");
+    return reason(task) + (alone ? "; its restart condition is none, so it is not replaced" : "");
   }
 
   private String reason(Task task) {
@@ -53,18 +52,18 @@ final class Causes {
         .orElse("its slot had more than one task");
   }
 
-  /** Why a task was made. */
+  /** Returns why a task was created. */
   String ofCreation(Task task) {
     Optional<Service> service = store.get(ObjectKind.SERVICE, task.getServiceId());
     Optional<Task> predecessor = predecessor(task);
     if (predecessor.isPresent()) {
-      return "in place of %s, because %s"
+      return "replaces task %s, because %s"
           .formatted(shortId(predecessor.get()), reason(predecessor.get()));
     }
-    return service.map(found -> wanted(found, task)).orElse("its service is gone already");
+    return service.map(found -> ofMode(found, task)).orElse("its service has already been removed");
   }
 
-  /** What a task is called: {@code web.3}, or {@code web.w2} if it has no slot. */
+  /** Returns the name of a task: {@code web.3}, or {@code web.w2} if it has no slot. */
   String name(Task task) {
     String service = task.getServiceAnnotations().getName();
     boolean slotted =
@@ -79,7 +78,7 @@ final class Causes {
         + (slotted ? Long.toUnsignedString(task.getSlot()) : nodeName(task.getNodeId()));
   }
 
-  /** A node's host name; its id if nothing is known of it. */
+  /** Returns the host name of a node, or its id if the name is unknown. */
   String nodeName(String nodeId) {
     return store
         .get(ObjectKind.NODE, nodeId)
@@ -99,7 +98,7 @@ final class Causes {
       case COMPLETE -> Optional.of("it had finished");
       case FAILED -> Optional.of("it failed: " + text);
       case REJECTED -> Optional.of("it was rejected: " + text);
-      case ORPHANED -> Optional.of("it was given up: " + text);
+      case ORPHANED -> Optional.of("it was orphaned: " + text);
       case NEW,
           PENDING,
           ASSIGNED,
@@ -145,7 +144,7 @@ final class Causes {
           service.getSpec().hasReplicated()
               ? String.format(
                   Locale.ROOT,
-                  "the service wants %d replicas",
+                  "the service specifies %d replicas",
                   service.getSpec().getReplicated().getReplicas())
               : "a newer iteration of the job has begun");
     }
@@ -160,34 +159,40 @@ final class Causes {
     return Optional.empty();
   }
 
-  private static String wanted(Service service, Task task) {
+  private static String ofMode(Service service, Task task) {
     return switch (service.getSpec().getModeCase()) {
       case REPLICATED ->
           String.format(
               Locale.ROOT,
-              "the service wants %d replicas",
+              "the service specifies %d replicas",
               service.getSpec().getReplicated().getReplicas());
-      case GLOBAL -> "the service runs on every node that may have it";
+      case GLOBAL -> "the service runs on every eligible node";
       case REPLICATED_JOB, GLOBAL_JOB ->
           String.format(Locale.ROOT, "iteration %d of the job", task.getJobIteration());
       case MODE_NOT_SET -> "";
     };
   }
 
-  /** The latest task of the same slot, or of the same node, that is no longer wanted. */
+  /**
+   * Returns the newest stopped or stopping task of the same slot or, without slots, of the same
+   * node.
+   */
   private Optional<Task> predecessor(Task task) {
     return store.tasksOfService(task.getServiceId()).stream()
         .filter(other -> !other.getId().equals(task.getId()))
         .filter(other -> other.getSlot() == task.getSlot())
         .filter(other -> task.getSlot() != 0 || other.getNodeId().equals(task.getNodeId()))
         .filter(other -> other.getJobIteration() == task.getJobIteration())
-        .filter(Causes::isGivenUp)
+        .filter(TaskReasons::isGivenUp)
         .max(
             Comparator.comparingLong((Task other) -> other.getMeta().getCreatedAt())
                 .thenComparing(Task::getId));
   }
 
-  /** Or about to be: start-first updates keep the old one until the new one runs. */
+  /**
+   * Includes tasks that are about to stop: a start-first update keeps the old task until the new
+   * one runs.
+   */
   private static boolean isGivenUp(Task task) {
     return task.getDesiredStateValue() > TaskState.RUNNING_VALUE
         || task.getStatus().getStateValue() > TaskState.RUNNING_VALUE;

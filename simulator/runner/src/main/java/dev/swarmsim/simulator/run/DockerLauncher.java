@@ -11,59 +11,59 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Somebody who types docker commands on nodes of a world. */
-final class DockerTyping {
+/** Runs docker commands on the nodes of a world. */
+final class DockerLauncher {
   private final SimWorld world;
   private final Workspace files;
 
   /**
-   * @param files what commands read
+   * @param files the files that commands can read
    */
-  DockerTyping(SimWorld world, Workspace files) {
+  DockerLauncher(SimWorld world, Workspace files) {
     this.world = world;
     this.files = files;
   }
 
   /**
-   * A command that was typed.
+   * A started command.
    *
-   * @param printed what it printed, once it has ended
-   * @param interrupt presses Ctrl-C
+   * @param printed completes with its output when it exits
+   * @param interrupt sends Ctrl-C
    */
-  record Typed(CompletableFuture<Printed> printed, Runnable interrupt) {}
+  record Started(CompletableFuture<Printed> printed, Runnable interrupt) {}
 
   /**
-   * Types a command.
+   * Starts a command.
    *
-   * @param args the words after {@code docker}
+   * @param args the arguments after {@code docker}
    */
-  Typed start(String node, List<String> args) {
+  Started start(String node, List<String> args) {
     Optional<Engine> engine = world.engine(node);
     if (engine.isEmpty()) {
-      return new Typed(
+      return new Started(
           CompletableFuture.completedFuture(printed(DockerSteps.noDaemon(node))), () -> {});
     }
     DockerCli.Running running = new DockerCli(engine.get(), world, files).start(args);
-    return new Typed(running.result().thenApply(DockerTyping::printed), running::interrupt);
+    return new Started(running.result().thenApply(DockerLauncher::printed), running::interrupt);
   }
 
   /**
-   * Types a command, and presses Ctrl-C if it takes too long.
+   * Starts a command and interrupts it after a timeout.
    *
    * @param line the command without the word {@code docker}
    */
-  CompletableFuture<Printed> patiently(String node, String line, long patienceNanos) {
-    Typed typed = start(node, DockerCommandLine.parse(line));
+  CompletableFuture<Printed> startWithTimeout(String node, String line, long timeoutNanos) {
+    Started command = start(node, DockerCommandLine.parse(line));
     CompletableFuture<?> unused =
         world
-            .sleep(patienceNanos)
+            .sleep(timeoutNanos)
             .thenRun(
                 () -> {
-                  if (!typed.printed().isDone()) {
-                    typed.interrupt().run();
+                  if (!command.printed().isDone()) {
+                    command.interrupt().run();
                   }
                 });
-    return typed.printed();
+    return command.printed();
   }
 
   private static Printed printed(DockerResult end) {

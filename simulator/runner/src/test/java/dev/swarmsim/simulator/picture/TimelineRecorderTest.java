@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class CameraTest {
+class TimelineRecorderTest {
   private static final String THREE_AND_TWO = "managers: 3, workers: 2";
 
   @Test
@@ -75,8 +75,8 @@ class CameraTest {
   void whatIsSentToADeadManagerNeverArrives() {
     Film film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m3}\n").film();
 
-    List<Film.Letter> late =
-        film.letters().stream()
+    List<Film.SentMessage> late =
+        film.messages().stream()
             .filter(letter -> letter.to().equals("m3") && letter.sentNanos() > seconds(31))
             .toList();
     assertFalse(late.isEmpty());
@@ -87,8 +87,8 @@ class CameraTest {
   void allElseArrivesAfterItWasSent() {
     Film film = Filmed.of(THREE_AND_TWO, "").film();
 
-    assertTrue(film.letters().size() > 200);
-    for (Film.Letter letter : film.letters()) {
+    assertTrue(film.messages().size() > 200);
+    for (Film.SentMessage letter : film.messages()) {
       if (letter.sentNanos() < seconds(119)) {
         assertTrue(letter.arrivedNanos().orElseThrow() > letter.sentNanos(), letter.toString());
       }
@@ -99,16 +99,16 @@ class CameraTest {
   void theVotersAreSeenToJoinOneByOne() {
     Film film = Filmed.of(THREE_AND_TWO, "").film();
 
-    assertEquals(List.of("m1"), film.seats().getFirst().voters());
-    assertEquals(3, film.seats().getLast().voters().size());
+    assertEquals(List.of("m1"), film.memberships().getFirst().voters());
+    assertEquals(3, film.memberships().getLast().voters().size());
   }
 
   @Test
   void rolesFollowTheElection() {
     Film film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m1}\n").film();
 
-    Film.Part next =
-        film.parts().stream()
+    Film.RoleChange next =
+        film.roles().stream()
             .filter(part -> part.role() == Effect.Role.LEADER)
             .filter(part -> part.timeNanos() > seconds(30))
             .findFirst()
@@ -131,9 +131,9 @@ class CameraTest {
     assertEquals("web.1", task.name());
     assertEquals("w2", task.states().getLast().node());
     assertTrue(
-        task.moments().stream()
+        task.events().stream()
             .anyMatch(moment -> moment.what().equals("assigned to w2") && !moment.why().isEmpty()),
-        task.moments().toString());
+        task.events().toString());
     assertEquals(List.of("web"), film.services().stream().map(Film.ServiceStrip::name).toList());
   }
 

@@ -12,42 +12,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keeps what Raft members were: their roles and terms, their logs, and who had a vote. */
-final class MemberReel {
-  /** So many changes of logs are kept one by one; later ones are thinned out. */
+/** Records the roles, terms, log positions and membership of Raft members. */
+final class MemberRecorder {
+  /** Number of log changes recorded individually; later ones are sampled. */
   private static final int FINE_LOGS = 20_000;
 
   private static final long COARSE_NANOS = 250_000_000L;
 
-  private final List<Film.Part> parts = new ArrayList<>();
+  private final List<Film.RoleChange> roles = new ArrayList<>();
   private final List<Film.LogState> logs = new ArrayList<>();
-  private final List<Film.Seats> seats = new ArrayList<>();
-  private final Map<String, Film.Part> latestPart = new TreeMap<>();
+  private final List<Film.Membership> memberships = new ArrayList<>();
+  private final Map<String, Film.RoleChange> latestRole = new TreeMap<>();
   private final Map<String, Film.LogState> latestLog = new TreeMap<>();
   private final Map<MemberId, String> hosts = new TreeMap<>();
   private final Map<String, Configuration> configurations = new TreeMap<>();
   private final Map<String, Long> leaderTerms = new TreeMap<>();
 
-  List<Film.Part> parts() {
-    return parts;
+  List<Film.RoleChange> roles() {
+    return roles;
   }
 
   List<Film.LogState> logs() {
     return logs;
   }
 
-  List<Film.Seats> seats() {
-    return seats;
+  List<Film.Membership> memberships() {
+    return memberships;
   }
 
-  /** The host name of a member; its id if nothing was heard of it. */
+  /** Returns the host name of a member, or its id if the name is unknown. */
   String host(MemberId id) {
     return hosts.getOrDefault(id, id.toString());
   }
 
   void started(MemberStart start) {
-    part(
-        new Film.Part(
+    role(
+        new Film.RoleChange(
             start.timeNanos(),
             start.node(),
             Effect.Role.FOLLOWER,
@@ -59,7 +59,7 @@ final class MemberReel {
     RaftNode raft = step.raft();
     hosts.put(raft.id(), step.node());
     String leader = raft.leader().map(this::host).orElse("");
-    part(new Film.Part(step.timeNanos(), step.node(), raft.role(), raft.term(), leader));
+    role(new Film.RoleChange(step.timeNanos(), step.node(), raft.role(), raft.term(), leader));
     log(
         new Film.LogState(
             step.timeNanos(), step.node(), raft.commitIndex(), raft.log().lastIndex()));
@@ -70,15 +70,15 @@ final class MemberReel {
     }
   }
 
-  private void part(Film.Part now) {
-    Film.Part before = latestPart.put(now.node(), now);
+  private void role(Film.RoleChange now) {
+    Film.RoleChange before = latestRole.put(now.node(), now);
     boolean same =
         before != null
             && before.role() == now.role()
             && before.term() == now.term()
             && before.leader().equals(now.leader());
     if (!same) {
-      parts.add(now);
+      roles.add(now);
     }
   }
 
@@ -94,7 +94,7 @@ final class MemberReel {
     }
   }
 
-  /** A leader's membership counts from when it is in its log. */
+  /** Records the leader's membership, which takes effect when it is appended to the log. */
   private void configuration(MemberStep step, Configuration now) {
     if (now.equals(configurations.put(step.group(), now))) {
       return;
@@ -103,7 +103,7 @@ final class MemberReel {
       hosts.putIfAbsent(member.id(), hostOf(member.address()));
     }
     List<String> voters = now.voters().stream().map(member -> hostOf(member.address())).toList();
-    seats.add(new Film.Seats(step.timeNanos(), step.group(), voters));
+    memberships.add(new Film.Membership(step.timeNanos(), step.group(), voters));
   }
 
   private static String hostOf(String address) {

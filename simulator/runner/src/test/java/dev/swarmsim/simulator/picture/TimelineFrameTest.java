@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class StillTest {
+class TimelineFrameTest {
   @Test
   void withTwoOfThreeDownNothingCanBeWrittenAndTheTasksAreStillThere() {
     Filmed filmed =
@@ -21,7 +21,7 @@ class StillTest {
               - {at: 60s, crash: [m1, m2]}
             """);
 
-    Still.Quorum quorum = filmed.at(100).quorum().orElseThrow();
+    TimelineFrame.Quorum quorum = filmed.at(100).quorum().orElseThrow();
     assertFalse(quorum.writable());
     assertEquals(List.of("m3"), quorum.reachable());
     assertEquals(2, quorum.needed());
@@ -33,8 +33,8 @@ class StillTest {
   void aLeaderInTheMinorityDoesNotLeadThePicture() {
     Filmed filmed = Filmed.of("managers: 5", "  - {at: 30s, isolate: [m1, m2]}\n");
 
-    Still.Quorum soon = filmed.at(33).quorum().orElseThrow();
-    Still.Quorum later = filmed.at(80).quorum().orElseThrow();
+    TimelineFrame.Quorum soon = filmed.at(33).quorum().orElseThrow();
+    TimelineFrame.Quorum later = filmed.at(80).quorum().orElseThrow();
     assertEquals(3, soon.reachable().size());
     assertFalse(soon.leader().equals(Optional.of("m1")));
     assertTrue(List.of("m3", "m4", "m5").contains(later.leader().orElseThrow()));
@@ -47,7 +47,7 @@ class StillTest {
   void aPausedManagerIsUpInNobodysEyes() {
     Filmed filmed = Filmed.of("managers: 3", "  - {at: 30s, pause: m3, for: 20s}\n");
 
-    assertEquals(MachineState.PAUSED, filmed.at(40).life("m3"));
+    assertEquals(MachineState.PAUSED, filmed.at(40).machineState("m3"));
     assertEquals(2, filmed.at(40).quorum().orElseThrow().reachable().size());
     assertEquals(3, filmed.at(60).quorum().orElseThrow().reachable().size());
   }

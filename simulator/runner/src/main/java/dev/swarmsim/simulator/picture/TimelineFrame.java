@@ -14,15 +14,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** How everything in a {@link Film} stood at one moment. */
-final class Still {
+/**
+ * State of a {@link Film} at one point in time.
+ *
+ * <p>Reachability is computed from machines, links and membership rather than from the leader's
+ * view, so that a stale leader can be shown as stale.
+ */
+final class TimelineFrame {
   /**
-   * Who can decide.
+   * Quorum status of the managers.
    *
-   * @param voters all who have a vote
-   * @param reachable those that the best placed of them reaches, itself included
-   * @param needed how many make a quorum
-   * @param leader who leads them; empty if nobody does, or too few hear it
+   * @param voters all voting members
+   * @param reachable the voters that the best-connected voter reaches, including itself
+   * @param needed the quorum size
+   * @param leader their leader; empty if there is none or it reaches no quorum
    * @param term the leader's term; 0 without one
    */
   record Quorum(
@@ -37,40 +42,40 @@ final class Still {
     }
   }
 
-  /** A task on a machine, in a state. */
+  /** A task on a machine, with its state. */
   record Placed(Film.TaskStrip task, TaskState state) {}
 
-  private final Film film;
+  private final Film timeline;
   private final long timeNanos;
   private final Optional<WorldChange> world;
 
   /**
-   * @param timeNanos the moment, in virtual nanoseconds
+   * @param timeNanos virtual time in nanoseconds
    */
-  Still(Film film, long timeNanos) {
-    this.film = film;
+  TimelineFrame(Film timeline, long timeNanos) {
+    this.timeline = timeline;
     this.timeNanos = timeNanos;
-    this.world = last(film.changes(), change -> change.timeNanos() <= timeNanos);
+    this.world = last(timeline.changes(), change -> change.timeNanos() <= timeNanos);
   }
 
-  private static <T> Optional<T> last(List<T> rows, Predicate<T> wanted) {
-    return rows.reversed().stream().filter(wanted).findFirst();
+  private static <T> Optional<T> last(List<T> rows, Predicate<T> filter) {
+    return rows.reversed().stream().filter(filter).findFirst();
   }
 
-  MachineState life(String node) {
+  MachineState machineState(String node) {
     return world.map(now -> now.machines().get(node)).orElse(MachineState.OFF);
   }
 
-  /** What a manager was; empty while its Raft member does not run. */
-  Optional<Film.Part> part(String node) {
-    if (life(node) != MachineState.UP) {
+  /** Returns a manager's role and term; empty if its Raft member is not running. */
+  Optional<Film.RoleChange> role(String node) {
+    if (machineState(node) != MachineState.UP) {
       return Optional.empty();
     }
     long since = upSinceNanos(node);
-    return last(film.parts(), part -> part.node().equals(node) && part.timeNanos() <= timeNanos)
+    return last(timeline.roles(), role -> role.node().equals(node) && role.timeNanos() <= timeNanos)
         .filter(
-            part ->
-                film.parts().stream()
+            role ->
+                timeline.roles().stream()
                     .anyMatch(
                         other ->
                             other.node().equals(node)
@@ -78,11 +83,11 @@ final class Still {
                                 && other.timeNanos() <= timeNanos));
   }
 
-  /** Since when a machine's Engine has been running; a pause does not count. */
+  /** Returns when a machine's daemon last started. Pauses are ignored. */
   private long upSinceNanos(String node) {
     long since = 0;
     boolean running = false;
-    for (WorldChange change : film.changes()) {
+    for (WorldChange change : timeline.changes()) {
       if (change.timeNanos() > timeNanos) {
         break;
       }
@@ -96,7 +101,7 @@ final class Still {
     return since;
   }
 
-  /** Whether something passes from one machine to the other. */
+  /** Returns whether the link is open in this direction. */
   boolean passes(String from, String to) {
     return world.isEmpty() || !world.get().cut().contains(new CutLink(from, to));
   }
@@ -105,22 +110,25 @@ final class Still {
     return a.equals(b) || (passes(a, b) && passes(b, a));
   }
 
-  /** Empty before the swarm was founded. */
+  /** Returns the quorum status; empty before the swarm is initialized. */
   Optional<Quorum> quorum() {
-    return film.seats().stream()
-        .filter(seats -> seats.timeNanos() <= timeNanos)
-        // The group that began last counts: after a forced new cluster the old one is history.
-        .max(Comparator.comparing(Film.Seats::group).thenComparingLong(Film.Seats::timeNanos))
-        .map(seats -> quorum(seats.voters()));
+    return timeline.memberships().stream()
+        .filter(membership -> membership.timeNanos() <= timeNanos)
+        // Use the newest group: a forced new cluster replaces the old one.
+        .max(
+            Comparator.comparing(Film.Membership::group)
+                .thenComparingLong(Film.Membership::timeNanos))
+        .map(membership -> quorum(membership.voters()));
   }
 
   private Quorum quorum(List<String> voters) {
-    List<String> alive = voters.stream().filter(node -> part(node).isPresent()).toList();
+    List<String> alive = voters.stream().filter(node -> role(node).isPresent()).toList();
     List<String> best = List.of();
-    Optional<Film.Part> leading = Optional.empty();
+    Optional<Film.RoleChange> leading = Optional.empty();
     for (String node : alive) {
       List<String> reached = alive.stream().filter(other -> connected(node, other)).toList();
-      Optional<Film.Part> leads = part(node).filter(part -> part.role() == Effect.Role.LEADER);
+      Optional<Film.RoleChange> leads =
+          role(node).filter(role -> role.role() == Effect.Role.LEADER);
       boolean newer =
           leads.isPresent() && (leading.isEmpty() || leads.get().term() > leading.get().term());
       if (reached.size() > best.size() || (reached.size() == best.size() && newer)) {
@@ -130,20 +138,26 @@ final class Still {
     }
     int needed = voters.size() / 2 + 1;
     int reach = best.size();
-    Optional<Film.Part> leader = leading.filter(part -> reach >= needed);
+    Optional<Film.RoleChange> leader = leading.filter(role -> reach >= needed);
     return new Quorum(
-        voters, best, needed, leader.map(Film.Part::node), leader.map(Film.Part::term).orElse(0L));
+        voters,
+        best,
+        needed,
+        leader.map(Film.RoleChange::node),
+        leader.map(Film.RoleChange::term).orElse(0L));
   }
 
   /**
-   * Groups of running machines that hear one another, both ways, directly or through others.
+   * Returns the connected components of running machines, over links that are open in both
+   * directions.
    *
-   * @param among whom to look at
+   * @param among the machines to consider
    */
   List<List<String>> groups(List<String> among) {
     var groups = new ArrayList<List<String>>();
     var seen = new TreeSet<String>();
-    List<String> alive = among.stream().filter(node -> life(node) == MachineState.UP).toList();
+    List<String> alive =
+        among.stream().filter(node -> machineState(node) == MachineState.UP).toList();
     for (String start : alive) {
       if (!seen.add(start)) {
         continue;
@@ -163,10 +177,10 @@ final class Still {
     return groups;
   }
 
-  /** The tasks that the managers had on machines and had not seen end, by machine. */
+  /** Returns the assigned tasks that have not ended according to the managers, by machine. */
   Map<String, List<Placed>> tasks() {
     var placed = new TreeMap<String, List<Placed>>();
-    for (Film.TaskStrip task : film.tasks()) {
+    for (Film.TaskStrip task : timeline.tasks()) {
       if (task.goneNanos().filter(gone -> gone <= timeNanos).isPresent()) {
         continue;
       }

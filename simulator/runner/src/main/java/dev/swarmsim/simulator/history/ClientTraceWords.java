@@ -3,15 +3,15 @@ package dev.swarmsim.simulator.history;
 import java.util.Optional;
 
 /**
- * What the trace hash takes of a client's operation. These words are data in stored traces: they
- * stay as they are, whatever becomes of the names of classes and of the texts for people.
+ * Fixed words that represent client operations in the trace hash. Stored traces depend on them, so
+ * they must not change with class names or display texts.
  */
-final class TraceWords {
-  private TraceWords() {}
+final class ClientTraceWords {
+  private ClientTraceWords() {}
 
-  /** The number that stands for a request and its answer. */
-  static long detail(Optional<ObjectModel.Call> request, String answer) {
-    return request.map(TraceWords::of).orElse("").hashCode() * 31L + answer.hashCode();
+  /** Returns the hash of a request and its response. */
+  static long detail(Optional<ObjectModel.Call> request, String response) {
+    return request.map(ClientTraceWords::of).orElse("").hashCode() * 31L + response.hashCode();
   }
 
   static String of(ClientOperation.Outcome outcome) {
@@ -27,15 +27,15 @@ final class TraceWords {
       case ObjectModel.Get() -> "get";
       case ObjectModel.Create(var value) -> "create " + value;
       case ObjectModel.Replace(var seen, var value) -> seen.value() + " -> " + value;
-      case ObjectModel.Remove(var born) -> "remove the one of " + born;
+      case ObjectModel.Remove(var initialValue) -> "remove the one of " + initialValue;
     };
   }
 
-  static String of(ObjectModel.Answer answer) {
-    return switch (answer) {
+  static String of(ObjectModel.Response response) {
+    return switch (response) {
       case ObjectModel.Seen(var held) -> held.map(ObjectModel.Held::value).orElse("nothing there");
       case ObjectModel.Done() -> "done";
-      case ObjectModel.Refused() -> "refused";
+      case ObjectModel.Rejected() -> "refused";
     };
   }
 }

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.picture;
 
 import dev.swarmsim.raft.Message;
 
-/** The kinds of Raft messages, with the two numbers that tell one of a kind from another. */
-public enum LetterKind {
+/** Types of Raft message. Each constant describes the two numbers recorded with such a message. */
+public enum RaftMessageKind {
   /** The end of the candidate's log: index, term. */
   PRE_VOTE_REQUEST,
   /** 1 if granted. */
@@ -16,7 +16,7 @@ public enum LetterKind {
   APPEND_REQUEST,
   /** The index up to which the logs agree. */
   APPEND_ACCEPTED,
-  /** The index at which nothing fitted; where the logs may agree. */
+  /** The index that did not match; the hint where the logs may agree. */
   APPEND_REJECTED,
   /** The commit index; the round. */
   HEARTBEAT,
@@ -24,17 +24,17 @@ public enum LetterKind {
   HEARTBEAT_REPLY,
   /** The last index in the snapshot; the offset in bytes. */
   SNAPSHOT_CHUNK,
-  /** The last index in the snapshot; the offset wanted next, in bytes. */
+  /** The last index in the snapshot; the next expected offset, in bytes. */
   SNAPSHOT_REPLY,
-  /** The asker's number. */
+  /** The request number. */
   READ_REQUEST,
-  /** The asker's number; the index. */
+  /** The request number; the read index. */
   READ_REPLY,
-  /** Nothing. */
+  /** No numbers. */
   TIMEOUT_NOW;
 
   /** A message's kind and its two numbers. */
-  record Label(LetterKind kind, long first, long second) {
+  record Label(RaftMessageKind kind, long first, long second) {
     static Label of(Message message) {
       return switch (message) {
         case Message.PreVoteRequest request ->

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The words are data in stored traces. If one fails, change the program back, not the test. */
-class TraceWordsTest {
+class ClientTraceWordsTest {
   private static final ObjectModel.Held HELD = new ObjectModel.Held("c1-1", "c2-5");
 
   @Test
@@ -23,26 +23,27 @@ class TraceWordsTest {
 
     assertEquals(
         List.of("get", "create c1-1", "c2-5 -> c1-2", "remove the one of c1-1"),
-        requests.map(TraceWords::of).toList());
+        requests.map(ClientTraceWords::of).toList());
   }
 
   @Test
   void repliesHaveFixedWords() {
-    Stream<ObjectModel.Answer> replies =
+    Stream<ObjectModel.Response> replies =
         Stream.of(
             new ObjectModel.Seen(Optional.of(HELD)),
             new ObjectModel.Seen(Optional.empty()),
             new ObjectModel.Done(),
-            new ObjectModel.Refused());
+            new ObjectModel.Rejected());
 
     assertEquals(
-        List.of("c2-5", "nothing there", "done", "refused"), replies.map(TraceWords::of).toList());
+        List.of("c2-5", "nothing there", "done", "refused"),
+        replies.map(ClientTraceWords::of).toList());
   }
 
   @Test
   void outcomesHaveFixedWords() {
     assertEquals(
         List.of("ok", "fail", "unknown"),
-        Stream.of(Outcome.OK, Outcome.FAIL, Outcome.UNKNOWN).map(TraceWords::of).toList());
+        Stream.of(Outcome.OK, Outcome.FAIL, Outcome.UNKNOWN).map(ClientTraceWords::of).toList());
   }
 }

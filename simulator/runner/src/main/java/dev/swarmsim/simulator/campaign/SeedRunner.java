@@ -15,18 +15,20 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Runs one seed, and one in twenty seeds twice: a run that cannot be repeated is a failure of its
- * own. The second run goes over the other wire, which must leave the same trace; where it does not,
- * the first event that differs is named.
+ * Runs one seed of a campaign.
+ *
+ * <p>Every twentieth seed is repeated over the other wire, which checks both determinism and that
+ * the wires are equivalent. A different trace is a failure, reported with the first differing
+ * event.
  */
-final class Trial {
+final class SeedRunner {
   private static final int REPEATED_ONE_IN = 20;
   private static final String DETERMINISM = "determinism";
 
   private final RunOptions options;
   private final LongSupplier nanoClock;
 
-  Trial(RunOptions options, LongSupplier nanoClock) {
+  SeedRunner(RunOptions options, LongSupplier nanoClock) {
     this.options = options.but().countingMarks().build();
     this.nanoClock = nanoClock;
   }
@@ -44,7 +46,7 @@ final class Trial {
           verdict,
           differs.isPresent()
               ? differs
-              : verdict == Verdict.HELD ? Optional.empty() : why(scenario, result),
+              : verdict == Verdict.HELD ? Optional.empty() : failure(scenario, result),
           result.traceHash(),
           result.virtualNanos(),
           result.events(),
@@ -52,7 +54,7 @@ final class Trial {
           repeated,
           result.marks());
     } catch (RuntimeException | Error failed) {
-      // Also a world that needs more memory than there is: the next seeds may do with less.
+      // Includes OutOfMemoryError: the next seeds may need less memory.
       return failed(scenario, seed, failed, nanoClock.getAsLong() - began);
     }
   }
@@ -72,13 +74,15 @@ final class Trial {
     String where =
         Determinism.prove(scenario, options.withSeed(seed), again)
             .difference()
-            .map(parting -> String.join("\n", parting.lines(wire.toString(), other.toString())))
-            .orElse("run once more, both were the same");
+            .map(
+                difference ->
+                    String.join("\n", difference.lines(wire.toString(), other.toString())))
+            .orElse("the difference did not recur on a second attempt");
     return Optional.of(
         Failure.of(
             DETERMINISM,
             Math.min(first.virtualNanos(), second.virtualNanos()),
-            "the same seed gave another run over the other wire\n" + where));
+            "the same seed produced a different trace over the other wire\n" + where));
   }
 
   private static Verdict verdict(RunResult result) {
@@ -94,7 +98,7 @@ final class Trial {
     return result.checks().stream().anyMatch(check -> check.outcome() == outcome);
   }
 
-  private static Optional<Failure> why(Scenario scenario, RunResult result) {
+  private static Optional<Failure> failure(Scenario scenario, RunResult result) {
     return result
         .failure()
         .or(
@@ -104,7 +108,10 @@ final class Trial {
                     .findFirst()
                     .map(
                         check ->
-                            Failure.of(check.name(), result.virtualNanos(), "it stays undecided")))
+                            Failure.of(
+                                check.name(),
+                                result.virtualNanos(),
+                                "the check remains undecided")))
         .or(
             () ->
                 Optional.of(
@@ -116,7 +123,7 @@ final class Trial {
                             : "the run did not fail as the scenario says")));
   }
 
-  /** Our own mistake: where it happened tells one from another. */
+  /** Records an internal error. The top stack frame distinguishes one bug from another. */
   private static RunRecord failed(Scenario scenario, long seed, Throwable failed, long wallNanos) {
     Throwable cause = failed.getCause() == null ? failed : failed.getCause();
     StackTraceElement[] stack = cause.getStackTrace();

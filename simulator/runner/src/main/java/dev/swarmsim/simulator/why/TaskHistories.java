@@ -13,25 +13,26 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps what became of every task, in the order in which tasks were made. */
-final class TaskLives {
+/** Records the history of each task, in order of creation. */
+final class TaskHistories {
   private static final class Open {
     private String name = "";
     private String service = "";
-    private final List<Moment> moments = new ArrayList<>();
+    private final List<Moment> events = new ArrayList<>();
   }
 
   private final Map<String, Open> byId = new LinkedHashMap<>();
 
-  /** Every task there was, oldest first. */
+  /** Returns all tasks, including deleted ones, oldest first. */
   List<TaskLife> all() {
-    var lives = new ArrayList<TaskLife>();
-    byId.forEach((id, open) -> lives.add(new TaskLife(id, open.name, open.service, open.moments)));
-    return lives;
+    var histories = new ArrayList<TaskLife>();
+    byId.forEach(
+        (id, open) -> histories.add(new TaskLife(id, open.name, open.service, open.events)));
+    return histories;
   }
 
   void committed(StoreCommit commit, Placements placements) {
-    var causes = new Causes(commit.store());
+    var causes = new TaskReasons(commit.store());
     for (StoreEvent<?> event : commit.events()) {
       event
           .about(ObjectKind.TASK)
@@ -40,42 +41,42 @@ final class TaskLives {
   }
 
   private void changed(
-      long timeNanos, StoreEvent<Task> event, Causes causes, Placements placements) {
+      long timeNanos, StoreEvent<Task> event, TaskReasons causes, Placements placements) {
     Task task = event.object();
-    Open life = byId.computeIfAbsent(task.getId(), id -> new Open());
-    life.name = causes.name(task);
-    life.service = task.getServiceAnnotations().getName();
+    Open history = byId.computeIfAbsent(task.getId(), id -> new Open());
+    history.name = causes.name(task);
+    history.service = task.getServiceAnnotations().getName();
     if (event.after().isEmpty()) {
-      life.moments.add(new Moment(timeNanos, TaskLife.FORGOTTEN, ofRemoval(task)));
+      history.events.add(new Moment(timeNanos, TaskLife.FORGOTTEN, ofRemoval(task)));
     } else if (event.before().isEmpty()) {
-      life.moments.add(new Moment(timeNanos, created(task), causes.ofCreation(task)));
+      history.events.add(new Moment(timeNanos, created(task), causes.ofCreation(task)));
     } else {
-      assigned(timeNanos, life.moments, event.before().get(), task, causes, placements);
-      updated(timeNanos, life.moments, event.before().get(), task, causes);
+      assigned(timeNanos, history.events, event.before().get(), task, causes, placements);
+      updated(timeNanos, history.events, event.before().get(), task, causes);
     }
   }
 
   private static String created(Task task) {
     return task.getDesiredState() == TaskState.PREPARED
-        ? "created, to start when its turn comes"
+        ? "created with a delayed start"
         : "created";
   }
 
   private static String ofRemoval(Task task) {
     return task.getDesiredState() == TaskState.REMOVE
-        ? "it was to be removed, and has stopped"
-        : "its slot keeps no more history";
+        ? "it has stopped and its removal was requested"
+        : "its slot reached the task history limit";
   }
 
   private static void assigned(
       long timeNanos,
-      List<Moment> moments,
+      List<Moment> events,
       Task before,
       Task after,
-      Causes causes,
+      TaskReasons causes,
       Placements placements) {
     if (before.getNodeId().isEmpty() && !after.getNodeId().isEmpty()) {
-      moments.add(
+      events.add(
           new Moment(
               timeNanos,
               "assigned to " + causes.nodeName(after.getNodeId()),
@@ -84,13 +85,13 @@ final class TaskLives {
   }
 
   private static void updated(
-      long timeNanos, List<Moment> moments, Task before, Task after, Causes causes) {
+      long timeNanos, List<Moment> events, Task before, Task after, TaskReasons causes) {
     if (before.getDesiredState() != after.getDesiredState()) {
-      moments.add(
+      events.add(
           new Moment(timeNanos, desired(after), isGivenUp(after) ? causes.ofStop(after) : ""));
     }
     reported(before.getStatus(), after.getStatus())
-        .ifPresent(what -> moments.add(new Moment(timeNanos, what, error(after.getStatus()))));
+        .ifPresent(what -> events.add(new Moment(timeNanos, what, error(after.getStatus()))));
   }
 
   private static boolean isGivenUp(Task task) {
@@ -100,12 +101,15 @@ final class TaskLives {
   private static String desired(Task task) {
     return switch (task.getDesiredState()) {
       case RUNNING, COMPLETE -> "may start";
-      case REMOVE -> "is to be removed";
-      default -> isGivenUp(task) ? "is to stop" : "is to be " + word(task.getDesiredState());
+      case REMOVE -> "is marked for removal";
+      default ->
+          isGivenUp(task)
+              ? "is marked for shutdown"
+              : "gets the desired state " + word(task.getDesiredState());
     };
   }
 
-  /** What is worth telling of a new status. */
+  /** Returns the text for a status change; empty if the change is not worth reporting. */
   private static Optional<String> reported(TaskStatus before, TaskStatus after) {
     boolean sameState = before.getState() == after.getState();
     return switch (after.getState()) {
@@ -113,7 +117,7 @@ final class TaskLives {
       case PENDING ->
           after.getErr().isEmpty() || after.getErr().equals(before.getErr())
               ? Optional.empty()
-              : Optional.of("waits");
+              : Optional.of("stays pending");
       case PREPARED, RUNNING, COMPLETE, SHUTDOWN, FAILED, REJECTED, ORPHANED ->
           sameState ? Optional.empty() : Optional.of(word(after.getState()));
     };
@@ -123,7 +127,10 @@ final class TaskLives {
     return status.getErr();
   }
 
-  /** Docker says «ready» where the model, for a clash of names, says «prepared». */
+  /**
+   * Returns Docker's name for a state. The model calls "ready" {@code PREPARED} to avoid a name
+   * clash.
+   */
   private static String word(TaskState state) {
     return state == TaskState.PREPARED ? "ready" : state.name().toLowerCase(Locale.ROOT);
   }

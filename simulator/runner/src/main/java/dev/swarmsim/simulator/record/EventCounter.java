@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;
 import java.util.TreeMap;
 
-/** Counts what happens in a run. */
-final class Counting implements Observer {
+/** Observer that collects the {@link Counters} of a run. */
+final class EventCounter implements Observer {
   private long events;
   private long delivered;
   private long steps;

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class CausesTest {
+class CauseSearchTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Failure FAILURE = Failure.of("always log-matching", 100 * SECOND, "m1: 3");
 

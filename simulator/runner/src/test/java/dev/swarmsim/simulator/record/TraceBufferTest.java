@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.world.Trace;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class TapeTest {
+class TraceBufferTest {
   @Test
   void aWholeTapeGivesBackEveryRecord() {
     Tape tape = filled(Tape.whole(), 10_000, -1);

@@ -11,34 +11,34 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Judges what clients saw: is there an order, key by key, that explains all answers? */
-public final class HistoryJudge {
+/** Checks the clients' history for linearizability, key by key. */
+public final class HistoryChecker {
   private static final ObjectModel MODEL = new ObjectModel();
 
-  private HistoryJudge() {}
+  private HistoryChecker() {}
 
   /**
-   * Judges the writes alone: what was done, and what may have been. A swarm must pass.
+   * Checks only the writes that succeeded or may have succeeded. A swarm must pass this check.
    *
-   * @param budget after how many steps of the search for one key to give up, from 1
+   * @param budget maximum search steps per key, 1 or more
    */
   public static Verdict writes(List<ClientOperation> history, long budget) {
     return Linearizability.check(MODEL, operations(history, false), budget);
   }
 
   /**
-   * Judges writes, reads and refusals together. A swarm in which somebody still holds itself for
-   * the leader need not pass: its reads ask no quorum.
+   * Checks writes, reads and rejections together. A swarm with a stale leader may fail this check,
+   * because reads do not consult a quorum.
    *
-   * @param budget after how many steps of the search for one key to give up, from 1
+   * @param budget maximum search steps per key, 1 or more
    */
   public static Verdict all(List<ClientOperation> history, long budget) {
     return Linearizability.check(MODEL, operations(history, true), budget);
   }
 
-  static List<Operation<ObjectModel.Call, ObjectModel.Answer>> operations(
+  static List<Operation<ObjectModel.Call, ObjectModel.Response>> operations(
       List<ClientOperation> history, boolean reads) {
-    var operations = new ArrayList<Operation<ObjectModel.Call, ObjectModel.Answer>>();
+    var operations = new ArrayList<Operation<ObjectModel.Call, ObjectModel.Response>>();
     for (ClientOperation each : history) {
       each.judged()
           .filter(judged -> reads || writes(judged))
@@ -48,31 +48,31 @@ public final class HistoryJudge {
   }
 
   private static boolean writes(Judged judged) {
-    Optional<ObjectModel.Answer> answer = judged.answer();
-    return answer.isEmpty() || !MODEL.onlyReads(judged.call(), answer.get());
+    Optional<ObjectModel.Response> response = judged.response();
+    return response.isEmpty() || !MODEL.onlyReads(judged.call(), response.get());
   }
 
-  private static Operation<ObjectModel.Call, ObjectModel.Answer> operation(
+  private static Operation<ObjectModel.Call, ObjectModel.Response> operation(
       ClientOperation each, Judged judged) {
-    return judged.answer().isPresent()
+    return judged.response().isPresent()
         ? Operation.answered(
             each.client(),
             each.key(),
             judged.call(),
-            judged.answer().get(),
+            judged.response().get(),
             each.calledNanos(),
             each.answeredNanos())
         : Operation.unanswered(each.client(), each.key(), judged.call(), each.calledNanos());
   }
 
   /**
-   * Judges a history and draws it as a page for a browser, failed operations too.
+   * Checks a history and renders it as an HTML page, including failed operations.
    *
-   * @param reads whether reads and refusals are judged, as in {@link #all}
+   * @param reads whether reads and rejections are checked, as in {@link #all}
    */
   public static String page(
       String title, List<ClientOperation> history, boolean reads, long budget) {
-    List<Operation<ObjectModel.Call, ObjectModel.Answer>> judged = operations(history, reads);
+    List<Operation<ObjectModel.Call, ObjectModel.Response>> judged = operations(history, reads);
     var page = new HistoryPage(title);
     judged.forEach(page::add);
     for (ClientOperation each : history) {
@@ -88,11 +88,11 @@ public final class HistoryJudge {
     return page.html(Linearizability.check(MODEL, judged, budget));
   }
 
-  /** {@code 312 operations: 290 ok, 10 fail, 12 unknown}. */
-  public static String counted(List<ClientOperation> history) {
+  /** Returns a summary such as {@code 312 client operations: 290 ok, 10 fail, 12 unknown}. */
+  public static String summary(List<ClientOperation> history) {
     return String.format(
         Locale.ROOT,
-        "%d operations of clients: %d ok, %d fail, %d unknown",
+        "%d client operations: %d ok, %d fail, %d unknown",
         history.size(),
         count(history, Outcome.OK),
         count(history, Outcome.FAIL),

@@ -12,50 +12,50 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether every service has what it wants, or says why not: each task that is wanted runs, or waits
- * with a reason, or has just followed one of its slot that ended by itself.
+ * Checks that every service has converged: each desired task is running, is pending with a reason,
+ * or has recently replaced a task that exited.
  */
-final class Wholeness {
+final class ServiceConvergence {
   /**
-   * How long a task that follows another may take to run, beside its delay: the old one is given a
-   * minute to end, and its node as much to be found dead.
+   * Time allowed for a replacement task to start, on top of its restart delay. Covers a minute for
+   * the old task to stop and another for its node to be marked down.
    */
-  private static final long FOLLOWING_NANOS = TimeUnit.MINUTES.toNanos(3);
+  private static final long REPLACEMENT_NANOS = TimeUnit.MINUTES.toNanos(3);
 
-  private Wholeness() {}
+  private ServiceConvergence() {}
 
   /**
-   * What is wrong; empty if nothing is.
+   * Describes the first service that has not converged; empty if all have.
    *
-   * @param nowNanos virtual time, which the managers' clocks show by and large
+   * @param nowNanos virtual time, which approximates the managers' clocks
    */
-  static Optional<String> wrong(StoreView store, long nowNanos) {
+  static Optional<String> problem(StoreView store, long nowNanos) {
     return store.all(ObjectKind.SERVICE).stream()
-        .flatMap(service -> wrong(store, service, nowNanos).stream())
+        .flatMap(service -> problem(store, service, nowNanos).stream())
         .findFirst();
   }
 
-  private static Optional<String> wrong(StoreView store, Service service, long nowNanos) {
+  private static Optional<String> problem(StoreView store, Service service, long nowNanos) {
     List<Task> tasks = store.tasksOfService(service.getId());
-    List<Task> wanted =
+    List<Task> desired =
         tasks.stream()
             .filter(task -> task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE)
             .toList();
-    long slots = wanted.stream().map(Task::getSlot).distinct().count();
+    long slots = desired.stream().map(Task::getSlot).distinct().count();
     if (keepsTasksAlive(service) && slots != service.getSpec().getReplicated().getReplicas()) {
       return Optional.of(
-          "service %s is not whole: it wants tasks in %d slots, not in %d"
+          "service %s has not converged: it has tasks in %d slots instead of %d"
               .formatted(
                   service.getSpec().getAnnotations().getName(),
                   slots,
                   service.getSpec().getReplicated().getReplicas()));
     }
-    return wanted.stream()
+    return desired.stream()
         .filter(task -> !explained(task, service, tasks, nowNanos))
         .findFirst()
         .map(
             task ->
-                "service %s is not whole: a task of it is wanted to be %s and is %s"
+                "service %s has not converged: a task with desired state %s is %s"
                     .formatted(
                         service.getSpec().getAnnotations().getName(),
                         task.getDesiredState(),
@@ -82,10 +82,13 @@ final class Wholeness {
 
   private static boolean isYoung(Task task, long nowNanos) {
     return nowNanos - task.getMeta().getCreatedAt()
-        < Defaults.restartDelayNanos(task.getSpec()) + FOLLOWING_NANOS;
+        < Defaults.restartDelayNanos(task.getSpec()) + REPLACEMENT_NANOS;
   }
 
-  /** Whether the other ended by itself in the same place. */
+  /**
+   * Returns whether the other task ended on its own in the same slot or, without slots, on the same
+   * node.
+   */
   private static boolean replacedByItself(Task task, Task other) {
     TaskState state = other.getStatus().getState();
     boolean samePlace =

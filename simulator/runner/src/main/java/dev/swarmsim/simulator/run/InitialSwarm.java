@@ -21,12 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes the swarm that a scenario begins with, as a person would: `docker swarm init` on the first
- * manager, then the other managers join one after the other, then the workers. It takes about a
- * second of virtual time.
+ * Forms a scenario's initial swarm as an operator would: {@code docker swarm init} on the first
+ * manager, then the other managers join one by one, then the workers. Takes about a second of
+ * virtual time.
  */
-final class Formation {
-  private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+final class InitialSwarm {
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long JOIN_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LABEL_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -36,7 +36,7 @@ final class Formation {
   private final List<NodePlan> workers;
   private final Engine first;
 
-  Formation(SimWorld world, Settings settings, List<NodePlan> nodes) {
+  InitialSwarm(SimWorld world, Settings settings, List<NodePlan> nodes) {
     this.world = world;
     this.settings = settings;
     this.managers = part(nodes, NodePlan.Part.MANAGER);
@@ -66,7 +66,7 @@ final class Formation {
                 nodes.stream()
                         .allMatch(node -> node.getStatus().getState() == NodeStatus.State.READY)
                     ? CompletableFuture.completedFuture(null)
-                    : world.sleep(LOOK_AGAIN_NANOS).thenCompose(done -> ready()));
+                    : world.sleep(POLL_NANOS).thenCompose(done -> ready()));
   }
 
   private CompletableFuture<List<Node>> nodes() {
@@ -87,7 +87,7 @@ final class Formation {
         .thenApply(reply -> reply.getCluster());
   }
 
-  /** Settings of the cluster that differ from Docker's. */
+  /** Applies the cluster settings that differ from Docker's defaults. */
   private CompletableFuture<Void> tune() {
     boolean docker =
         settings.heartbeatNanos() == Defaults.HEARTBEAT_PERIOD_NANOS
@@ -131,18 +131,21 @@ final class Formation {
     return join(node, token, 0);
   }
 
-  /** Faults may come before all have joined: who is refused asks again, and the next manager. */
+  /**
+   * Joins a node. Faults may start before all nodes have joined, so a failed join is retried with
+   * the next manager.
+   */
   private CompletableFuture<Void> join(NodePlan node, String token, int tries) {
     Optional<Engine> engine = world.engine(node.name());
     if (engine.isEmpty()) {
       return joinLater(node, token, tries);
     }
     if (tries > 0 && !engine.get().info().nodeId().isEmpty()) {
-      // The attempt that took too long went on by itself.
+      // An attempt that timed out has continued in the background.
       return CompletableFuture.completedFuture(null);
     }
-    List<NodePlan> others = managers.stream().filter(manager -> !manager.equals(node)).toList();
-    String manager = others.get(tries % others.size()).name();
+    List<NodePlan> peers = managers.stream().filter(manager -> !manager.equals(node)).toList();
+    String manager = peers.get(tries % peers.size()).name();
     return engine
         .get()
         .swarmJoin(SwarmJoin.at(manager, token))
@@ -171,7 +174,7 @@ final class Formation {
     return labelled;
   }
 
-  /** As `docker node update --label-add` does; again, if the node was written meanwhile. */
+  /** Adds labels like {@code docker node update --label-add}; retries on a version conflict. */
   private CompletableFuture<Void> label(NodePlan plan) {
     String nodeId = world.engine(plan.name()).orElseThrow().info().nodeId();
     return nodes()
@@ -199,8 +202,8 @@ final class Formation {
 
   private CompletableFuture<Void> againIfOutOfSequence(NodePlan plan, Throwable failure) {
     Throwable cause = cause(failure);
-    if (cause instanceof EngineException refusal
-        && refusal.getMessage().contains("update out of sequence")) {
+    if (cause instanceof EngineException error
+        && error.getMessage().contains("update out of sequence")) {
       return world.sleep(LABEL_RETRY_NANOS).thenCompose(slept -> label(plan));
     }
     return CompletableFuture.failedFuture(cause);

@@ -23,24 +23,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A film as compact JSON for the page: times in microseconds, machines and repeated texts as
- * numbers, long lists without keys. The page's {@code model.js} is its only reader. The angle
- * brackets of texts are escaped, so that no name can end the element that holds it.
+ * Serializes a timeline as compact JSON for the page's {@code model.js}, its only reader. Times are
+ * microseconds, machines and repeated texts are indexes, and long lists have no keys. Angle
+ * brackets are escaped so that no text can close the enclosing element.
  */
-final class FilmJson {
+final class TimelineJson {
   private static final String DOCKER = "docker ";
 
-  private final Film film;
+  private final Film timeline;
   private final Numbering numbers;
 
-  private FilmJson(Film film) {
-    this.film = film;
-    this.numbers = new Numbering(film);
+  private TimelineJson(Film timeline) {
+    this.timeline = timeline;
+    this.numbers = new Numbering(timeline);
   }
 
-  /** Writes the film of a run. */
+  /** Serializes the timeline of a report. */
   static String of(Report report) {
-    return Json.escaped(new FilmJson(report.film()).tree(report));
+    return Json.escaped(new TimelineJson(report.timeline()).tree(report));
   }
 
   private Map<String, Object> tree(Report report) {
@@ -51,18 +51,18 @@ final class FilmJson {
     tree.put("end", micros(endNanos));
     tree.put("cursor", micros(failedNanos.orElse(endNanos)));
     tree.put("failure", orNull(failedNanos));
-    tree.put("failureText", report.failure().map(FilmJson::words).orElse(""));
-    tree.put("chances", report.cause().map(FilmJson::chances).orElse(null));
+    tree.put("failureText", report.failure().map(TimelineJson::words).orElse(""));
+    tree.put("chances", report.cause().map(TimelineJson::failureRates).orElse(null));
     tree.put("nodes", nodes());
     tree.put("changes", changes());
     tree.put(
         "parts",
-        film.parts().stream()
+        timeline.roles().stream()
             .filter(part -> numbers.knows(part.node()))
             .map(
                 part ->
                     row(
-                        numbers.moment(part.timeNanos()),
+                        numbers.time(part.timeNanos()),
                         numbers.node(part.node()),
                         part.role().name().substring(0, 1),
                         part.term(),
@@ -71,28 +71,28 @@ final class FilmJson {
     tree.put("logs", logs());
     tree.put(
         "seats",
-        film.seats().stream()
+        timeline.memberships().stream()
             .map(
-                seats ->
+                membership ->
                     row(
-                        numbers.moment(seats.timeNanos()),
-                        seats.group(),
-                        numbers.all(seats.voters())))
+                        numbers.time(membership.timeNanos()),
+                        membership.group(),
+                        numbers.all(membership.voters())))
             .toList());
-    tree.put("elections", film.elections().stream().map(this::election).toList());
-    tree.put("letterKinds", Arrays.stream(LetterKind.values()).map(Enum::name).toList());
-    tree.put("letters", letters());
+    tree.put("elections", timeline.elections().stream().map(this::election).toList());
+    tree.put("letterKinds", Arrays.stream(RaftMessageKind.values()).map(Enum::name).toList());
+    tree.put("letters", messages());
     tree.put(
         "lettersTo",
-        film.lettersToNanos().stream().mapToObj(numbers::moment).findFirst().orElse(null));
-    tree.put("bands", film.bands().stream().map(this::band).toList());
+        timeline.messagesToNanos().stream().mapToObj(numbers::time).findFirst().orElse(null));
+    tree.put("bands", timeline.bands().stream().map(this::band).toList());
     tree.put("commands", commands());
-    tree.put("requests", film.requests().stream().map(this::request).toList());
-    tree.put("operations", film.operations().stream().map(this::operation).toList());
-    tree.put("services", film.services().stream().map(taskRows::service).toList());
+    tree.put("requests", timeline.requests().stream().map(this::request).toList());
+    tree.put("operations", timeline.operations().stream().map(this::operation).toList());
+    tree.put("services", timeline.services().stream().map(taskRows::service).toList());
     tree.put("taskStates", TaskRows.states().stream().map(Enum::name).toList());
-    tree.put("tasks", film.tasks().stream().map(taskRows::task).toList());
-    tree.put("story", film.story().stream().map(this::line).toList());
+    tree.put("tasks", timeline.tasks().stream().map(taskRows::task).toList());
+    tree.put("story", timeline.story().stream().map(this::line).toList());
     tree.put("texts", numbers.texts());
     return tree;
   }
@@ -101,8 +101,8 @@ final class FilmJson {
     return failure.text().isEmpty() ? failure.check() : failure.check() + ": " + failure.text();
   }
 
-  /** How often the failure came when the dice fell otherwise from some moment on. */
-  private static Object chances(Cause cause) {
+  /** Returns the failure rate of reseeded runs at each sampled time. */
+  private static Object failureRates(Cause cause) {
     return row(
         orNull(cause.lastChanceNanos()),
         micros(cause.inevitableNanos()),
@@ -113,14 +113,16 @@ final class FilmJson {
 
   private List<Object> nodes() {
     var rows = new ArrayList<>();
-    film.nodes().forEach(node -> rows.add(row(node.name(), node.manager() ? 1 : 0, node.labels())));
+    timeline
+        .nodes()
+        .forEach(node -> rows.add(row(node.name(), node.manager() ? 1 : 0, node.labels())));
     return rows;
   }
 
   private List<Object> changes() {
     var rows = new ArrayList<>();
     List<WorldChange.CutLink> before = null;
-    for (WorldChange change : film.changes()) {
+    for (WorldChange change : timeline.changes()) {
       var states = new StringBuilder();
       for (String name : numbers.nodeNames()) {
         states.append(letter(change.machines().getOrDefault(name, MachineState.UP)));
@@ -134,7 +136,7 @@ final class FilmJson {
                   .flatMap(
                       link -> Stream.<Object>of(numbers.node(link.from()), numbers.node(link.to())))
                   .toList();
-      rows.add(row(numbers.moment(change.timeNanos()), states.toString(), cut));
+      rows.add(row(numbers.time(change.timeNanos()), states.toString(), cut));
     }
     return rows;
   }
@@ -150,16 +152,16 @@ final class FilmJson {
 
   private List<Object> logs() {
     var flat = new ArrayList<>();
-    for (Film.LogState log : film.logs()) {
+    for (Film.LogState log : timeline.logs()) {
       flat.addAll(
-          row(numbers.moment(log.timeNanos()), numbers.node(log.node()), log.commit(), log.last()));
+          row(numbers.time(log.timeNanos()), numbers.node(log.node()), log.commit(), log.last()));
     }
     return flat;
   }
 
   private Object election(Election election) {
     return row(
-        numbers.moment(election.startedNanos()),
+        numbers.time(election.startedNanos()),
         numbers.node(election.candidate()),
         election.term(),
         election.preVote(),
@@ -169,7 +171,7 @@ final class FilmJson {
             .map(
                 vote ->
                     row(
-                        numbers.moment(vote.timeNanos()),
+                        numbers.time(vote.timeNanos()),
                         numbers.node(vote.voter()),
                         vote.granted(),
                         vote.reason()))
@@ -177,21 +179,21 @@ final class FilmJson {
         election.silent().stream().filter(numbers::knows).map(numbers::node).toList(),
         election
             .outcome()
-            .map(outcome -> row(numbers.moment(outcome.timeNanos()), outcome.won(), outcome.how()))
+            .map(outcome -> row(numbers.time(outcome.timeNanos()), outcome.won(), outcome.how()))
             .orElse(null));
   }
 
-  private List<Object> letters() {
+  private List<Object> messages() {
     var flat = new ArrayList<>();
     long before = 0;
-    for (Film.Letter letter : film.letters()) {
+    for (Film.SentMessage letter : timeline.messages()) {
       if (!numbers.knows(letter.from()) || !numbers.knows(letter.to())) {
         continue;
       }
-      long sent = numbers.moment(letter.sentNanos());
+      long sent = numbers.time(letter.sentNanos());
       long way =
           letter.arrivedNanos().isPresent()
-              ? numbers.moment(letter.arrivedNanos().getAsLong()) - sent
+              ? numbers.time(letter.arrivedNanos().getAsLong()) - sent
               : -1;
       flat.addAll(
           row(
@@ -199,7 +201,7 @@ final class FilmJson {
               way,
               numbers.node(letter.from()),
               numbers.node(letter.to()),
-              Arrays.asList(LetterKind.values()).indexOf(letter.kind()),
+              Arrays.asList(RaftMessageKind.values()).indexOf(letter.kind()),
               letter.term(),
               letter.first(),
               letter.second()));
@@ -210,8 +212,8 @@ final class FilmJson {
 
   private Object band(Film.Band band) {
     return row(
-        numbers.moment(band.fromNanos()),
-        numbers.momentOrNever(band.toNanos()),
+        numbers.time(band.fromNanos()),
+        numbers.timeOrNever(band.toNanos()),
         band.id(),
         band.text(),
         numbers.all(band.nodes()),
@@ -219,17 +221,16 @@ final class FilmJson {
         band.lasting());
   }
 
-  /** Those that ended and those that never did, in the order in which they were typed. */
+  /** Returns finished and unfinished commands, ordered by start time. */
   private List<Object> commands() {
     var rows = new TreeMap<Long, List<Object>>();
-    film.commands().forEach(end -> at(rows, end.startNanos()).add(command(end)));
-    for (StoryLine line : film.story()) {
+    timeline.commands().forEach(end -> at(rows, end.startNanos()).add(command(end)));
+    for (StoryLine line : timeline.story()) {
       boolean typed = line.kind() == StoryLine.Kind.COMMAND && line.text().startsWith(DOCKER);
-      if (typed && film.commands().stream().noneMatch(end -> began(end, line))) {
+      if (typed && timeline.commands().stream().noneMatch(end -> began(end, line))) {
         String words = line.text().substring(DOCKER.length());
         at(rows, line.timeNanos())
-            .add(
-                row(numbers.moment(line.timeNanos()), -1, numbers.node(line.node()), words, 0, ""));
+            .add(row(numbers.time(line.timeNanos()), -1, numbers.node(line.node()), words, 0, ""));
       }
     }
     return rows.values().stream().flatMap(List::stream).toList();
@@ -247,8 +248,8 @@ final class FilmJson {
 
   private Object command(DockerEnd end) {
     return row(
-        numbers.moment(end.startNanos()),
-        numbers.moment(end.endNanos()),
+        numbers.time(end.startNanos()),
+        numbers.time(end.endNanos()),
         numbers.node(end.node()),
         end.line(),
         end.exitCode(),
@@ -257,8 +258,8 @@ final class FilmJson {
 
   private Object request(Film.Request request) {
     return row(
-        numbers.moment(request.askedNanos()),
-        numbers.momentOrNever(request.answeredNanos()),
+        numbers.time(request.askedNanos()),
+        numbers.timeOrNever(request.answeredNanos()),
         numbers.node(request.node()),
         numbers.text(request.line()),
         request.status(),
@@ -267,8 +268,8 @@ final class FilmJson {
 
   private Object operation(ClientOperation operation) {
     return row(
-        numbers.moment(operation.calledNanos()),
-        numbers.moment(operation.answeredNanos()),
+        numbers.time(operation.calledNanos()),
+        numbers.time(operation.answeredNanos()),
         operation.client(),
         numbers.text(operation.operation() + " " + operation.key()),
         numbers.text(operation.request()),
@@ -290,9 +291,6 @@ final class FilmJson {
           case CHECK -> "K";
         };
     return row(
-        numbers.moment(line.timeNanos()),
-        kind,
-        numbers.node(line.node()),
-        numbers.text(line.text()));
+        numbers.time(line.timeNanos()), kind, numbers.node(line.node()), numbers.text(line.text()));
   }
 }

@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Keeps what became of every service by name: its changes, and which task stopped an update. */
-final class ServiceLives {
+/** Records the history of each service by name: its changes, and which task stopped an update. */
+final class ServiceHistories {
   private static final String NEVER_COMPLETED =
-      "no task was there to be replaced, so nobody says that it is completed until the service is"
-          + " changed again";
+      "there was no task to replace, so the rollback is not marked as completed until the service"
+          + " is changed again";
 
   private final Map<String, List<Moment>> byName = new TreeMap<>();
 
-  /** What became of the service of that name; empty if there never was one. */
+  /** Returns the history of a service; empty if it never existed. */
   List<Moment> of(String name) {
     return List.copyOf(byName.getOrDefault(name, List.of()));
   }
 
-  /** The names of all services there were, sorted. */
+  /** Returns the sorted names of all services, including removed ones. */
   List<String> names() {
     return List.copyOf(byName.keySet());
   }
@@ -40,28 +40,28 @@ final class ServiceLives {
 
   private void changed(StoreCommit commit, StoreEvent<Service> event) {
     Service service = event.object();
-    List<Moment> moments =
+    List<Moment> events =
         byName.computeIfAbsent(
             service.getSpec().getAnnotations().getName(), name -> new ArrayList<>());
     long now = commit.timeNanos();
     if (event.after().isEmpty()) {
-      moments.add(new Moment(now, "removed", ""));
+      events.add(new Moment(now, "removed", ""));
       return;
     }
     if (event.before().isEmpty()) {
-      moments.add(new Moment(now, "created", wants(service.getSpec())));
+      events.add(new Moment(now, "created", scale(service.getSpec())));
       return;
     }
     Service before = event.before().get();
     if (!before.getSpec().equals(service.getSpec())) {
-      moments.add(new Moment(now, "updated", difference(before.getSpec(), service.getSpec())));
+      events.add(new Moment(now, "updated", difference(before.getSpec(), service.getSpec())));
     }
     if (before.getUpdateStatus().getState() != service.getUpdateStatus().getState()) {
-      status(commit, service).ifPresent(moments::add);
+      status(commit, service).ifPresent(events::add);
     }
   }
 
-  private static String wants(ServiceSpec spec) {
+  private static String scale(ServiceSpec spec) {
     return switch (spec.getModeCase()) {
       case REPLICATED -> spec.getReplicated().getReplicas() + " replicas";
       case GLOBAL -> "one task for each node";
@@ -73,8 +73,8 @@ final class ServiceLives {
 
   private static String difference(ServiceSpec before, ServiceSpec after) {
     var changes = new ArrayList<String>();
-    if (!wants(before).equals(wants(after))) {
-      changes.add(wants(before) + " become " + wants(after) + "; this replaces no task");
+    if (!scale(before).equals(scale(after))) {
+      changes.add(scale(before) + " scaled to " + scale(after) + "; no task is replaced");
     }
     if (!before.getTask().equals(after.getTask())) {
       boolean placementOnly =
@@ -84,13 +84,13 @@ final class ServiceLives {
               .equals(after.getTask().toBuilder().clearPlacement().build());
       changes.add(
           placementOnly
-              ? "another placement: only tasks whose node does not meet it are replaced"
-              : "another task template: every task is replaced");
+              ? "placement changed: only tasks whose node does not meet it are replaced"
+              : "task template changed: every task is replaced");
     }
     if (!before.getEndpoint().equals(after.getEndpoint())) {
-      changes.add("another endpoint: every task is replaced");
+      changes.add("endpoint changed: every task is replaced");
     }
-    return changes.isEmpty() ? "nothing that replaces tasks" : String.join("; ", changes);
+    return changes.isEmpty() ? "no change that replaces tasks" : String.join("; ", changes);
   }
 
   private static Optional<Moment> status(StoreCommit commit, Service service) {
@@ -103,8 +103,8 @@ final class ServiceLives {
   }
 
   /**
-   * Tasks of a global service that are missing are made without an updater, and only an updater
-   * says that a rollback is over (SwarmKit, {@code global.go}).
+   * Detects a rollback that never completes. Missing tasks of a global service are created without
+   * an updater, and only an updater marks a rollback as completed (SwarmKit, {@code global.go}).
    */
   private static boolean isNeverCompleted(StoreCommit commit, Service service) {
     return service.getSpec().hasGlobal()
@@ -113,16 +113,16 @@ final class ServiceLives {
             .noneMatch(task -> task.getDesiredStateValue() <= TaskState.RUNNING_VALUE);
   }
 
-  /** Docker's message names the task that stopped an update by its id; here is what befell it. */
+  /** Describes the task that stopped an update, which Docker's message names only by id. */
   private static String culprit(StoreCommit commit, String message) {
     String id = message.substring(message.lastIndexOf(' ') + 1);
     Optional<Task> task = commit.store().get(ObjectKind.TASK, id);
     if (task.isEmpty()) {
       return "";
     }
-    var causes = new Causes(commit.store());
+    var causes = new TaskReasons(commit.store());
     String error = task.get().getStatus().getErr();
-    return "that is %s on %s%s"
+    return "the task in question is %s on %s%s"
         .formatted(
             causes.name(task.get()),
             causes.nodeName(task.get().getNodeId()),

@@ -14,18 +14,20 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses managers that can make progress by themselves: for each of them, they are a quorum of the
- * membership that its own log ends with. A change of membership may be on its way, so that one
- * majority of the voters of today can be too few.
+ * Selects the core for the liveness check: managers that can make progress on their own.
+ *
+ * <p>The core must be a quorum of the latest membership in each of its members' logs. A majority of
+ * the current voters is not enough, because a membership change may be in progress. If no core
+ * exists, the swarm is not expected to recover.
  */
-final class Core implements Observer {
-  private static final int MOST_CANDIDATES = 12;
+final class LivenessCore implements Observer {
+  private static final int MAX_CANDIDATES = 12;
 
   private final QuorumRule rule;
-  // A member keeps its log over a crash, and with it what it takes for the membership.
+  // A member's log, and so its view of the membership, survives a crash.
   private final Map<String, RaftNode> members = new TreeMap<>();
 
-  Core(QuorumRule rule) {
+  LivenessCore(QuorumRule rule) {
     this.rule = rule;
   }
 
@@ -37,17 +39,17 @@ final class Core implements Observer {
   }
 
   /**
-   * The fewest managers that can make progress, drawn evenly among those of that number.
+   * Picks one of the smallest cores, uniformly at random.
    *
-   * @param managers those that still have their disks
-   * @return empty if not even all of them can: then being stuck is right
+   * @param managers the managers with intact disks
+   * @return empty if no set of them can make progress
    */
-  Optional<List<String>> draw(List<String> managers, RandomGenerator dice) {
+  Optional<List<String>> draw(List<String> managers, RandomGenerator random) {
     var candidates = new ArrayList<>(managers.stream().filter(members::containsKey).toList());
     for (int i = candidates.size() - 1; i > 0; i--) {
-      Collections.swap(candidates, i, dice.nextInt(i + 1));
+      Collections.swap(candidates, i, random.nextInt(i + 1));
     }
-    int count = Math.min(MOST_CANDIDATES, candidates.size());
+    int count = Math.min(MAX_CANDIDATES, candidates.size());
     for (int size = 1; size <= count; size++) {
       for (int subset = 1; subset < 1 << count; subset++) {
         if (Integer.bitCount(subset) == size) {
@@ -71,7 +73,7 @@ final class Core implements Observer {
     return chosen;
   }
 
-  /** Whether these managers can make progress by themselves, as their logs are now. */
+  /** Returns whether these managers can make progress on their own with their current logs. */
   boolean progresses(List<String> core) {
     List<MemberId> ids = core.stream().map(node -> members.get(node).id()).toList();
     return core.stream()

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Keeps the states of every task as the managers had them. */
-final class TaskReel {
+/** Records each task's state changes in the managers' store. */
+final class TaskRecorder {
   private static final class Open {
     private final List<Film.TaskStep> states = new ArrayList<>();
     private Optional<Long> gone = Optional.empty();
@@ -49,7 +49,7 @@ final class TaskReel {
 
   private static boolean differs(Film.TaskStep before, Film.TaskStep now) {
     return before.state() != now.state()
-        || before.wanted() != now.wanted()
+        || before.desired() != now.desired()
         || !before.node().equals(now.node());
   }
 
@@ -60,15 +60,20 @@ final class TaskReel {
         .orElse("");
   }
 
-  /** Every task with what is known of it, oldest first. */
+  /** Returns the history of every task, oldest first. */
   List<Film.TaskStrip> strips(Chronicle chronicle) {
     var strips = new ArrayList<Film.TaskStrip>();
-    for (TaskLife life : chronicle.tasks()) {
-      Open open = byId.get(life.id());
+    for (TaskLife history : chronicle.tasks()) {
+      Open open = byId.get(history.id());
       if (open != null) {
         strips.add(
             new Film.TaskStrip(
-                life.id(), life.name(), life.service(), open.states, open.gone, life.moments()));
+                history.id(),
+                history.name(),
+                history.service(),
+                open.states,
+                open.gone,
+                history.moments()));
       }
     }
     return strips;

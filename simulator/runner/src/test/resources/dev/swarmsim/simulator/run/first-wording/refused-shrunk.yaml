@@ -1,0 +1,8 @@
+scenario: 1
+name: refused-shrunk
+about: >-
+  Fails at 2s: at 2s: docker node ls: it was to be refused with "no leader", and succeeded.
+cluster: {managers: 1}
+steps:
+  - {at: 2s, on: m1, docker: node ls, refused: no leader}
+verdict: {fails: "at TIME: docker node ls: it was to be refused with \"no leader\", and succeeded"}
