@@ -23,19 +23,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Finds the moment from which a failure was inevitable. */
+/** Finds the virtual time from which a failure was inevitable. */
 @picocli.CommandLine.Command(
     name = "cause",
-    header = "Finds the moment from which a failure was inevitable.",
+    header = "Finds the time from which a failure was inevitable.",
     description = {
-      "%nRuns the scenario again and again with dice that fall otherwise from some moment on, and",
-      "counts how often the same failure comes. Steps come as the scenario says; whom they draw by",
-      "chance is drawn anew. Exit code 0: the scenario does not fail; 1: it does.%n"
+      "Reruns the scenario with the random streams reseeded at different times, and counts how"
+          + " often the same failure occurs. The scenario's steps stay the same, but random targets"
+          + " are drawn again.",
+      "",
+      "Exit code: 0 if the scenario does not fail, 1 if it does."
     },
     footer = {
-      "  swarmsim cause failing.yaml                      a chart, and what happened just then",
+      "  swarmsim cause failing.yaml                  chart the failure rate over time",
+      "  swarmsim cause failing.yaml --html run.html  also write a report with the chart",
       "  swarmsim cause failing.yaml --seed 7 --rolls 100 --points 40 --wall 10m",
-      "  swarmsim cause failing.yaml --html run.html      the chart above all lanes of the run",
       "  swarmsim cause failing.yaml --format json"
     })
 final class CauseCommand extends Command {
@@ -46,27 +48,27 @@ final class CauseCommand extends Command {
       names = "--rolls",
       paramLabel = "N",
       defaultValue = "20",
-      description = "How many other ways the dice fall from each moment (default: 20).")
+      description = "Number of reruns for each sampled time (default: 20).")
   private int rolls;
 
   @Option(
       names = "--points",
       paramLabel = "N",
       defaultValue = "20",
-      description = "How many moments are looked at (default: 20).")
+      description = "Number of points in time to sample (default: 20).")
   private int points;
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "text or json (default: text).")
+      description = "Output format: text or json (default: text).")
   private CauseReport.Format format;
 
   @Option(
       names = "--html",
-      paramLabel = "PAGE",
-      description = "Also writes the run as an HTML page, with the chart above its lanes.")
+      paramLabel = "FILE",
+      description = "Also write an HTML report of the run that includes the chart.")
   private Optional<Path> html = Optional.empty();
 
   @Spec private CommandSpec spec;
@@ -83,7 +85,7 @@ final class CauseCommand extends Command {
   public Integer call() throws ScenarioException {
     if (rolls < 1 || points < 2) {
       throw new ParameterException(
-          spec.commandLine(), "--rolls must be 1 or more, --points 2 or more");
+          spec.commandLine(), "--rolls must be at least 1 and --points at least 2");
     }
     html.ifPresent(ReportSink::demandWritable);
     Scenario scenario = chosen.scenario(simulator, this::printError);
@@ -97,7 +99,7 @@ final class CauseCommand extends Command {
     newRun.ended(failing.traceHash(), this::printError);
     if (failing.failure().isEmpty()) {
       print(
-          "%s holds with seed %s: nothing in it was inevitable"
+          "%s holds with seed %s: there is no failure to analyse"
               .formatted(chosen.named(), Seeds.format(scenario.seed())));
       return ExitCode.HELD;
     }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Has a node use new certificates without a new start, and warns of those that end soon. */
+/** Reloads a node's certificates without a restart, and warns before they expire. */
 final class CertificateWatch {
   private static final Duration SOON = Duration.ofDays(7);
 
@@ -28,36 +28,36 @@ final class CertificateWatch {
     this.warnings = warnings;
   }
 
-  /** Warns if the certificate has expired at that moment, or soon will have. */
+  /** Warns if the certificate has expired or expires within seven days. */
   void warnAt(Instant now) {
     files.ifPresent(
         tls -> {
           Instant end = tls.expires();
           if (end.isBefore(now)) {
             warnings.accept(
-                "warning: the certificate in %s has expired at %s; the others will refuse it. Put a new one there"
+                "warning: certificate %s expired at %s and other nodes will reject it; replace the file"
                     .formatted(tls.certificateChain(), end));
           } else if (end.isBefore(now.plus(SOON))) {
             warnings.accept(
-                "warning: the certificate in %s expires at %s; put a new one there before"
+                "warning: certificate %s expires at %s; replace the file before then"
                     .formatted(tls.certificateChain(), end));
           }
         });
   }
 
-  /** Takes up what was put into the files since the last look. */
+  /** Reloads the certificates if their files have changed since the last call. */
   void look(Instant now) {
     try {
       if (wiring.renewCertificates()) {
-        notes.accept("read new certificates; connections made from now on use them");
+        notes.accept("reloaded the certificates; new connections use them");
         warnAt(now);
       }
       latestTrouble = "";
     } catch (IllegalArgumentException unusable) {
-      // While files are replaced one by one this is usual, and over at the next look.
+      // Normal while the files are replaced one by one; the next poll then succeeds.
       if (!unusable.getMessage().equals(latestTrouble)) {
         latestTrouble = unusable.getMessage();
-        warnings.accept("warning: going on with the former certificates: " + latestTrouble);
+        warnings.accept("warning: still using the previous certificates: " + latestTrouble);
       }
     }
   }

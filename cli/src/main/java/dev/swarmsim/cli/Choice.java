@@ -10,18 +10,18 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * A word that should have been one of a few.
+ * An invalid value for an option or argument that takes an enum constant.
  *
- * @param place the option it belongs to, with a colon; empty for an argument
- * @param word what was written
- * @param words what can be written
+ * @param place the option name and a colon; empty for a positional argument
+ * @param word the given value
+ * @param words the valid values
  */
 record Choice(String place, String word, List<String> words) {
   Choice {
     words = List.copyOf(words);
   }
 
-  /** The choice that was missed, if the mistake is of that kind. */
+  /** Returns the invalid choice behind a parse error; empty for other kinds of error. */
   static Optional<Choice> of(ParameterException mistake) {
     ArgSpec spec = mistake.getArgSpec();
     if (spec == null || mistake.getValue() == null) {
@@ -40,7 +40,7 @@ record Choice(String place, String word, List<String> words) {
   }
 
   String message() {
-    return place + "\"" + word + "\" is none of " + String.join(", ", words);
+    return place + "invalid value \"" + word + "\"; expected one of: " + String.join(", ", words);
   }
 
   Optional<String> suggestion() {

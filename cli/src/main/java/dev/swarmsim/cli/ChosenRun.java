@@ -10,34 +10,34 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The one run that a command looks at: a scenario, the seed of its dice, and its end. */
+/** Arguments that select one run: its scenario or recording, its seed and its end time. */
 final class ChosenRun {
   @Parameters(
       index = "0",
       paramLabel = "FILE|DIR",
       description =
-          "A scenario or lock file, a folder that run --record wrote, or default-campaign: what"
-              + " fuzz runs when it is given no file.")
+          "Scenario file, lock file, directory written by --record, or default-campaign (the"
+              + " built-in scenario of fuzz).")
   private Path named;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       converter = Seeds.class,
-      description = "Seed of all dice, decimal or 0x... (default: the scenario's own).")
+      description = "Random seed, decimal or 0x... (default: the scenario's seed).")
   private Optional<Long> seed = Optional.empty();
 
   private Optional<RecordedRun> found = Optional.empty();
 
-  /** What was named. */
+  /** Returns the path as given on the command line. */
   Path named() {
     return named;
   }
 
   /**
-   * The recorded session of a served swarm, if that was named.
+   * Returns the recorded session, or empty if the path is not a session.
    *
-   * @param at up to when it counts, in virtual time since it began; empty for its end
+   * @param at virtual nanoseconds since its start at which to stop; empty for its end
    * @throws MistakeException if it cannot be read
    */
   Optional<Session> session(Simulator simulator, Optional<Long> at) {
@@ -46,7 +46,7 @@ final class ChosenRun {
     }
     if (seed.isPresent()) {
       throw new MistakeException(
-          ExitCode.USAGE, "a recorded session has its own seed: leave --seed out");
+          ExitCode.USAGE, "--seed cannot be used with a recorded session, which has its own seed");
     }
     return Optional.of(Session.read(SessionFolder.of(named), at, simulator.reader()));
   }
@@ -59,10 +59,10 @@ final class ChosenRun {
   }
 
   /**
-   * The scenario, with the seed that was asked for.
+   * Reads the scenario and applies {@code --seed}.
    *
    * @param warnings receives a line if it is a lock file that was changed
-   * @throws MistakeException if there is none, or it cannot be read
+   * @throws MistakeException if the file is missing or unreadable
    * @throws ScenarioException if it is not a scenario
    */
   Scenario scenario(Simulator simulator, Consumer<String> warnings) throws ScenarioException {
@@ -70,12 +70,12 @@ final class ChosenRun {
     return seed.map(value -> scenario.but().seed(value).build()).orElse(scenario);
   }
 
-  /** Where the run ends: as it was recorded, or as its scenario says. */
+  /** Returns options that end the run where the recording ended, if there is one. */
   RunOptions options() {
     return found().options(RunOptions.DEFAULT);
   }
 
-  /** What to say of the run if another build recorded it. */
+  /** Returns the notice to print if another build recorded the run. */
   NewRun newRun() {
     return new NewRun(named, seed.isPresent() ? Optional.empty() : found().header());
   }

@@ -4,14 +4,14 @@ import java.util.Locale;
 
 /** When to print colours. */
 public enum ColourMode {
-  /** On a terminal that can, unless the environment forbids it. */
+  /** Only on a terminal that supports colour, unless the environment overrides this. */
   AUTO,
-  /** Also into files and pipes. */
+  /** Always, even in files and pipes. */
   ALWAYS,
-  /** Not at all. */
+  /** Never. */
   NEVER;
 
-  /** As it is written on the command line. */
+  /** Returns the value as written on the command line. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -6,23 +6,31 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** What the commands have in common: where they print, and how. */
+/**
+ * Base class of all {@code swarmsim} commands.
+ *
+ * <p>A command is one subclass and one row in {@link CommandTable}. The subclass declares its
+ * options as picocli fields, and its help in picocli's annotation: {@code header} is the one-line
+ * summary, {@code description} has the details and {@code footer} the examples. {@link #call}
+ * returns an {@link ExitCode}, or throws {@link MistakeException} for a user error. {@link
+ * ValidateCommand} is a short example.
+ */
 abstract class Command implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand root;
 
-  /** Prints a result. */
+  /** Prints a line to standard output. */
   final void print(String line) {
     spec.commandLine().getOut().println(line);
   }
 
-  /** Prints a text that brings its own line breaks, or needs none. */
+  /** Prints text to standard output without adding a line break. */
   final void printText(String text) {
     spec.commandLine().getOut().print(text);
     spec.commandLine().getOut().flush();
   }
 
-  /** Prints progress or a problem. */
+  /** Prints progress or a problem to standard error. */
   final void printError(String line) {
     spec.commandLine().getErr().println(line);
   }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Option;
 
-/** The way to the control port of a served swarm. */
+/** HTTP client for the control port of a served swarm, with the {@code --control} option. */
 final class ControlPort {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final long LOOK_MILLIS = 100;
@@ -25,34 +25,34 @@ final class ControlPort {
       names = "--control",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:2374",
-      description = "Where the served swarm is acted on (default: 127.0.0.1:2374).")
+      description = "Control address of the served swarm (default: 127.0.0.1:2374).")
   private String control;
 
   private final BooleanSupplier interrupted;
 
   /**
-   * @param surroundings where somebody may press ctrl-C while an answer is awaited
+   * @param surroundings reports Ctrl-C, which ends the wait for a response
    */
   ControlPort(Surroundings surroundings) {
     this.interrupted = surroundings.interrupted();
   }
 
   /**
-   * Acts.
+   * Sends a POST request.
    *
-   * @return what it answers
-   * @throws MistakeException if it refuses, or is not there
+   * @return the response body
+   * @throws MistakeException if the swarm rejects the request or is unreachable
    */
   String post(String path, String body) throws InterruptedException {
     return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)).build());
   }
 
-  /** Looks. */
+  /** Sends a GET request and returns the response body. */
   String get(String path) throws InterruptedException {
     return send(request(path).GET().build());
   }
 
-  /** A word as it stands in a query. */
+  /** URL-encodes a query value. */
   static String quoted(String word) {
     return URLEncoder.encode(word, StandardCharsets.UTF_8);
   }
@@ -61,7 +61,7 @@ final class ControlPort {
     try {
       return HttpRequest.newBuilder(URI.create("http://" + control + path)).timeout(PATIENCE);
     } catch (IllegalArgumentException malformed) {
-      throw mistake("--control wants HOST:PORT, not \"" + control + "\"");
+      throw mistake("--control must be HOST:PORT, not \"" + control + "\"");
     }
   }
 
@@ -71,14 +71,14 @@ final class ControlPort {
       answer = await(client, request);
     } catch (HttpTimeoutException late) {
       throw mistake(
-          "the served swarm at %s has not answered for %d minutes; does time stand still there?"
+          "no response from %s for %d minutes; if the swarm is paused, run: swarmsim live resume"
               .formatted(control, PATIENCE.toMinutes()));
     } catch (IOException unreachable) {
       throw mistake(
-          "no served swarm answers at %s; is swarmsim serve running there?".formatted(control));
+          "cannot reach a swarm at %s; start one with: swarmsim serve".formatted(control));
     }
     if (answer.statusCode() != 200) {
-      // The scenario's reader says «error:» itself.
+      // Messages from the scenario reader already start with "error:".
       throw mistake(answer.body().strip().replaceFirst("^error: ", ""));
     }
     return answer.body().stripTrailing();
@@ -95,8 +95,7 @@ final class ControlPort {
         if (interrupted.getAsBoolean()) {
           client.shutdownNow();
           throw new MistakeException(
-              ExitCode.INTERRUPTED,
-              "nobody waits any more; the served swarm does what it was told");
+              ExitCode.INTERRUPTED, "interrupted; the swarm still executes the command");
         }
       } catch (ExecutionException failure) {
         throw failure.getCause() instanceof IOException told ? told : new IOException(failure);

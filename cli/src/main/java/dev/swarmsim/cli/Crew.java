@@ -6,15 +6,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Threads that try several runs at once, for a limited time of the real clock. */
+/** Thread pool that executes the runs of a search concurrently, within a wall-clock limit. */
 final class Crew implements AutoCloseable {
   private final ExecutorService pool;
   private final Workers workers;
   private final long beganNanos = System.nanoTime();
 
   /**
-   * @param jobs how many threads; 0 or less for one on each processor
-   * @param wallNanos how long they may work, in nanoseconds of real time
+   * @param jobs number of threads; 0 or less for one per processor
+   * @param wallNanos time limit in wall-clock nanoseconds
    */
   Crew(int jobs, long wallNanos, Surroundings surroundings) {
     int threads = jobs <= 0 ? Runtime.getRuntime().availableProcessors() : jobs;
@@ -23,7 +23,7 @@ final class Crew implements AutoCloseable {
             threads,
             work -> {
               var thread = new Thread(work, "run");
-              // Who is interrupted, or out of time, does not wait for a run that has begun.
+              // After Ctrl-C or a timeout, runs in progress must not keep the JVM alive.
               thread.setDaemon(true);
               return thread;
             });
@@ -36,7 +36,7 @@ final class Crew implements AutoCloseable {
     return workers;
   }
 
-  /** How long they have worked, in seconds of real time. */
+  /** Returns the wall-clock seconds since the pool started. */
   double seconds() {
     return (double) (System.nanoTime() - beganNanos) / TimeUnit.SECONDS.toNanos(1);
   }

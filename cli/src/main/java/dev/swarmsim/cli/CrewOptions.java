@@ -3,27 +3,27 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.text.Moments;
 import picocli.CommandLine.Option;
 
-/** How long a search may take, and on how many processors. */
+/** Options for the time limit and thread count of a search. */
 final class CrewOptions {
   @Option(
       names = "--wall",
       paramLabel = "TIME",
       converter = Moments.class,
       defaultValue = "60s",
-      description = "How long it may take, in real time (default: 60s).")
+      description = "Wall-clock time limit (default: 60s).")
   private long wallNanos;
 
   @Option(
       names = "--jobs",
       paramLabel = "N",
       defaultValue = "0",
-      description = "How many runs at once (default: one on each processor).")
+      description = "Number of parallel runs (default: one per processor).")
   private int jobs;
 
   /**
-   * Begins the search.
+   * Starts the thread pool; the time limit counts from now.
    *
-   * @throws MistakeException if there can be no such crew
+   * @throws MistakeException if {@code --jobs} is negative
    */
   Crew gather(Surroundings surroundings) {
     if (jobs < 0) {

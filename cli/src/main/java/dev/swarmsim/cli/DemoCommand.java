@@ -14,23 +14,23 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells a lesson step by step, on a swarm that really does what is told. */
+/** Plays a lesson step by step on a simulated swarm. */
 @picocli.CommandLine.Command(
     name = "demo",
-    header = "Tells a lesson step by step, on a simulated swarm that does what is told.",
+    header = "Plays a step-by-step lesson on a simulated swarm.",
     footer = {
-      "  swarmsim demo                         what there is to learn",
-      "  swarmsim demo quorum-loss             three managers lose their majority; Enter goes on",
-      "  swarmsim demo quorum-loss --no-pause  all at once",
-      "  swarmsim demo quorum-loss --seed 7    other dice: other times, other places for tasks"
+      "  swarmsim demo                         list the lessons",
+      "  swarmsim demo quorum-loss             watch three managers lose their quorum",
+      "  swarmsim demo quorum-loss --no-pause  print all steps without waiting for Enter",
+      "  swarmsim demo quorum-loss --seed 7    vary the timing and task placement"
     })
 final class DemoCommand extends Command {
   @Parameters(
       arity = "0..1",
       paramLabel = "DEMO",
       description =
-          "quorum-loss, leader-election, lost-worker or force-new-cluster (default: says what each"
-              + " is about).")
+          "quorum-loss, leader-election, lost-worker or force-new-cluster (default: list the"
+              + " lessons).")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -38,12 +38,12 @@ final class DemoCommand extends Command {
       paramLabel = "N",
       converter = Seeds.class,
       defaultValue = "42",
-      description = "Seed of all dice, decimal or 0x... (default: 42).")
+      description = "Random seed, decimal or 0x... (default: 42).")
   private long seed;
 
   @Option(
       names = "--no-pause",
-      description = "Does not wait for Enter between steps; without a terminal nothing ever waits.")
+      description = "Do not wait for Enter between steps (implied without a terminal).")
   private boolean noPause;
 
   private final Simulator simulator;
@@ -84,7 +84,7 @@ final class DemoCommand extends Command {
     String hint =
         Suggestions.nearest(name, known)
             .map(meant -> "\n  did you mean: " + meant)
-            .orElse("\n  there are: " + String.join(", ", known));
+            .orElse("\n  there are: " + String.join("\n  available: ", known));
     return new MistakeException(ExitCode.USAGE, "unknown demo \"" + name + "\"" + hint);
   }
 }

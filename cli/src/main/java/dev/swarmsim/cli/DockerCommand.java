@@ -15,36 +15,37 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Types a docker command at a served swarm, where there is no docker. */
+/** Runs the in-process docker command on a served swarm. */
 @picocli.CommandLine.Command(
     name = "docker",
-    header = "Types a docker command at the swarm that swarmsim serve runs; needs no docker.",
+    header = "Runs a docker command on the served swarm, without Docker installed.",
     description = {
-      "It runs within the simulation, on virtual time, as in scenarios; what it prints comes when"
-          + " it has",
-      "ended, after two virtual minutes at the latest. The exit code is docker's."
+      "Start the swarm with swarmsim serve first. The command runs inside the simulation on virtual"
+          + " time, as it does in scenarios. Its output appears when it ends, after at most two"
+          + " virtual minutes.",
+      "",
+      "Exit code: that of the docker command."
     },
     footer = {
       "  swarmsim docker node ls",
       "  swarmsim docker service create --name web --replicas 3 nginx",
-      "  swarmsim docker --on w1 ps                           on another node than the first",
-      "  swarmsim docker stack deploy -c - shop < shop.yaml   files come by standard input"
+      "  swarmsim docker --on w1 ps                          run the command on node w1",
+      "  swarmsim docker stack deploy -c - shop < shop.yaml  pass a file on standard input"
     })
 final class DockerCommand extends Command {
-  /** Words after which docker reads its standard input. */
+  /** Arguments that make docker read standard input. */
   private static final Set<String> READING = Set.of("-", "-i", "--interactive", "unlock");
 
   @Option(
       names = "--on",
       paramLabel = "NODE",
-      description =
-          "Where it is typed; stands before the docker command (default: the first node).")
+      description = "Node to run on; must come before COMMAND (default: the first node).")
   private Optional<String> node = Optional.empty();
 
   @Parameters(
       arity = "1..*",
       paramLabel = "COMMAND",
-      description = "As after the word docker, with all its options.")
+      description = "The docker command, with its options and arguments.")
   private List<String> words;
 
   @Mixin private final ControlPort control;
@@ -67,18 +68,18 @@ final class DockerCommand extends Command {
     return ((Long) printed.get("exit")).intValue();
   }
 
-  /** Whether docker looked for a file in vain that is here, where the served swarm is not. */
+  /** Returns whether docker failed to open a file that exists locally, outside the simulation. */
   private static boolean isHere(String word, String err) {
     return err.contains("open " + word + ":") && Files.exists(Path.of(word));
   }
 
   private void sayHowFilesCome(String file) {
     printError(
-        "the served swarm does not see your files: write - instead of %1$s, and < %1$s at the end"
+        "the served swarm cannot read local files; replace %1$s with - and append < %1$s"
             .formatted(file));
   }
 
-  /** The command line, with its input behind it. */
+  /** Returns the command line, with standard input appended as a here-string if needed. */
   private String line() {
     String command = words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
     boolean reads = !surroundings.inputIsTerminal() && words.stream().anyMatch(READING::contains);
@@ -91,7 +92,7 @@ final class DockerCommand extends Command {
       input.transferTo(text);
     } catch (IOException unreadable) {
       throw new MistakeException(
-          ExitCode.USAGE, "cannot read the standard input: " + unreadable.getMessage());
+          ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
     }
     return text.toString();
   }

@@ -9,28 +9,30 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/** Where a served swarm is reached; TLS by dockerd's own options. */
+/** Options for the addresses that a served swarm listens on; the TLS options match dockerd's. */
 final class DoorOptions {
-  /** Where {@code swarmsim fault} connects unless it is told otherwise. */
+  /** Default control port, used by {@code swarmsim fault}, {@code live} and {@code docker}. */
   static final int CONTROL_PORT = 2374;
 
   @Option(
       names = "--host",
       paramLabel = "ADDRESS",
       defaultValue = "127.0.0.1",
-      description = "Where Engines listen (default: 127.0.0.1).")
+      description = "Address the Engines listen on (default: 127.0.0.1).")
   private String host;
 
   @Option(
       names = "--expose",
-      description = "Allows a --host that other machines reach. Whoever does can do anything.")
+      description = "Allow a --host that other machines can reach. Every client has full control.")
   private boolean expose;
 
   @Option(
       names = "--port",
       paramLabel = "N",
       defaultValue = "2375",
-      description = "The first node's port, the others follow (default: 2375; 0: free ones).")
+      description =
+          "Port of the first node; each further node takes the next (default: 2375; 0 picks free"
+              + " ports).")
   private int port;
 
   @Option(
@@ -38,51 +40,52 @@ final class DoorOptions {
       paramLabel = "N",
       defaultValue = "" + CONTROL_PORT,
       description =
-          "Where swarmsim fault connects, on this machine alone (default: 2374; 0: a free one).")
+          "Loopback port for the web page and the fault, live and docker commands (default: 2374; 0"
+              + " picks a free port).")
   private int controlPort;
 
   @Option(
       names = "--sockets",
-      paramLabel = "FOLDER",
-      description = "Engines listen at Unix sockets there, too: m1.sock, m2.sock, ...")
+      paramLabel = "DIR",
+      description = "Also listen on Unix sockets in DIR: m1.sock, m2.sock, ...")
   private Optional<Path> sockets = Optional.empty();
 
   @Option(
       names = "--publish",
       description =
-          "Listens at published TCP ports: of the first node at 127.0.1.1, of the second at"
-              + " 127.0.1.2, ...; the task whose turn it is answers with its name.")
+          "Listen on published TCP ports, at 127.0.1.1 for the first node, 127.0.1.2 for the"
+              + " second, and so on. The task that gets a request responds with its name.")
   private boolean publish;
 
-  @Option(names = "--tls", description = "Engines speak TLS and take any client.")
+  @Option(names = "--tls", description = "Use TLS and accept any client.")
   private boolean tls;
 
   @Option(
       names = "--tlsverify",
-      description = "Engines speak TLS and take clients with a certificate of --tlscacert alone.")
+      description = "Use TLS and require a client certificate signed by --tlscacert.")
   private boolean tlsVerify;
 
   @Option(
       names = "--tlscacert",
       paramLabel = "FILE",
-      description = "Who issues clients' certificates, PEM.")
+      description = "CA certificate for verifying clients (PEM).")
   private Optional<Path> authority = Optional.empty();
 
-  @Option(names = "--tlscert", paramLabel = "FILE", description = "The Engines' certificate, PEM.")
+  @Option(names = "--tlscert", paramLabel = "FILE", description = "Server certificate (PEM).")
   private Optional<Path> certificate = Optional.empty();
 
   @Option(
       names = "--tlskey",
       paramLabel = "FILE",
-      description = "Its key, PEM in PKCS #8 without a password.")
+      description = "Private key for --tlscert (unencrypted PKCS #8 PEM).")
   private Optional<Path> key = Optional.empty();
 
   /**
-   * What the options say.
+   * Validates the options and returns the listener configuration.
    *
-   * @param command what starts the program here
-   * @param warnings told what is dangerous
-   * @throws MistakeException if they contradict each other
+   * @param command the command that starts swarmsim
+   * @param warnings receives a warning if other machines can connect
+   * @throws MistakeException if the options conflict
    */
   DoorPlan plan(String command, Consumer<String> warnings) {
     Optional<Certificates> certificates = certificates();
@@ -90,12 +93,11 @@ final class DoorOptions {
     if (!address.isLoopbackAddress()) {
       if (!expose) {
         throw mistake(
-            "\"%s\" can be reached by others, and whoever connects can do anything; add --expose if"
-                    .formatted(host)
-                + " that is meant");
+            "--host %s gives other machines full control of the swarm; add --expose to allow this"
+                .formatted(host));
       }
       warnings.accept(
-          "warning: others can connect to %s, %s"
+          "warning: other machines can connect to %s, %s"
               .formatted(host, tlsVerify ? "with a certificate" : "without any authentication"));
     }
     return new DoorPlan(address, port, controlPort, certificates, sockets, publish, command);
@@ -105,14 +107,14 @@ final class DoorOptions {
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException unknown) {
-      throw mistake("\"" + host + "\" is no address of this machine");
+      throw mistake("cannot resolve --host \"" + host + "\"; use an address of this machine");
     }
   }
 
   private Optional<Certificates> certificates() {
     if (!tls && !tlsVerify) {
       if (authority.isPresent() || certificate.isPresent() || key.isPresent()) {
-        throw mistake("certificates are given; add --tlsverify, or --tls to take any client");
+        throw mistake("certificate options need --tlsverify, or --tls to accept any client");
       }
       return Optional.empty();
     }

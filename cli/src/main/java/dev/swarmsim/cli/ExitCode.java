@@ -1,29 +1,36 @@
 package dev.swarmsim.cli;
 
-/** What the program's exit code says; scripts may rely on these numbers. */
+/** Exit codes of {@code swarmsim}; scripts may rely on these numbers. */
 public final class ExitCode {
-  /** All expectations held. */
+  /** Success: all checks held. */
   public static final int HELD = 0;
 
-  /** The simulated swarm did not do what the scenario expects. */
+  /** Check failed: the simulated swarm did not do what the scenario expects. */
   public static final int CHECK_FAILED = 1;
 
-  /** The command line was not understood. */
+  /** Usage error: the command line is invalid. */
   public static final int USAGE = 2;
 
-  /** A scenario cannot be read or is not valid, or a lock file was changed. */
+  /** Invalid scenario: it is unreadable or has errors, or a lock file was changed. */
   public static final int INVALID_SCENARIO = 3;
 
-  /** A mistake in swarmsim itself. */
+  /** Internal error: a bug in swarmsim, or out of memory. */
   public static final int OUR_ERROR = 4;
 
-  /** A replay differed from what it repeats. */
+  /** Replay differed: a repeated run did not produce the same trace. */
   public static final int REPLAY_DIFFERED = 5;
 
-  /** Nothing broke, but a search for the answer was given up, or stored results are damaged. */
-  public static final int UNKNOWN = 6;
+  /** Undecided: nothing broke, but a check exhausted its budget or stored results are damaged. */
+  public static final int UNDECIDED = 6;
 
-  /** Stopped by ctrl-C: 128 and the number of the signal, as shells have it. */
+  /**
+   * Former name of exit code 6.
+   *
+   * @deprecated use {@link #UNDECIDED}
+   */
+  @Deprecated public static final int UNKNOWN = UNDECIDED;
+
+  /** Interrupted by Ctrl-C: 128 plus the signal number, as in shells. */
   public static final int INTERRUPTED = 130;
 
   private ExitCode() {}

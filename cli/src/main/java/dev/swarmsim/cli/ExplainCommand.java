@@ -15,16 +15,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs a scenario and tells why things happened in it. */
+/** Runs a scenario and explains its elections, services or tasks. */
 @picocli.CommandLine.Command(
     name = "explain",
-    header = "Runs a scenario and tells why something in it happened.",
+    header = "Explains the elections of a run, or what happened to a service or task.",
     footer = {
-      "  swarmsim explain scenarios/leader-crash.yaml elections      who stood, who voted, and why",
-      "  swarmsim explain scenarios/worker-lost.yaml web             what moved its tasks",
-      "  swarmsim explain scenarios/bad-update-pauses.yaml web       which task stopped the update",
-      "  swarmsim explain scenarios/pending-for-memory.yaml db.1 --at 70s   why it waits",
-      "  swarmsim explain lesson elections                           in a recorded session of serve"
+      "  swarmsim explain scenarios/leader-crash.yaml elections  candidates, votes, reasons",
+      "  swarmsim explain scenarios/worker-lost.yaml web         why its tasks moved",
+      "  swarmsim explain scenarios/bad-update-pauses.yaml web   why the update paused",
+      "  swarmsim explain scenarios/pending-for-memory.yaml db.1 --at 70s",
+      "  swarmsim explain session1 elections                     from a recorded session"
     })
 final class ExplainCommand extends Command {
   @Mixin private ChosenRun chosen;
@@ -33,14 +33,14 @@ final class ExplainCommand extends Command {
       index = "1..*",
       arity = "1..*",
       paramLabel = "SUBJECT",
-      description = "elections, a service (web), a task (web.3), or a task's id.")
+      description = "elections, a service (web), a task (web.3) or a task ID.")
   private List<String> subjects;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       converter = Moments.class,
-      description = "Stops at this virtual time, as in 1m30s (default: the scenario's end).")
+      description = "Stop at this virtual time, such as 1m30s (default: the end).")
   private Optional<Long> at = Optional.empty();
 
   private final Simulator simulator;

@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/** Tells a user's mistake in a sentence, and our own with all that helps to find it. */
+/** Prints a user error as a short message, and an internal error with a stack trace. */
 final class Failures implements IExecutionExceptionHandler {
   @Override
   public int handleExecutionException(Exception failure, CommandLine line, ParseResult parsed) {
@@ -25,20 +25,19 @@ final class Failures implements IExecutionExceptionHandler {
     return ours(failure, err, parsed.expandedArgs());
   }
 
-  /** Tells what the machine or we ourselves did wrong. */
+  /** Reports an internal error or lack of memory, and returns the exit code. */
   static int ours(Throwable failure, PrintWriter err, List<String> arguments) {
     if (failure instanceof OutOfMemoryError) {
-      err.println("error: there is not enough memory for this: " + failure.getMessage());
-      err.println(
-          "  more of it: SWARMSIM_JVM=-Xmx8g; less is needed by fewer nodes, tasks or jobs");
+      err.println("error: out of memory: " + failure.getMessage());
+      err.println("  raise the limit with SWARMSIM_JVM=-Xmx8g, or use fewer nodes, tasks or jobs");
       return ExitCode.OUR_ERROR;
     }
     var trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));
     trace.toString().lines().forEach(err::println);
     err.println("");
-    err.println("error: this is a mistake in swarmsim, not in what you did");
-    err.println("please report it with the lines above and these:");
+    err.println("error: internal error in swarmsim");
+    err.println("please report it with the stack trace above and these details:");
     err.println(
         arguments.stream()
             .map(ShellWords::quote)

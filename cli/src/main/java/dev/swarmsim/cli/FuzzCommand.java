@@ -17,28 +17,32 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Runs scenarios with many seeds and groups what went wrong. */
+/** Runs a campaign: scenarios with many seeds, with the failures grouped by kind. */
 @picocli.CommandLine.Command(
     name = "fuzz",
-    header = "Runs scenarios with many seeds, on all processors, and groups what went wrong.",
-    footer = {
-      "  swarmsim fuzz --time 10m                       the campaign that ships with swarmsim",
-      "  swarmsim fuzz my.yaml --seeds 0..99999         one scenario, that many seeds",
-      "  swarmsim fuzz campaigns/ --out results         results are kept, a line for each run",
-      "  swarmsim fuzz campaigns/ --out results --resume    goes on after ctrl-C or a crash",
-      "  swarmsim fuzz my.yaml --seeds $GITHUB_SHA --time 5m    other seeds for each commit",
-      "  swarmsim fuzz my.yaml --shard 0/4 --out part0  one of four machines",
-      "  swarmsim fuzz --merge part0 part1 part2 part3  what they found together",
+    header = "Runs scenarios with many seeds in parallel and groups the failures.",
+    description = {
+      "Saved results from other swarmsim versions also count; the report shows how many there are.",
       "",
-      "Results of another version of swarmsim count, too; the report says how many there are."
+      "Exit code: 0 held, 1 check failed, 4 internal error, 5 replay differed, 6 undecided (a run"
+          + " is counted as unknown, or saved results are damaged)."
+    },
+    footer = {
+      "  swarmsim fuzz --time 10m                             run the built-in campaign",
+      "  swarmsim fuzz my.yaml --seeds 0..99999               run one scenario with 100,000 seeds",
+      "  swarmsim fuzz campaigns/ --out results               save the result of every run",
+      "  swarmsim fuzz campaigns/ --out results --resume      continue after Ctrl-C or a crash",
+      "  swarmsim fuzz my.yaml --seeds $GITHUB_SHA --time 5m  use new seeds for each commit",
+      "  swarmsim fuzz my.yaml --shard 0/4 --out part0        run the first of four shards",
+      "  swarmsim fuzz --merge part0 part1 part2 part3        combine the results of the shards"
     })
 final class FuzzCommand extends Command {
   @Parameters(
       arity = "0..*",
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIR",
       description =
-          "Scenario files, and folders of them (default: the campaign that ships with swarmsim)."
-              + " After --merge: folders of results.")
+          "Scenario files or directories (default: the built-in campaign). With --merge: result"
+              + " directories.")
   private List<Path> named = new ArrayList<>();
 
   @Option(
@@ -46,59 +50,60 @@ final class FuzzCommand extends Command {
       paramLabel = "FROM..TO",
       converter = Ranges.class,
       description =
-          "Seeds, both ends included; a commit hash of 40 digits stands for a billion seeds of its"
-              + " own (default: each scenario's own, else 0..9999).")
+          "Inclusive seed range, or a 40-digit commit hash that selects a billion seeds (default:"
+              + " the scenario's range, otherwise 0..9999).")
   private Optional<SeedRange> seeds = Optional.empty();
 
   @Option(
       names = "--time",
-      paramLabel = "DURATION",
+      paramLabel = "TIME",
       converter = Moments.class,
-      description = "Begins no run after so much time, as in 10m (default: no end).")
+      description =
+          "Stop starting runs after this wall-clock time, such as 10m (default: no limit).")
   private Optional<Long> timeNanos = Optional.empty();
 
   @Option(
       names = "--failures",
       paramLabel = "N",
       defaultValue = "100",
-      description = "Begins no run after so many that did not hold (default: 100).")
+      description = "Stop starting runs after N failures (default: 100).")
   private long failures;
 
   @Option(
       names = {"-j", "--jobs"},
       paramLabel = "N",
       defaultValue = "0",
-      description = "How many runs at once (default: one on each processor).")
+      description = "Number of parallel runs (default: one per processor).")
   private int jobs;
 
   @Option(
       names = "--shard",
       paramLabel = "I/N",
       converter = Shards.class,
-      description = "Runs only every N-th seed, beginning with the I-th, from 0.")
+      description = "Run only every Nth seed, starting at offset I (0 to N-1).")
   private Shard shard = Shard.WHOLE;
 
   @Option(
       names = "--out",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "Keeps a line of JSON for each run in FOLDER/results.jsonl. Results that are there"
-              + " already are not written over: --resume goes on with them.")
+          "Write one JSON line per run to DIR/results.jsonl. Existing results are never"
+              + " overwritten; continue them with --resume.")
   private Optional<Path> out = Optional.empty();
 
-  @Option(names = "--resume", description = "Goes on where the results in --out end.")
+  @Option(names = "--resume", description = "Continue the campaign saved in --out.")
   private boolean resume;
 
   @Option(
       names = "--merge",
-      description = "Runs nothing: reports the results in these folders, each run once.")
+      description = "Report saved results without running anything; duplicate runs count once.")
   private boolean merge;
 
   @Option(
       names = "--same-scenarios",
       description =
-          "With --resume or --merge: the scenarios are those of the stored results, although an"
-              + " older version kept too little of them to compare.")
+          "With --resume or --merge: assume the scenarios match saved results from an older version"
+              + " that stored too little to verify this.")
   private boolean sameScenarios;
 
   @Mixin private ReportOptions reporting;
@@ -114,7 +119,8 @@ final class FuzzCommand extends Command {
   @Override
   public Integer call() {
     if (resume && out.isEmpty()) {
-      throw new MistakeException(ExitCode.USAGE, "--resume wants the folder of results: --out");
+      throw new MistakeException(
+          ExitCode.USAGE, "--resume needs --out DIR, the directory with the saved results");
     }
     FuzzOutcome outcome;
     try (var sink = reporting.open(this)) {
@@ -128,7 +134,7 @@ final class FuzzCommand extends Command {
     }
     outcome.problems().forEach(this::printError);
     if ("true".equals(surroundings.environment().get("GITHUB_ACTIONS"))) {
-      // GitHub reads both outputs; a report for machines stands alone on the first.
+      // GitHub reads both streams, and JSON or XML must be alone on standard output.
       Consumer<String> annotated =
           reporting.format() == Format.TEXT ? this::print : this::printError;
       outcome.report().annotations().forEach(annotated);
@@ -145,7 +151,7 @@ final class FuzzCommand extends Command {
     }
     if (failures < 1 || timeNanos.filter(time -> time == 0).isPresent()) {
       throw new MistakeException(
-          ExitCode.USAGE, "--failures must be 1 or more, --time longer than 0s: nothing would run");
+          ExitCode.USAGE, "--failures must be at least 1 and --time longer than 0s");
     }
     List<Path> files =
         named.isEmpty() ? List.of(Path.of(DefaultCampaign.NAME)) : ScenarioShelf.files(named);
@@ -168,7 +174,7 @@ final class FuzzCommand extends Command {
     return session.run(files);
   }
 
-  /** Seeds from one to another. */
+  /** Parses a seed range or a commit hash. */
   static final class Ranges implements ITypeConverter<SeedRange> {
     private static final long A_BILLION = 1_000_000_000L;
     private static final int DIGITS = 14;
@@ -183,11 +189,13 @@ final class FuzzCommand extends Command {
           .orElseThrow(
               () ->
                   new TypeConversionException(
-                      "\"" + text + "\" is no range of seeds, as in 0..99999, and no commit hash"));
+                      "\""
+                          + text
+                          + "\" is not a seed range such as 0..99999, or a 40-digit commit hash"));
     }
   }
 
-  /** Parts of a campaign. */
+  /** Parses a shard such as {@code 0/4}. */
   static final class Shards implements ITypeConverter<Shard> {
     @Override
     public Shard convert(String text) {
@@ -195,7 +203,7 @@ final class FuzzCommand extends Command {
           .orElseThrow(
               () ->
                   new TypeConversionException(
-                      "\"" + text + "\" is no part of a campaign, as in 0/4 to 3/4"));
+                      "\"" + text + "\" is not a shard; use I/N with I less than N, such as 0/4"));
     }
   }
 }

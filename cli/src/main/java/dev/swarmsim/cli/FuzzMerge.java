@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds up the results of several campaigns; a run that more than one of them made counts once. */
+/** Merges the results of several campaigns; duplicate runs count once. */
 final class FuzzMerge {
   private final Surroundings surroundings;
   private final boolean sameScenarios;
@@ -23,7 +23,7 @@ final class FuzzMerge {
   private Optional<LogHeader> merged = Optional.empty();
 
   /**
-   * @param sameScenarios whether scenarios that cannot be compared are the same
+   * @param sameScenarios whether to assume that scenarios match if they cannot be compared
    */
   FuzzMerge(Surroundings surroundings, boolean sameScenarios) {
     this.surroundings = surroundings;
@@ -31,9 +31,9 @@ final class FuzzMerge {
   }
 
   /**
-   * Reads the results in these folders, or in these files.
+   * Reads and merges result directories or result files.
    *
-   * @throws MistakeException if one holds no results, or those of another scenario
+   * @throws MistakeException if one contains no results, or those of a different scenario
    */
   FuzzOutcome merge(List<Path> folders) {
     for (Path folder : folders) {
@@ -50,7 +50,8 @@ final class FuzzMerge {
         merged.orElseThrow(
             () ->
                 new MistakeException(
-                    ExitCode.USAGE, "--merge wants folders of results, as --out makes them"));
+                    ExitCode.USAGE,
+                    "--merge needs one or more result directories written by --out"));
     return FuzzOutcome.of(
         tally,
         new CampaignReport.Session(tally, tally.wallNanos(), Optional.empty()),
@@ -59,7 +60,7 @@ final class FuzzMerge {
         surroundings);
   }
 
-  /** Adds one file. */
+  /** Adds the runs of one file to the totals. */
   private final class Lines implements ResultLog.Lines {
     private final Path file;
 

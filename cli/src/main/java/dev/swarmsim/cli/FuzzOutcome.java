@@ -13,20 +13,20 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * What came of a campaign.
+ * Report and exit code of a campaign.
  *
- * @param exitCode one of {@link ExitCode}: the worst that happened
- * @param problems what is wrong with stored results, a line each
- * @param unkept why results could not be kept any longer; empty if they were
+ * @param exitCode the {@link ExitCode} of the most severe verdict
+ * @param problems one line for each damaged result file
+ * @param unkept the error that stopped results from being saved, if any
  */
 record FuzzOutcome(
     CampaignReport report, int exitCode, List<String> problems, Optional<MistakeException> unkept) {
 
   /**
    * @param tally all runs
-   * @param session what was run this time
-   * @param sources what was run, by the scenarios' names
-   * @param stored which build made the runs, and what is damaged
+   * @param session the runs of this invocation
+   * @param sources the scenarios, by name
+   * @param stored run counts by build, and damaged lines
    */
   static FuzzOutcome of(
       Tally tally,
@@ -52,7 +52,7 @@ record FuzzOutcome(
         Optional.empty());
   }
 
-  /** The same, of a campaign that ended because of that. */
+  /** Returns a copy with the write error that ended the campaign. */
   FuzzOutcome but(Optional<MistakeException> mistake) {
     return new FuzzOutcome(report, exitCode, problems, mistake);
   }
@@ -67,9 +67,9 @@ record FuzzOutcome(
     if (tally.runs(Verdict.BROKEN) > 0) {
       return ExitCode.CHECK_FAILED;
     }
-    // A damaged line may have been that of a failure.
+    // A damaged line may have recorded a failure.
     return tally.runs(Verdict.UNKNOWN) > 0 || stored.damagedLines() > 0
-        ? ExitCode.UNKNOWN
+        ? ExitCode.UNDECIDED
         : ExitCode.HELD;
   }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Tells people who wait how far a campaign is: a line every few seconds, on terminals only. */
+/** Prints the progress of a campaign every two seconds, on terminals only. */
 final class FuzzProgress {
   private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final double NANOS = 1e9;
@@ -25,16 +25,16 @@ final class FuzzProgress {
     this.nanoClock = nanoClock;
   }
 
-  /** Real time, in nanoseconds. */
+  /** Returns the wall clock, in nanoseconds. */
   LongSupplier nanoClock() {
     return nanoClock;
   }
 
   /**
-   * The campaign begins.
+   * Starts measuring progress.
    *
-   * @param all how many runs there are at the most, those of an earlier one included
-   * @param wallNanos how long it may take; {@link Long#MAX_VALUE} for as long as it likes
+   * @param all maximum number of runs, including resumed ones
+   * @param wallNanos time limit; {@link Long#MAX_VALUE} for none
    */
   void begins(long all, long wallNanos) {
     beganNanos = nanoClock.getAsLong();
@@ -44,10 +44,10 @@ final class FuzzProgress {
   }
 
   /**
-   * A run is done.
+   * Prints progress after a run, if a line is due.
    *
    * @param tally all runs so far
-   * @param fresh those of them that were made since it began
+   * @param fresh the runs of this invocation
    */
   void ran(Tally tally, Tally fresh) {
     long now = nanoClock.getAsLong();

@@ -28,7 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** One campaign from its files to its report. */
+/** Runs one campaign: reads the scenarios, saves the results and builds the report. */
 final class FuzzSession {
   private static final SeedRange USUAL_SEEDS = new SeedRange(0, 9_999);
 
@@ -43,16 +43,16 @@ final class FuzzSession {
   private final NavigableMap<String, LogHeader.Source> sources = new TreeMap<>();
 
   /**
-   * What the command line says.
+   * Campaign settings from the command line.
    *
-   * @param seeds of every scenario; empty for its own
-   * @param timeNanos after how much real time no run begins
-   * @param failures after how many failures no run begins
-   * @param jobs how many runs at once
-   * @param shard which seeds are this machine's
-   * @param out where results are kept
-   * @param resume whether results that are there already count
-   * @param sameScenarios whether scenarios that cannot be compared with those are the same
+   * @param seeds range for all scenarios; empty to use each scenario's range
+   * @param timeNanos wall-clock time after which no run starts
+   * @param failures number of failures after which no run starts
+   * @param jobs number of parallel runs
+   * @param shard this machine's share of the seeds
+   * @param out directory for the results
+   * @param resume whether to continue from existing results
+   * @param sameScenarios whether to assume that scenarios match if they cannot be compared
    */
   record Plan(
       Optional<SeedRange> seeds,
@@ -74,7 +74,7 @@ final class FuzzSession {
   /**
    * Runs the scenarios of these files.
    *
-   * @throws MistakeException if a file is no scenario, or results cannot be kept
+   * @throws MistakeException if a scenario is invalid or the results cannot be saved
    */
   FuzzOutcome run(List<Path> named) {
     List<Scenario> scenarios = scenarios(named);
@@ -99,7 +99,7 @@ final class FuzzSession {
         .but(Optional.ofNullable(unkept.get()));
   }
 
-  /** Results that are not kept are worth no more time. */
+  /** Returns whether to stop: after Ctrl-C, or once results can no longer be saved. */
   private boolean interrupted() {
     return unkept.get() != null || surroundings.interrupted().getAsBoolean();
   }
@@ -118,7 +118,7 @@ final class FuzzSession {
         if (other != null) {
           throw new MistakeException(
               ExitCode.INVALID_SCENARIO,
-              "%s and %s are both called %s; results are kept by name"
+              "%s and %s are both named %s; rename one, because results are stored by name"
                   .formatted(other.file(), file, scenario.name()));
         }
         scenarios.add(scenario);
@@ -138,8 +138,8 @@ final class FuzzSession {
           ExitCode.USAGE,
           "\""
               + file
-              + "\" holds the results of an earlier campaign; go on with it by --resume, or name"
-              + " another folder");
+              + "\" contains results of an earlier campaign; add --resume to continue it, or choose"
+              + " another directory");
     }
     var header = new LogHeader(Version.build(), sources);
     try {
@@ -157,10 +157,10 @@ final class FuzzSession {
 
   private static MistakeException unkept(Path file, IOException failed) {
     return new MistakeException(
-        ExitCode.USAGE, "cannot keep results in \"" + file + "\": " + WhyUnusable.of(failed));
+        ExitCode.USAGE, "cannot save results in \"" + file + "\": " + WhyUnusable.of(failed));
   }
 
-  /** Counts the runs that a file holds, and has the campaign skip them. */
+  /** Counts the saved runs and makes the campaign skip them. */
   private final class Earlier implements ResultLog.Lines {
     private final Campaign campaign;
     private final Path file;

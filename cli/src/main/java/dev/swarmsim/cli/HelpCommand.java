@@ -12,10 +12,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Shows the help of a command, as {@code COMMAND --help} does. */
 @picocli.CommandLine.Command(
     name = "help",
-    header = "Shows the help of a command.",
+    header = "Shows the help for a command.",
     footer = {"  swarmsim help", "  swarmsim help run"})
 final class HelpCommand extends Command {
-  @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "Whose help.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "COMMAND",
+      description = "Command to describe (default: list all commands).")
   private Optional<String> name = Optional.empty();
 
   @Spec private CommandSpec ownSpec;

@@ -19,27 +19,27 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a scenario up to a moment and lays its nodes open. */
+/** Runs a scenario to a virtual time and prints the state of its nodes. */
 @picocli.CommandLine.Command(
     name = "inspect",
-    header = "Runs a scenario up to a moment and lays the state of its nodes open.",
+    header = "Shows the internal state of the nodes at any time in a run.",
     description = {
-      "Raft, store, agent, disk, links and containers of each node, as they stand after everything",
-      "up to that moment has happened. To walk on from there: swarmsim step."
+      "Prints each node's Raft state, store, agent, disk, links and containers after all events up"
+          + " to that time. To move through a run interactively, use swarmsim step."
     },
     footer = {
-      "  swarmsim inspect scenarios/quorum-loss.yaml --at 75s            every node",
-      "  swarmsim inspect scenarios/quorum-loss.yaml --at 75s --node m2  one of them",
-      "  swarmsim inspect run1 --at 75s --format json                    of a recorded run",
-      "  swarmsim inspect lesson --at 75s                 of a recorded session of swarmsim serve",
-      "  swarmsim inspect default-campaign --seed 2096 --at 23s          of a run of swarmsim fuzz"
+      "  swarmsim inspect scenarios/quorum-loss.yaml --at 75s            all nodes",
+      "  swarmsim inspect scenarios/quorum-loss.yaml --at 75s --node m2  one node",
+      "  swarmsim inspect run1 --at 75s --format json                    a recorded run",
+      "  swarmsim inspect session1 --at 75s                              a recorded session",
+      "  swarmsim inspect default-campaign --seed 2096 --at 23s          a run found by fuzz"
     })
 final class InspectCommand extends Command {
-  /** What is printed. */
+  /** Output format. */
   enum Shape {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** For programs. */
+    /** Machine-readable JSON. */
     JSON;
 
     @Override
@@ -54,20 +54,20 @@ final class InspectCommand extends Command {
       names = "--at",
       paramLabel = "TIME",
       converter = Moments.class,
-      description = "The moment, in virtual time as in 1m30s (default: the scenario's end).")
+      description = "Virtual time to show, such as 1m30s (default: the end).")
   private Optional<Long> at = Optional.empty();
 
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "Shows this node; may be given several times (default: all).")
+      description = "Node to show; can be repeated (default: all nodes).")
   private List<String> nodes = List.of();
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "text or json (default: text).")
+      description = "Output format: text or json (default: text).")
   private Shape format;
 
   private final Simulator simulator;
@@ -122,19 +122,19 @@ final class InspectCommand extends Command {
   }
 
   /**
-   * Refuses a node that there is none of.
+   * Checks that a node exists.
    *
-   * @throws MistakeException if there is none of that name
+   * @throws MistakeException if it does not
    */
   static void requireNode(String node, List<String> known) {
     if (!known.contains(node)) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "no node is called \"%s\"%s; there are: %s"
+          "unknown node \"%s\"%s; available: %s"
               .formatted(
                   node,
                   Suggestions.nearest(node, known)
-                      .map(near -> ", did you mean \"" + near + "\"?")
+                      .map(near -> " (did you mean \"" + near + "\"?)")
                       .orElse(""),
                   String.join(" ", known)));
     }

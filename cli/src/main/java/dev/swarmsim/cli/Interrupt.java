@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Ctrl-C. The program is asked to finish what it has begun and is given some seconds for it; then
- * the machine stops it, with exit code 130.
+ * Ctrl-C handler. The program gets ten seconds to finish its current work; then the JVM exits with
+ * code 130.
  */
 final class Interrupt {
   private static final long PATIENCE_SECONDS = 10;
@@ -14,7 +14,7 @@ final class Interrupt {
   private final AtomicBoolean pressed = new AtomicBoolean();
   private final CountDownLatch finished = new CountDownLatch(1);
 
-  /** Listens from now on. */
+  /** Installs the shutdown hook. */
   static Interrupt install() {
     var interrupt = new Interrupt();
     Runtime.getRuntime().addShutdownHook(new Thread(interrupt::shutDown, "interrupt"));
@@ -25,12 +25,12 @@ final class Interrupt {
     return pressed.get();
   }
 
-  /** The program is done; nobody needs to wait for it. */
+  /** Marks the program as finished, so that the shutdown hook does not wait. */
   void finished() {
     finished.countDown();
   }
 
-  /** Runs at every end of the program; if it is not done, somebody pressed ctrl-C. */
+  /** Runs on every JVM shutdown; a shutdown before {@link #finished} means Ctrl-C. */
   private void shutDown() {
     if (finished.getCount() == 0) {
       return;
@@ -39,7 +39,7 @@ final class Interrupt {
     try {
       boolean inTime = finished.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
       if (!inTime) {
-        System.err.println("interrupted; gave up waiting for the current run");
+        System.err.println("interrupted; timed out waiting for the current run");
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Keeps every run that fails in a folder of its own, from which it can be repeated. Of a run that
- * holds nothing is written: its last events were in a ring in memory, and are forgotten.
+ * Records each failing run in its own directory for replay. A run that holds writes nothing: its
+ * last events are only in a ring buffer in memory.
  */
 final class KeepingSimulator extends WrappedSimulator {
   private final Path base;
@@ -24,8 +24,8 @@ final class KeepingSimulator extends WrappedSimulator {
   private Optional<Path> kept = Optional.empty();
 
   /**
-   * @param base the folder that gets a folder for each failure, by scenario and seed
-   * @param problems told why a run could not be kept; the run counts all the same
+   * @param base parent of the recordings, which are named by scenario and seed
+   * @param problems receives the reason if a run cannot be saved; the run still counts
    */
   KeepingSimulator(Simulator inside, Path base, Consumer<String> problems) {
     super(inside);
@@ -33,7 +33,7 @@ final class KeepingSimulator extends WrappedSimulator {
     this.problems = problems;
   }
 
-  /** Where the last run was kept. */
+  /** Returns the directory of the last run, if it was saved. */
   Optional<Path> kept() {
     return kept;
   }
@@ -59,7 +59,7 @@ final class KeepingSimulator extends WrappedSimulator {
       RecordFolder.prepare(folder).write(recording, told);
       return Optional.of(folder);
     } catch (MistakeException unwritable) {
-      problems.accept(unwritable.getMessage() + "; --failures DIR keeps failures elsewhere");
+      problems.accept(unwritable.getMessage() + "; use --failures DIR to save failures elsewhere");
       return Optional.empty();
     }
   }

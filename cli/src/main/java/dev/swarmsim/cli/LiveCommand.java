@@ -5,20 +5,22 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Rules the time of a served swarm, and looks at it. */
+/** Controls the clock of a served swarm and shows its state. */
 @picocli.CommandLine.Command(
     name = "live",
-    header = "Pauses, steps and looks at the swarm that swarmsim serve runs.",
+    header = "Shows, pauses, steps or speeds up the served swarm.",
+    description = {
+      "Start the swarm with swarmsim serve first. To inject faults, use swarmsim fault. The web"
+          + " page on the control port offers the same controls."
+    },
     footer = {
-      "  swarmsim live                     how each node stands",
-      "  swarmsim live pause               time stands still; clients wait",
-      "  swarmsim live step 500ms          half a second passes at once",
-      "  swarmsim live step                the next event happens",
-      "  swarmsim live resume              time passes again, at the speed it had",
-      "  swarmsim live speed 10            ten virtual seconds for each real one",
-      "  swarmsim live explain web.1       why a task is where it is",
-      "",
-      "Faults are those of swarmsim fault; the page at the control port has buttons for all of it."
+      "  swarmsim live                show the state of each node",
+      "  swarmsim live pause          stop virtual time; clients wait",
+      "  swarmsim live step 500ms     advance by half a second",
+      "  swarmsim live step           advance to the next event",
+      "  swarmsim live resume         continue at the previous speed",
+      "  swarmsim live speed 10       run ten times faster than real time",
+      "  swarmsim live explain web.1  explain the placement of a task"
     })
 final class LiveCommand extends Command {
   private static final List<String> VERBS =
@@ -27,7 +29,7 @@ final class LiveCommand extends Command {
   @Parameters(
       index = "0",
       arity = "0..1",
-      paramLabel = "VERB",
+      paramLabel = "ACTION",
       description = "nodes, pause, resume, step, speed or explain (default: nodes).")
   private String verb = "nodes";
 
@@ -36,8 +38,8 @@ final class LiveCommand extends Command {
       arity = "0..1",
       paramLabel = "VALUE",
       description =
-          "step: how much time, as in 500ms; speed: virtual seconds for each real one; explain: a"
-              + " service, a task, or elections.")
+          "For step: a duration, such as 500ms. For speed: virtual seconds per real second. For"
+              + " explain: a service, a task or elections.")
   private Optional<String> value = Optional.empty();
 
   @Mixin private final ControlPort control;
@@ -63,7 +65,9 @@ final class LiveCommand extends Command {
           case "explain" -> control.get("/explain?what=" + ControlPort.quoted(wanted("web.1")));
           default ->
               throw new MistakeException(
-                  ExitCode.USAGE, "\"%s\" is none of %s".formatted(verb, String.join(", ", VERBS)));
+                  ExitCode.USAGE,
+                  "unknown action \"%s\"; expected one of: %s"
+                      .formatted(verb, String.join(", ", VERBS)));
         });
     return ExitCode.HELD;
   }
@@ -73,6 +77,6 @@ final class LiveCommand extends Command {
         () ->
             new MistakeException(
                 ExitCode.USAGE,
-                "live %s wants a value, as in: live %s %s".formatted(verb, verb, example)));
+                "live %s needs a value, for example: live %s %s".formatted(verb, verb, example)));
   }
 }

@@ -12,13 +12,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Where the program starts: connects it to the terminal, the environment and the world. */
+/** Entry point: connects the commands to the terminal, the environment and the simulator. */
 public final class Main {
   private Main() {}
 
-  /** Does what the arguments say and exits with one of {@link ExitCode}. */
+  /** Runs the command line and exits with an {@link ExitCode}. */
   public static void main(String[] arguments) {
-    // Numbers look the same in every country: what is printed is compared and replayed.
+    // Output is compared and replayed, so number formats must not depend on the locale.
     Locale.setDefault(Locale.ROOT);
     var interrupt = Interrupt.install();
     int exitCode = ExitCode.OUR_ERROR;
@@ -35,17 +35,17 @@ public final class Main {
     LineFeedWriter err = writer(new FileOutputStream(FileDescriptor.err));
     int exitCode = new Swarmsim(simulator(), surroundings).execute(writer(output), err, arguments);
     Optional<String> loss = output.loss();
-    loss.ifPresent(why -> err.println("error: not all of the output could be written: " + why));
+    loss.ifPresent(why -> err.println("error: cannot write all of the output: " + why));
     return loss.isPresent() && exitCode == ExitCode.HELD ? ExitCode.USAGE : exitCode;
   }
 
-  /** The world that commands run in. */
+  /** Returns the simulator that commands use. */
   private static Simulator simulator() {
     return new WorldSimulator();
   }
 
   private static Surroundings surroundings(Interrupt interrupt) {
-    // The launcher says which of the streams are terminals; Java 21 cannot tell them apart.
+    // The launcher detects which streams are terminals; Java 21 cannot check them separately.
     List<String> terminals = List.of(System.getProperty("swarmsim.terminals", "").split(","));
     return new Surroundings(
         new TreeMap<>(System.getenv()),

@@ -5,27 +5,27 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The certificates of a member or a client of a replicated store, by docker's own option names. */
+/** TLS options of {@code raft-node} and {@code raft-client}, named as in docker. */
 final class MemberTls {
   @Option(
       names = "--tlscacert",
       paramLabel = "FILE",
-      description = "Speak TLS 1.3 only, with those who have a certificate of this authority, PEM.")
+      description = "Require TLS 1.3 and peer certificates signed by this CA (PEM).")
   private Optional<Path> authority = Optional.empty();
 
-  @Option(names = "--tlscert", paramLabel = "FILE", description = "The certificate to show, PEM.")
+  @Option(names = "--tlscert", paramLabel = "FILE", description = "Certificate to present (PEM).")
   private Optional<Path> certificate = Optional.empty();
 
   @Option(
       names = "--tlskey",
       paramLabel = "FILE",
-      description = "Its key, PEM in PKCS #8 without a password.")
+      description = "Private key for --tlscert (unencrypted PKCS #8 PEM).")
   private Optional<Path> key = Optional.empty();
 
   /**
-   * What the options say; empty for connections in the clear.
+   * Returns the TLS files, or empty for plaintext connections.
    *
-   * @throws MistakeException if one of the three is missing, or a file is
+   * @throws MistakeException if only some of the options are given, or a file is missing
    */
   Optional<TlsFiles> files() {
     if (authority.isEmpty() && certificate.isEmpty() && key.isEmpty()) {
@@ -34,7 +34,8 @@ final class MemberTls {
     if (authority.isEmpty() || certificate.isEmpty() || key.isEmpty()) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "TLS needs --tlscacert, --tlscert and --tlskey together: each side shows a certificate");
+          "TLS needs --tlscacert, --tlscert and --tlskey together: both sides present a"
+              + " certificate");
     }
     try {
       return Optional.of(new TlsFiles(certificate.get(), key.get(), authority.get()));

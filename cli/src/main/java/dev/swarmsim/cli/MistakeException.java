@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-/** What a user asked for cannot be done; shown as one sentence, without a stack trace. */
+/** A user error, printed as one sentence without a stack trace. */
 public final class MistakeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final int exitCode;
@@ -14,7 +14,7 @@ public final class MistakeException extends RuntimeException {
     this.exitCode = exitCode;
   }
 
-  /** With what the program ends. */
+  /** Returns the exit code for this error. */
   public int exitCode() {
     return exitCode;
   }

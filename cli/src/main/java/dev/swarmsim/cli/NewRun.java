@@ -6,35 +6,34 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Says that a command shows a new run of a recorded scenario, and whether it has the recorded
- * trace. Only a recording of another build needs that: this build repeats its own.
+ * Notice that a command reruns a scenario recorded by another build, and whether the trace still
+ * matches. Recordings of this build need no notice, because it reproduces them exactly.
  */
 final class NewRun {
   private final Path named;
   private final Optional<LockHeader> recorded;
 
   /**
-   * @param named the recording, as it was named
-   * @param recorded the header of its lock file; empty for a scenario, and for a recording of which
-   *     another seed is run
+   * @param named the path of the recording as given
+   * @param recorded the header of its lock file; empty for a plain scenario or a different seed
    */
   NewRun(Path named, Optional<LockHeader> recorded) {
     this.named = named;
     this.recorded = recorded.filter(header -> header.build().isOtherThan(Version.build()));
   }
 
-  /** Whether another build recorded the scenario, so that there is something to say. */
+  /** Returns whether another build recorded the scenario. */
   boolean isOne() {
     return recorded.isPresent();
   }
 
-  /** Says that it is a new run, if another build recorded the scenario. */
+  /** Prints that this is a new run, if another build recorded the scenario. */
   void begins(Consumer<String> lines) {
     recorded.ifPresent(header -> lines.accept(source(header)));
   }
 
   /**
-   * Says whether the traces are equal, if another build recorded the scenario.
+   * Prints whether the traces are equal, if another build recorded the scenario.
    *
    * @param hash the trace hash of a run to the recorded end
    */
@@ -42,7 +41,7 @@ final class NewRun {
     recorded.ifPresent(header -> lines.accept(comparison(header, hash)));
   }
 
-  /** Both for a page: one sentence each; empty unless another build recorded the scenario. */
+  /** Returns both notices for the HTML report; empty unless another build made the recording. */
   String note(String hash) {
     return recorded
         .map(header -> capital(source(header)) + ". " + capital(comparison(header, hash)) + ".")
@@ -56,9 +55,9 @@ final class NewRun {
 
   private String comparison(LockHeader header, String hash) {
     return header.hash().equals(hash)
-        ? "the new run has the recorded trace, " + hash
-        : ("the new run is not the recorded one: trace %s instead of %s; the first difference:"
-                + " swarmsim replay %s")
+        ? "the new run matches the recorded trace " + hash
+        : ("the new run differs from the recording: trace %s instead of %s; find the first"
+               + " difference with: swarmsim replay %s")
             .formatted(hash, header.hash(), ShellWords.quote(named.toString()));
   }
 

@@ -6,20 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folders to record in: they hold our files alone, so that nobody else's are ever taken away. */
+/** Prepares recording directories; rejects those with unrelated files so that none is deleted. */
 final class OwnFolder {
   private OwnFolder() {}
 
   /**
-   * Makes the folder, or takes what was recorded earlier out of it.
+   * Creates the directory, or deletes an earlier recording from it.
    *
    * @param ours the names of all files that a recording may have
-   * @throws MistakeException if it cannot be made, or holds anything else
+   * @throws MistakeException if it cannot be created or contains other files
    */
   static void prepare(Path path, List<String> ours) {
     try {
       if (Files.exists(path) && !Files.isDirectory(path)) {
-        throw mistake(path, "it is a file; name a folder");
+        throw mistake(path, "it is a file, not a directory");
       }
       Files.createDirectories(path);
       try (Stream<Path> content = Files.list(path)) {
@@ -30,7 +30,7 @@ final class OwnFolder {
             .ifPresent(
                 other -> {
                   throw mistake(
-                      path, "it holds \"" + other + "\"; name an empty folder or a new one");
+                      path, "it contains \"" + other + "\"; choose an empty or new directory");
                 });
       }
       empty(path, ours);
@@ -39,7 +39,7 @@ final class OwnFolder {
     }
   }
 
-  /** Takes our files out of it. */
+  /** Deletes the recording's files from the directory. */
   static void empty(Path path, List<String> ours) throws IOException {
     for (String name : ours) {
       Files.deleteIfExists(path.resolve(name));

@@ -7,24 +7,25 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints the quorum numbers and holds them against simulated swarms. */
+/** Prints the quorum numbers and verifies them on simulated swarms. */
 @picocli.CommandLine.Command(
     name = "quorum",
-    header = "Says how many managers decide and how many may fail, and tries it out.",
+    header = "Shows how many managers form a quorum and how many can fail.",
     description = {
-      "For every subset of the managers a swarm is simulated in which that subset crashes; then",
-      "somebody tries to write. What happens is held against the formula. Exit code 1 if they"
-          + " differ."
+      "Verifies the formula by simulation: for every subset of the managers, crashes that subset"
+          + " and attempts a write.",
+      "",
+      "Exit code: 1 if the simulation and the formula disagree."
     },
     footer = {
-      "  swarmsim quorum                  the table for 1 to 9 managers",
-      "  swarmsim quorum 5                five managers, by how many crash",
-      "  swarmsim quorum --simulate 7     try out all sizes up to seven"
+      "  swarmsim quorum               show the table for 1 to 9 managers",
+      "  swarmsim quorum 5             show five managers in detail",
+      "  swarmsim quorum --simulate 7  simulate all sizes up to seven"
     })
 final class QuorumCommand extends Command {
   private static final int MOST = 9;
 
-  @Parameters(arity = "0..1", paramLabel = "N", description = "How many managers, from 1 to 9.")
+  @Parameters(arity = "0..1", paramLabel = "N", description = "Number of managers, 1 to 9.")
   private Optional<Integer> managers = Optional.empty();
 
   @Option(
@@ -32,8 +33,8 @@ final class QuorumCommand extends Command {
       paramLabel = "N",
       defaultValue = "5",
       description =
-          "Up to how many managers the table is tried out, from 0 to 9 (default: 5; each one more"
-              + " takes twice as long).")
+          "Largest number of managers to simulate, 0 to 9 (default: 5). Each extra manager doubles"
+              + " the time.")
   private int simulate;
 
   private final Simulator simulator;
@@ -80,7 +81,8 @@ final class QuorumCommand extends Command {
     if (value < least || value > MOST) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "%s is a number of managers from %d to %d, not %d".formatted(what, least, MOST, value));
+          "%s must be a number of managers from %d to %d, not %d"
+              .formatted(what, least, MOST, value));
     }
   }
 }

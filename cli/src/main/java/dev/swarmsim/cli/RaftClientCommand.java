@@ -13,15 +13,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Asks a replicated key-value store one thing. */
+/** Sends one request to the replicated key-value store. */
 @picocli.CommandLine.Command(
     name = "raft-client",
-    header = "Reads and writes a replicated key-value store.",
+    header = "Reads and writes the key-value store that raft-node runs.",
     description = {
-      "What to do is one of: get KEY, put KEY VALUE, append KEY VALUE, delete KEY,",
-      "cas KEY OLD NEW, create KEY VALUE, status; add ID=HOST:PORT/HOST:PORT takes in a node that",
-      "runs with --join, remove ID takes one out for good.",
-      "Exit code 1 if there is no such key, it holds something else, or nobody answers."
+      "Operations:",
+      "  get KEY                     print the value",
+      "  put KEY VALUE               set the value",
+      "  append KEY VALUE            append to the value",
+      "  delete KEY                  delete the key",
+      "  cas KEY OLD NEW             set the value to NEW if it is OLD",
+      "  create KEY VALUE            set the value if the key does not exist",
+      "  status                      print the status of each node",
+      "  add ID=HOST:PORT/HOST:PORT  add a member that was started with --join",
+      "  remove ID                   remove a member permanently",
+      "",
+      "Exit code: 1 if the key is missing, its value differs, or the store is unavailable."
     },
     footer = {
       "  swarmsim raft-client --nodes 127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203 put colour red",
@@ -34,25 +42,28 @@ final class RaftClientCommand extends Command {
       required = true,
       split = ",",
       paramLabel = "HOST:PORT",
-      description = "Client ports of some nodes.")
+      description = "Client addresses of one or more nodes (required).")
   private List<String> nodes;
 
   @Option(
       names = "--timeout-seconds",
       paramLabel = "N",
       defaultValue = "10",
-      description = "How long to try, from 1 (default: 10).")
+      description = "Seconds to keep retrying, at least 1 (default: 10).")
   private int timeoutSeconds;
 
   @Mixin private MemberTls tls;
 
-  @Parameters(arity = "1..*", paramLabel = "WORD", description = "What to do.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "OPERATION",
+      description = "Operation and its arguments.")
   private List<String> words;
 
   @Override
   public Integer call() {
     if (timeoutSeconds < 1) {
-      throw mistake("--timeout-seconds is 1 or more, not " + timeoutSeconds);
+      throw mistake("--timeout-seconds must be at least 1, not " + timeoutSeconds);
     }
     try {
       nodes.forEach(HostPort::parse);
@@ -108,7 +119,7 @@ final class RaftClientCommand extends Command {
       }
       default ->
           throw mistake(
-              "\"%s\" is nothing that can be done; see raft-client --help"
+              "unknown operation or wrong number of arguments: \"%s\"; see raft-client --help"
                   .formatted(String.join(" ", words)));
     };
   }
@@ -118,7 +129,7 @@ final class RaftClientCommand extends Command {
     for (String node : nodes) {
       Optional<String> status =
           KeyValueClient.status(node, Duration.ofSeconds(timeoutSeconds), sockets);
-      print(node + ": " + status.orElse("no answer"));
+      print(node + ": " + status.orElse("no response"));
       all &= status.isPresent();
     }
     return all ? ExitCode.HELD : ExitCode.CHECK_FAILED;

@@ -26,15 +26,16 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs one member of a real group until it is told to stop. */
+/** Runs one member of a real Raft group until it is interrupted. */
 @picocli.CommandLine.Command(
     name = "raft-node",
-    header = "Runs one node of a replicated key-value store, over TCP and with files.",
+    header = "Runs one node of a replicated key-value store on real sockets and files.",
     description = {
-      "This one is real: the Raft library of the simulation in a process of its own. Start as many",
-      "as there are members; then use swarmsim raft-client, or speak with a node by nc.",
-      "With certificates members and clients have to show one; they are read anew when the files",
-      "change. Runs until ctrl-C or SIGTERM; exit code 1 if the node fails."
+      "Uses the same Raft library as the simulation. Start one process per member, then connect"
+          + " with swarmsim raft-client or nc. With TLS, members and clients must present a"
+          + " certificate; changed certificate files are reloaded. Runs until Ctrl-C or SIGTERM.",
+      "",
+      "Exit code: 1 if the node fails."
     },
     footer = {
       "  swarmsim raft-node --id 1 --data /tmp/n1 \\",
@@ -47,7 +48,11 @@ final class RaftNodeCommand extends Command {
   private static final int LOOK_MILLIS = 100;
   private static final int LOOKS_BETWEEN_CERTIFICATES = 20;
 
-  @Option(names = "--id", required = true, paramLabel = "N", description = "Which member this is.")
+  @Option(
+      names = "--id",
+      required = true,
+      paramLabel = "N",
+      description = "Member ID of this node (required).")
   private long id;
 
   @Option(
@@ -55,33 +60,34 @@ final class RaftNodeCommand extends Command {
       required = true,
       paramLabel = "ID=HOST:PORT/HOST:PORT",
       description =
-          "A member: where the others reach it, and where clients do. The same list on each node.")
+          "ID, peer address and client address of a member (required). Repeat for each member, with"
+              + " the same list on every node.")
   private List<String> members;
 
   @Option(
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "Where this node keeps its log; made if there is none.")
+      description = "Directory for the log, created if missing (required).")
   private Path data;
 
   @Option(
       names = "--no-fsync",
-      description = "Does not wait for the disk: faster, and a power cut may lose what was said.")
+      description = "Skip fsync: faster, but a power cut can lose acknowledged writes.")
   private boolean noFsync;
 
   @Option(
       names = "--force-new-cluster",
       description =
-          "A quorum is lost for good: goes on alone with all that this node holds. The others must"
-              + " not be started with their data again.")
+          "Recover from permanent quorum loss: continue as the only member, with this node's data."
+              + " Never restart the other members with their old data.")
   private boolean forceNewCluster;
 
   @Option(
       names = "--join",
       description =
-          "The group exists already: waits until raft-client adds this node. Needs no other"
-              + " --member than itself.")
+          "Join an existing group: wait until raft-client adds this node. Only this node's --member"
+              + " is needed.")
   private boolean join;
 
   @Mixin private MemberTls tls;
@@ -107,7 +113,7 @@ final class RaftNodeCommand extends Command {
         }
         Optional<Throwable> failure = node.status().failure();
         if (failure.isPresent()) {
-          printError("error: the node has failed: " + failure.get().getMessage());
+          printError("error: the node failed: " + failure.get().getMessage());
           return ExitCode.CHECK_FAILED;
         }
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
@@ -125,7 +131,7 @@ final class RaftNodeCommand extends Command {
     }
   }
 
-  /** Starts the node on a wiring that ends with it, or with the failure to start. */
+  /** Starts the node, which then owns the wiring; closes the wiring if the start fails. */
   private KeyValueNode start(TcpWiring wiring) {
     try {
       return started(wiring);
@@ -143,10 +149,11 @@ final class RaftNodeCommand extends Command {
               .member(new MemberId(id))
               .orElseThrow(
                   () ->
-                      new IllegalArgumentException("no --member describes node %d".formatted(id)));
+                      new IllegalArgumentException(
+                          "--id %d does not match any --member".formatted(id)));
       if (forceNewCluster) {
         print(
-            "node %d goes on alone, with all up to %s"
+            "node %d continues as the only member, with all entries up to %s"
                 .formatted(id, Rescue.alone(new Storage.Files(data), self)));
       }
       var settings =
@@ -154,7 +161,7 @@ final class RaftNodeCommand extends Command {
               ? RaftSettings.joiner(self, CLUSTER, storage())
               : RaftSettings.founder(self.id(), CLUSTER, founders, storage());
       var node = KeyValueNode.start(settings.withMetrics(new Told()), self.name(), wiring);
-      print("node %d listens to clients on %s".formatted(id, self.name()));
+      print("node %d listens for clients on %s".formatted(id, self.name()));
       return node;
     } catch (IllegalArgumentException | CannotListenException e) {
       throw new MistakeException(ExitCode.USAGE, e.getMessage());
@@ -169,7 +176,7 @@ final class RaftNodeCommand extends Command {
         : new Storage.Files(data);
   }
 
-  /** Prints how the node stands whenever that changes. */
+  /** Prints each change of the node's role. */
   private final class Told implements RaftMetrics {
     @Override
     public void roleChanged(Effect.Role role, long term, Optional<MemberId> leader) {

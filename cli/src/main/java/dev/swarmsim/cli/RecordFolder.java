@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The files of one recorded run. {@code result.json} comes last: where it is, the others are whole.
+ * Files of one recorded run. {@code result.json} is written last, so its presence means that the
+ * recording is complete.
  */
 final class RecordFolder {
   static final String RESULT = "result.json";
@@ -30,7 +31,7 @@ final class RecordFolder {
   static final String STORY = "story.txt";
   private static final List<String> OURS = List.of(RESULT, LOCK, TRACE, PACKED_TRACE, STORY);
 
-  /** A trace of more lines than that is packed. */
+  /** Traces with more lines than this are compressed. */
   private static final long PACKED_FROM = 200_000;
 
   private final Path path;
@@ -40,9 +41,9 @@ final class RecordFolder {
   }
 
   /**
-   * Makes the folder, or takes an earlier recording out of it.
+   * Creates the directory, or deletes an earlier recording from it.
    *
-   * @throws MistakeException if it cannot be made, or holds anything that is no recording
+   * @throws MistakeException if it cannot be created or contains other files
    */
   static RecordFolder prepare(Path path) {
     OwnFolder.prepare(path, OURS);
@@ -53,7 +54,7 @@ final class RecordFolder {
     return path;
   }
 
-  /** Writes a run. */
+  /** Writes the lock file, trace, log and result of a run. */
   void write(Recording recording, List<StoryLine> story) {
     var header =
         new LockHeader(

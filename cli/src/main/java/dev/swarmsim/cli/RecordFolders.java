@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Where runs are written down: one in the folder itself, each of several in one of its own. */
+/** Assigns recording directories: the given one for a single run, otherwise a subdirectory each. */
 final class RecordFolders {
   private final Path folder;
   private final boolean alone;
@@ -19,10 +19,10 @@ final class RecordFolders {
   }
 
   /**
-   * The folder of the next run; it is there afterwards, and holds no earlier run.
+   * Returns an existing, empty directory for the next run.
    *
-   * @param name the scenario's name; a second one of that name gets a number
-   * @throws MistakeException if it holds anything else
+   * @param name the scenario name; duplicates get a numeric suffix
+   * @throws MistakeException if the directory contains unrelated files
    */
   RecordFolder next(String name) {
     if (alone) {
@@ -33,7 +33,7 @@ final class RecordFolders {
     return RecordFolder.prepare(folder.resolve(times == 1 ? plain : plain + "-" + times));
   }
 
-  /** The name as every file system takes it. */
+  /** Replaces characters that are not portable in file names. */
   static String plain(String name) {
     return name.replaceAll("[^A-Za-z0-9._-]", "-");
   }

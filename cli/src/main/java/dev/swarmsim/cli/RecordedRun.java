@@ -22,10 +22,10 @@ import java.util.OptionalLong;
 import java.util.zip.GZIPInputStream;
 
 /**
- * A run that was recorded, as its files tell of it.
+ * A recorded run, as found on disk.
  *
- * @param scenario the lock file; or a scenario that somebody named instead
- * @param header what the lock file says of the run; empty for any other scenario
+ * @param scenario the lock file, or a plain scenario file
+ * @param header the header of the lock file; empty for a plain scenario
  * @param trace the trace beside the lock file; empty without one
  * @param changed whether it is a lock file that was edited or damaged after it was recorded
  */
@@ -35,7 +35,7 @@ record RecordedRun(
   /**
    * Finds the files of a run.
    *
-   * @param named a folder that was recorded, a file, or the campaign that ships with the program
+   * @param named a recording directory, a file, or the name of the built-in campaign
    * @throws MistakeException if there is none
    */
   static RecordedRun find(Path named) {
@@ -45,16 +45,16 @@ record RecordedRun(
     if (SessionFolder.isOne(named)) {
       throw new MistakeException(
           ExitCode.INVALID_SCENARIO,
-          ("\"%s\" is a session of a served swarm, not a run of a scenario: replay, report, inspect"
-                  + " and explain read it, serve --resume goes on with it from any moment")
+          ("\"%s\" is a session of a served swarm, not a scenario run; use it with replay, report,"
+               + " inspect, explain or serve --resume")
               .formatted(named));
     }
     Path file = Files.isDirectory(named) ? named.resolve(RecordFolder.LOCK) : named;
     if (Files.isDirectory(named) && !Files.exists(file)) {
       throw new MistakeException(
           ExitCode.INVALID_SCENARIO,
-          "the folder \"%s\" holds no %s; write one with: run FILE --record %s"
-              .formatted(named, RecordFolder.LOCK, named));
+          "directory \"%s\" contains no %s; name a scenario file, or record a run with: swarmsim run FILE --record DIR"
+              .formatted(named, RecordFolder.LOCK));
     }
     if (!Files.exists(file)) {
       throw ScenarioShelf.missing(named);
@@ -77,13 +77,13 @@ record RecordedRun(
         .findFirst();
   }
 
-  /** The same options, with the end that the run was given. */
+  /** Returns the options with the recorded end time applied. */
   RunOptions options(RunOptions others) {
     OptionalLong until = header.map(LockHeader::untilNanos).orElse(OptionalLong.empty());
     return until.isPresent() ? others.until(until.getAsLong()) : others;
   }
 
-  /** A line if another build or JDK recorded the run. */
+  /** Returns a notice if another build or JDK recorded the run. */
   Optional<String> otherProgram() {
     Build now = Version.build();
     return header
@@ -100,7 +100,7 @@ record RecordedRun(
                         now.java()));
   }
 
-  /** What is wrong with the trace beside the lock file; empty if nothing is. */
+  /** Describes the damage in the recorded trace; empty if it is intact or absent. */
   Optional<String> damagedTrace() {
     if (trace.isEmpty()) {
       return Optional.empty();
@@ -113,16 +113,17 @@ record RecordedRun(
     }
   }
 
-  /** Where another run parts from this one, in words. */
+  /** Describes the first event at which another run diverges from this one. */
   List<String> difference(Tape now) {
     if (trace.isEmpty()) {
-      return List.of("no recorded trace is beside it, so the first difference has no name");
+      return List.of("cannot show the first difference: there is no recorded trace file");
     }
     try (BufferedReader lines = reader(trace.get())) {
       TraceFile recorded = TraceFile.read(lines.lines());
       return Difference.between(recorded, now)
           .map(found -> found.lines("recorded", "now"))
-          .orElse(List.of("yet the trace beside it is the same: the lock file's hash was changed"));
+          .orElse(
+              List.of("the recorded trace file matches this run, so the expected hash is wrong"));
     } catch (IOException | UncheckedIOException unreadable) {
       return List.of("cannot read \"" + trace.get() + "\": " + unreadable.getMessage());
     } catch (TraceException broken) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Writes down every run in a folder, from which it can be repeated. */
+/** Records every run in a directory for replay. */
 final class RecordingSimulator extends WrappedSimulator {
   private final RecordFolders folders;
   private final TraceLevel level;
@@ -21,8 +21,8 @@ final class RecordingSimulator extends WrappedSimulator {
   private Optional<Path> kept = Optional.empty();
 
   /**
-   * @param folders where to
-   * @param progress told where each run was written
+   * @param folders supplies the directory for each run
+   * @param progress receives a line with the location of each recording
    */
   RecordingSimulator(
       Simulator inside,
@@ -37,7 +37,7 @@ final class RecordingSimulator extends WrappedSimulator {
     this.progress = progress;
   }
 
-  /** Where the last run was written. */
+  /** Returns the directory of the last run. */
   Optional<Path> kept() {
     return kept;
   }
@@ -53,7 +53,7 @@ final class RecordingSimulator extends WrappedSimulator {
     progress.accept(
         "recorded in "
             + folder.path()
-            + "; repeat it with: "
+            + "; replay it with: "
             + ShellWords.quote(surroundings.command())
             + " replay "
             + ShellWords.quote(folder.path().toString()));

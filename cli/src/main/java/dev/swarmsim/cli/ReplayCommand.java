@@ -13,44 +13,44 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Repeats a run, and demands the same events to the last. */
+/** Replays a run or session and verifies that every event is identical. */
 @picocli.CommandLine.Command(
     name = "replay",
-    header = "Repeats a recorded run and demands the same events to the last.",
+    header = "Replays a recording and verifies that every event is identical.",
     description = {
-      "Exit code 0 if it is the same run, whatever its verdict; 5 if not: then the first event"
-          + " that",
-      "differs is named, as far as the recorded trace goes. A recording of another version is",
-      "repeated, too; a first line says so, since another version may run differently."
+      "If the replay differs, shows the first different event that the recorded trace covers."
+          + " Recordings from other versions are replayed with a notice, because they may run"
+          + " differently.",
+      "",
+      "Exit code: 0 if the replay is identical, whatever its verdict; 5 if it differs."
     },
     footer = {
-      "  swarmsim run scenarios/leader-crash.yaml --record run1    writes the folder run1",
-      "  swarmsim replay run1                                      repeats what was recorded there",
-      "  swarmsim serve --record session1                          writes the folder session1",
-      "  swarmsim replay session1                                  tells a swarm the same again,"
-          + " offline",
-      "  swarmsim replay failed.lock.yaml                          a lock file alone is enough",
-      "  swarmsim replay my.yaml --seed 7 --hash 5d4c0a6ee2dfe2c1  the trace that run printed"
+      "  swarmsim run scenarios/leader-crash.yaml --record run1    record a run",
+      "  swarmsim replay run1                                      replay it",
+      "  swarmsim serve --record session1                          record a session",
+      "  swarmsim replay session1                                  replay it offline",
+      "  swarmsim replay failed.lock.yaml                          replay a lock file",
+      "  swarmsim replay my.yaml --seed 7 --hash 5d4c0a6ee2dfe2c1  verify a trace hash"
     })
 final class ReplayCommand extends Command {
   @Parameters(
       paramLabel = "DIR|FILE",
       description =
-          "A folder that run --record or serve --record wrote, a lock file, or a scenario with"
-              + " --hash.")
+          "Directory written by run --record or serve --record, a lock file, or a scenario file"
+              + " with --hash.")
   private Path named;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       converter = Seeds.class,
-      description = "Seed of a scenario's run (default: the scenario's own); a lock has its own.")
+      description = "Random seed (default: the seed in the scenario or lock file).")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--hash",
-      paramLabel = "H",
-      description = "The trace hash to demand, 16 hexadecimal digits (default: the lock's).")
+      paramLabel = "HASH",
+      description = "Expected trace hash, 16 hex digits (default: from the lock file).")
   private Optional<String> hash = Optional.empty();
 
   private final Simulator simulator;
@@ -74,9 +74,8 @@ final class ReplayCommand extends Command {
     if (recorded.header().isPresent() && seed.isPresent() && hash.isEmpty()) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "the lock file \"%s\" has a seed of its own; leave --seed out, or say with --hash what"
-                  .formatted(recorded.scenario())
-              + " to demand of another");
+          "lock file \"%s\" has its own seed; omit --seed, or add the expected --hash"
+              .formatted(recorded.scenario()));
     }
     Scenario scenario =
         new ScenarioShelf(simulator.reader(), this::printError).read(recorded.scenario());
@@ -87,7 +86,10 @@ final class ReplayCommand extends Command {
       same(result, tape);
       recorded
           .damagedTrace()
-          .ifPresent(damage -> printError("warning: " + damage + "; the run is the recorded one"));
+          .ifPresent(
+              damage ->
+                  printError(
+                      "warning: " + damage + "; the replay still matches the recorded hash"));
       return ExitCode.HELD;
     }
     differs(result, tape, wanted, recorded);
@@ -98,7 +100,7 @@ final class ReplayCommand extends Command {
     if (seed.isPresent() || hash.isPresent()) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "a recorded session has its own seed and hashes: leave --seed, --hash out");
+          "--seed and --hash cannot be used with a recorded session, which has its own");
     }
     var replaying =
         new SessionReplaying(SessionFolder.of(named), simulator, surroundings, paint(surroundings));
@@ -113,9 +115,9 @@ final class ReplayCommand extends Command {
     return new MistakeException(
         ExitCode.INVALID_SCENARIO,
         """
-        the lock file "%s" was edited or damaged after it was recorded: its checksum is wrong
-          to run it as it is now:              %s run %s
-          to demand a certain trace from it:   %s replay %s --hash H\
+        lock file "%s" was edited or damaged after it was recorded: its checksum is wrong
+          to run it anyway:        %s run %s
+          to verify a trace hash:  %s replay %s --hash HASH\
         """
             .formatted(lock, command, file, command, file));
   }
@@ -127,13 +129,13 @@ final class ReplayCommand extends Command {
                 () ->
                     new MistakeException(
                         ExitCode.USAGE,
-                        ("\"%s\" is no lock file, so it does not say which trace to demand; say it"
-                                + " with --hash, or record the run first: run --record DIR")
+                        ("\"%s\" is not a lock file and has no trace hash; add --hash, or record"
+                             + " the run first with: swarmsim run FILE --record DIR")
                             .formatted(named)));
     if (!wanted.toLowerCase(Locale.ROOT).matches("[0-9a-f]{16}")) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "\"%s\" is no trace hash; it has 16 hexadecimal digits".formatted(wanted));
+          "\"%s\" is not a trace hash; expected 16 hexadecimal digits".formatted(wanted));
     }
     return wanted.toLowerCase(Locale.ROOT);
   }
@@ -147,7 +149,7 @@ final class ReplayCommand extends Command {
     print(
         String.format(
             Locale.ROOT,
-            "%s  %s: the same %,d traced events to the last, trace %s, %s virtual; verdict: %s",
+            "%s  %s: all %,d traced events are identical, trace %s, %s virtual; verdict: %s",
             paint(surroundings).good("replayed"),
             result.scenario(),
             tape.length(),

@@ -20,19 +20,18 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a scenario and makes a picture of it. */
+/** Writes an HTML report of a run or session, or an SVG picture of one frame. */
 @picocli.CommandLine.Command(
     name = "report",
-    header = "Runs a scenario and writes what happened as one HTML page, or one moment as SVG.",
+    header = "Writes an HTML report of a run, or an SVG picture of the swarm.",
+    description = {
+      "The report is one self-contained file that opens offline, from an email or from a CI server."
+    },
     footer = {
-      "  swarmsim report scenarios/quorum-loss.yaml -o run.html            the whole run to look"
-          + " at",
-      "  swarmsim report scenarios/quorum-loss.yaml --seed 7 -o run.html   with other dice",
-      "  swarmsim report scenarios/quorum-loss.yaml --frame 2m -o ring.svg who could decide then",
-      "  swarmsim report lesson -o lesson.html                             a recorded session of"
-          + " swarmsim serve",
-      "",
-      "The page is one file that loads nothing: it opens from a disk, a mail or a build server."
+      "  swarmsim report scenarios/quorum-loss.yaml -o run.html             the whole run",
+      "  swarmsim report scenarios/quorum-loss.yaml --seed 7 -o run.html    another seed",
+      "  swarmsim report scenarios/quorum-loss.yaml --frame 2m -o ring.svg  the swarm at 2:00",
+      "  swarmsim report session1 -o session.html                           a recorded session"
     })
 final class ReportCommand extends Command {
   @Mixin private ChosenRun chosen;
@@ -40,15 +39,15 @@ final class ReportCommand extends Command {
   @Option(
       names = {"-o", "--output"},
       required = true,
-      paramLabel = "REPORT",
-      description = "The file to write.")
+      paramLabel = "FILE",
+      description = "File to write (required).")
   private Path output;
 
   @Option(
       names = "--frame",
       paramLabel = "TIME",
       converter = Moments.class,
-      description = "Writes the swarm at this virtual time, as in 1m30s, as an SVG picture.")
+      description = "Write an SVG picture of the swarm at this virtual time, such as 1m30s.")
   private Optional<Long> frame = Optional.empty();
 
   private final Simulator simulator;
@@ -90,7 +89,7 @@ final class ReportCommand extends Command {
     }
     return switch (outcome.verdict()) {
       case "held" -> ExitCode.HELD;
-      case "undecided" -> ExitCode.UNKNOWN;
+      case "undecided" -> ExitCode.UNDECIDED;
       default -> ExitCode.CHECK_FAILED;
     };
   }

@@ -13,8 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * A file that a report replaces, in UTF-8. It is opened before the work, so that a wrong path costs
- * no report; what was there stays until the first line comes.
+ * UTF-8 output file for a report. It is opened before the run, so that a bad path fails early; its
+ * old content stays until the first write.
  */
 final class ReportFile extends LineFeedWriter {
   private final Path path;
@@ -45,7 +45,7 @@ final class ReportFile extends LineFeedWriter {
     }
   }
 
-  /** Remembers what went wrong first, which a {@code PrintWriter} tells nobody. */
+  /** Stores the first I/O error, which {@code PrintWriter} would swallow. */
   private static final class Target extends OutputStream {
     private final FileChannel channel;
     private final OutputStream out;
@@ -53,7 +53,7 @@ final class ReportFile extends LineFeedWriter {
     private Optional<IOException> failure = Optional.empty();
 
     /**
-     * @param replaces whether there may be something that has to go first
+     * @param replaces whether to truncate the file before the first write
      */
     Target(FileChannel channel, boolean replaces) {
       this.channel = channel;

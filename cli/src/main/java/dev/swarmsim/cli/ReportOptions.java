@@ -5,19 +5,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** In which form runs are reported, and where. */
+/** Options for the format and destination of a report. */
 final class ReportOptions {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "text, json or junit (default: text).")
+      description = "Output format: text, json or junit (default: text).")
   private Format format;
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "REPORT",
-      description = "Writes the report to this file instead of standard output.")
+      paramLabel = "FILE",
+      description = "Write the report to FILE instead of standard output.")
   private Optional<Path> output = Optional.empty();
 
   Format format() {
@@ -25,7 +25,7 @@ final class ReportOptions {
   }
 
   /**
-   * Where the report goes.
+   * Opens the destination of the report.
    *
    * @throws MistakeException if the file cannot be written
    */

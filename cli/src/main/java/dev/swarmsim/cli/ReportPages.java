@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Writes HTML pages of runs, with the command that repeats each. */
+/** Writes HTML reports that include the command to reproduce the run. */
 final class ReportPages {
   private final Surroundings surroundings;
   private final String note;
@@ -22,7 +22,7 @@ final class ReportPages {
   }
 
   /**
-   * @param note a sentence about where the runs come from; empty if there is nothing to say
+   * @param note a notice about the origin of the run; may be empty
    */
   ReportPages(Surroundings surroundings, String note) {
     this.surroundings = surroundings;
@@ -30,18 +30,18 @@ final class ReportPages {
   }
 
   /**
-   * Writes one.
+   * Writes the report of a run.
    *
-   * @param file the scenario's file, as it was named
+   * @param file the scenario path as given
    */
   void write(Path file, Scenario scenario, RunResult result, Film film, Appendable out) {
     write(file, scenario, result, film, Optional.empty(), out);
   }
 
   /**
-   * Writes one of a run that failed.
+   * Writes the report of a run with its cause analysis.
    *
-   * @param cause from when on the failure was inevitable
+   * @param cause when the failure became inevitable, if known
    */
   void write(
       Path file,
@@ -55,15 +55,15 @@ final class ReportPages {
   }
 
   /**
-   * Writes one of a recorded session.
+   * Writes the report of a recorded session.
    *
-   * @param folder the session's, as it was named
+   * @param folder the session path as given
    */
   void writeSession(Path folder, Scenario scenario, RunResult result, Film film, Appendable out) {
     write(scenario, result, film, command("replay", folder), Optional.empty(), out);
   }
 
-  /** What a person types to have something done with a file. */
+  /** Returns the shell command that applies a subcommand to a file. */
   private String command(String name, Path file) {
     return "%s %s %s"
         .formatted(

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Where a report goes: the command's output, or a file in UTF-8. */
+/** Destination of a report: standard output or a UTF-8 file. */
 final class ReportSink implements AutoCloseable {
   private final Command command;
   private final Optional<LineFeedWriter> file;
@@ -21,7 +21,7 @@ final class ReportSink implements AutoCloseable {
   }
 
   /**
-   * Opens it.
+   * Opens the file, or uses the command's output if none is given.
    *
    * @throws MistakeException if the file cannot be written
    */
@@ -35,7 +35,7 @@ final class ReportSink implements AutoCloseable {
     target.accept(line);
   }
 
-  /** A file is never coloured unless asked for. */
+  /** Returns the colours to use; a file is coloured only with {@code --color always}. */
   Paint paint(Surroundings surroundings) {
     return file.isPresent() ? command.paint(Surroundings.none()) : command.paint(surroundings);
   }
@@ -46,23 +46,24 @@ final class ReportSink implements AutoCloseable {
   }
 
   /**
-   * A file to write, in UTF-8.
+   * Opens a UTF-8 file for writing.
    *
-   * @return fails when it is closed if not all could be written
+   * @return a writer that throws on close if a write failed
    * @throws MistakeException if it cannot be opened
    */
   static LineFeedWriter writer(Path path) {
     try {
       return ReportFile.open(path);
     } catch (NoSuchFileException missing) {
-      throw mistake(path, "there is no such folder; make it first");
+      throw mistake(path, "the directory does not exist");
     } catch (IOException unwritable) {
-      throw mistake(path, Files.isDirectory(path) ? "it is a folder" : WhyUnusable.of(unwritable));
+      throw mistake(
+          path, Files.isDirectory(path) ? "it is a directory" : WhyUnusable.of(unwritable));
     }
   }
 
   /**
-   * Finds out before the work whether a page can be written after it, and leaves nothing behind.
+   * Checks before a run that its report can be written, without leaving a file behind.
    *
    * @throws MistakeException if it cannot
    */
@@ -79,7 +80,6 @@ final class ReportSink implements AutoCloseable {
   }
 
   static MistakeException mistake(Path path, String reason) {
-    return new MistakeException(
-        ExitCode.USAGE, "cannot write the report \"" + path + "\": " + reason);
+    return new MistakeException(ExitCode.USAGE, "cannot write report \"" + path + "\": " + reason);
   }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The program itself: without a command it shows what there is. */
+/** Top-level command: declares the global options and prints the overview. */
 @Command(
     name = "swarmsim",
     versionProvider = Version.class,
@@ -39,11 +39,11 @@ final class RootCommand implements Callable<Integer> {
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Shows this help.")
+      description = "Show this help.")
   @SuppressWarnings("unused") // picocli shows the help when it is set
   private boolean help;
 
-  @Option(names = "--version", versionHelp = true, description = "Shows the version.")
+  @Option(names = "--version", versionHelp = true, description = "Show the version.")
   @SuppressWarnings("unused") // picocli shows the version when it is set
   private boolean version;
 
@@ -52,7 +52,7 @@ final class RootCommand implements Callable<Integer> {
       paramLabel = "WHEN",
       scope = ScopeType.INHERIT,
       defaultValue = "auto",
-      description = "Colours: auto, always or never (default: auto; NO_COLOR turns them off).")
+      description = "Use colour: auto, always or never (default: auto, which honours NO_COLOR).")
   private ColourMode colour;
 
   @Spec private CommandSpec spec;

@@ -11,60 +11,62 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs scenarios and reports whether their expectations held. */
+/** Runs scenarios and reports whether their checks held. */
 @picocli.CommandLine.Command(
     name = "run",
-    header = "Runs scenarios and reports whether their expectations held.",
+    header = "Runs scenarios and reports whether their checks held.",
+    description = {
+      "Exit code: 0 held, 1 check failed, 3 invalid scenario, 5 replay differed, 6 undecided"
+          + " (nothing broke, but a check could not reach a result)."
+    },
     footer = {
-      "  swarmsim run scenarios/quorum-loss.yaml              the story and its checks",
-      "  swarmsim run scenarios/quorum-loss.yaml --seed 7 -v  other dice, every line",
-      "  swarmsim run scenarios/                              all of them, a line each",
-      "  swarmsim run scenarios/ --format junit -o report.xml for a build server",
-      "  swarmsim run scenarios/quorum-loss.yaml --record run1     all that repeats it: see replay",
+      "  swarmsim run scenarios/quorum-loss.yaml                  print the log and the checks",
+      "  swarmsim run scenarios/quorum-loss.yaml --seed 7 -v      another seed, with the full log",
+      "  swarmsim run scenarios/                                  run all, one line each",
+      "  swarmsim run scenarios/ --format junit -o report.xml     write a report for CI",
+      "  swarmsim run scenarios/quorum-loss.yaml --record run1    record the run for replay",
+      "  swarmsim run scenarios/quorum-loss.yaml --columns        show each manager's role",
+      "  swarmsim run scenarios/quorum-loss.yaml --html run.html  write an HTML report",
       "  swarmsim run scenarios/quorum-loss.yaml --check-determinism",
-      "  swarmsim run scenarios/quorum-loss.yaml --columns    a line for each change, to grep",
-      "  swarmsim run scenarios/quorum-loss.yaml --html run.html   a page to look at",
       "  swarmsim run scenarios/stale-read-from-a-cut-off-leader.yaml --history seen.html"
     })
 final class RunCommand extends Command {
   @Parameters(
       arity = "1..*",
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIR",
       description =
-          "Scenario files, and folders of them; default-campaign is what fuzz runs when it is given"
-              + " no file.")
+          "Scenario files or directories, or default-campaign (the built-in scenario of fuzz).")
   private List<Path> named;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       converter = Seeds.class,
-      description = "Seed of all dice, decimal or 0x... (default: the scenario's own).")
+      description = "Random seed, decimal or 0x... (default: the scenario's seed).")
   private Optional<Long> seed = Optional.empty();
 
   @Mixin private ReportOptions reporting;
 
   @Option(
       names = {"-v", "--verbose"},
-      description = "Tells every line of the story, and outputs in full.")
+      description = "Print the full log and all command output.")
   private boolean verbose;
 
   @Option(
       names = "--columns",
-      description = "Tells the story of one file in columns, one for each manager.")
+      description = "Print the log with one column per manager (one scenario only).")
   private boolean columns;
 
   @Option(
       names = "--html",
-      paramLabel = "PAGE",
-      description = "Also writes the run of one file as an HTML page that loads nothing.")
+      paramLabel = "FILE",
+      description = "Also write a self-contained HTML report (one scenario only).")
   private Optional<Path> html = Optional.empty();
 
   @Option(
       names = "--history",
-      paramLabel = "PAGE",
-      description =
-          "Also writes what the clients of one file saw as an HTML page that loads nothing.")
+      paramLabel = "FILE",
+      description = "Also write the client history as self-contained HTML (one scenario only).")
   private Optional<Path> history = Optional.empty();
 
   @Mixin private RunKeeping keeping;
@@ -82,10 +84,10 @@ final class RunCommand extends Command {
     List<Path> files = ScenarioShelf.files(named);
     if (files.size() > 1 && (columns || html.isPresent() || history.isPresent())) {
       throw new MistakeException(
-          ExitCode.USAGE, "--columns, --html and --history show one run; name one scenario file");
+          ExitCode.USAGE, "--columns, --html and --history need a single scenario file");
     }
     if (columns && reporting.format() != Format.TEXT) {
-      throw new MistakeException(ExitCode.USAGE, "--columns is for people; leave out --format");
+      throw new MistakeException(ExitCode.USAGE, "--columns works only with --format text");
     }
     keeping.check();
     RunOptions options =
@@ -124,6 +126,6 @@ final class RunCommand extends Command {
       return ExitCode.CHECK_FAILED;
     }
     boolean held = outcomes.stream().allMatch(outcome -> outcome.verdict().equals("held"));
-    return held ? ExitCode.HELD : ExitCode.UNKNOWN;
+    return held ? ExitCode.HELD : ExitCode.UNDECIDED;
   }
 }

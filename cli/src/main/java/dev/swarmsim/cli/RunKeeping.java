@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** Options of a command that runs scenarios: what is kept of the runs, and whether they repeat. */
+/** Options of {@code run} for the end time, recording and the determinism check. */
 final class RunKeeping {
   private static final String FAILURES = "swarmsim-failures";
   private static final String VARIABLE = "SWARMSIM_FAILURES";
@@ -19,56 +19,56 @@ final class RunKeeping {
       names = "--until",
       paramLabel = "TIME",
       converter = Moments.class,
-      description = "Stops at this virtual time, as in 1m30s (default: the scenario's end).")
+      description = "Stop at this virtual time, such as 1m30s (default: the end).")
   private Optional<Long> until = Optional.empty();
 
   @Option(
       names = "--record",
       paramLabel = "DIR",
-      description = "Writes result, trace, lock file and story into this folder.")
+      description = "Write the result, trace, lock file and log to DIR.")
   private Optional<Path> record = Optional.empty();
 
   @Option(
       names = "--trace",
       paramLabel = "LEVEL",
-      description = "What --record keeps of the events: off, last, events or full (default: last).")
+      description = "Trace detail for --record: off, last, events or full (default: last).")
   private Optional<TraceLevel> level = Optional.empty();
 
   @Option(
       names = "--check-determinism",
-      description = "Runs twice and names the first event that differs; exit code 5 then.")
+      description =
+          "Run twice; if the runs differ, show the first different event and exit with code 5.")
   private boolean twice;
 
   @Option(
       names = "--failures",
       paramLabel = "DIR",
       description =
-          "Where a failing run leaves what repeats it, without --record (default:"
-              + " swarmsim-failures, or $SWARMSIM_FAILURES; off: nowhere).")
+          "Where to record failing runs without --record, or off (default: $SWARMSIM_FAILURES,"
+              + " otherwise swarmsim-failures).")
   private Optional<Path> failures = Optional.empty();
 
   private Optional<TwiceSimulator> compared = Optional.empty();
   private Supplier<Optional<Path>> kept = Optional::empty;
 
-  /** The options with the end that was asked for. */
+  /** Returns the options with {@code --until} applied. */
   RunOptions options(RunOptions others) {
     return until.isPresent() ? others.until(until.get()) : others;
   }
 
   /**
-   * Looks for options that mean nothing together.
+   * Validates the combination of options.
    *
-   * @throws MistakeException if there are some
+   * @throws MistakeException if it is invalid
    */
   void check() {
     if (level.isPresent() && record.isEmpty()) {
-      throw new MistakeException(
-          ExitCode.USAGE, "--trace says what is recorded; say where with --record DIR");
+      throw new MistakeException(ExitCode.USAGE, "--trace needs --record DIR");
     }
   }
 
   /**
-   * A simulator that keeps what is to be kept.
+   * Wraps the simulator to record and repeat runs as the options request.
    *
    * @param alone whether only one scenario is run
    */
@@ -102,12 +102,12 @@ final class RunKeeping {
     return keeping;
   }
 
-  /** Where the last run was kept; empty if it was not. */
+  /** Returns the directory of the last run, if it was saved. */
   Optional<Path> kept() {
     return kept.get();
   }
 
-  /** Whether a run that was made twice differed. */
+  /** Returns whether the determinism check found a difference. */
   boolean differed() {
     return compared.filter(TwiceSimulator::differed).isPresent();
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The pictures that somebody wants of a run besides its report. */
+/** Optional views of a run: HTML report, client history and column log. */
 final class RunPictures {
   private final Surroundings surroundings;
   private final Optional<Path> html;
@@ -25,9 +25,9 @@ final class RunPictures {
   private Optional<ColumnLog> log = Optional.empty();
 
   /**
-   * @param html where an HTML page goes
-   * @param history where a page of what clients saw goes
-   * @param columns whether the story is told in columns
+   * @param html file for the HTML report
+   * @param history file for the client history
+   * @param columns whether to print the log in columns
    */
   RunPictures(
       Surroundings surroundings, Optional<Path> html, Optional<Path> history, boolean columns) {
@@ -37,12 +37,12 @@ final class RunPictures {
     this.columns = columns;
   }
 
-  /** Whether columns take the place of the usual story. */
+  /** Returns whether the column log replaces the usual log. */
   boolean tellsStory() {
     return columns;
   }
 
-  /** The same run with those who look at it. */
+  /** Returns the options with an observer for each requested view. */
   RunOptions on(RunOptions options, Scenario scenario, Paint paint, Consumer<String> lines) {
     html.ifPresent(ReportSink::demandWritable);
     history.ifPresent(ReportSink::demandWritable);
@@ -68,7 +68,7 @@ final class RunPictures {
         .toList();
   }
 
-  /** The run is over. */
+  /** Writes the views after the run has ended. */
   void done(Path file, Scenario scenario, RunResult result) {
     log.ifPresent(ColumnLog::end);
     if (history.isPresent()) {

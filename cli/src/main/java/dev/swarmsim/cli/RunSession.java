@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs scenario files one after the other, until all are done or somebody interrupts. */
+/** Runs scenario files in order until all are done or the user interrupts. */
 final class RunSession {
   private final Simulator simulator;
   private final ScenarioShelf shelf;
@@ -34,8 +34,8 @@ final class RunSession {
   private final Consumer<String> progress;
 
   /**
-   * @param kept where the last run was kept
-   * @param progress told what is no part of the report
+   * @param kept supplies the directory of the last saved run
+   * @param progress receives messages that are not part of the report
    */
   RunSession(
       Simulator simulator,
@@ -57,7 +57,7 @@ final class RunSession {
     this.progress = progress;
   }
 
-  /** Tells people: of one file the whole story, of several a line each. */
+  /** Runs with text output: the log for a single file, or one line each for several. */
   List<Outcome> tell(List<Path> files, Consumer<String> lines) {
     var report = new TextReport(paint, lines);
     boolean alone = files.size() == 1;
@@ -88,7 +88,7 @@ final class RunSession {
     return (alone || verbose) && !pictures.tellsStory();
   }
 
-  /** Tells machines: nothing but the report; progress goes elsewhere. */
+  /** Runs with JSON or JUnit output; {@code lines} receives only the report. */
   List<Outcome> report(List<Path> files, Format format, Consumer<String> lines) {
     var brief = new TextReport(Paint.PLAIN, progress);
     var outcomes = new ArrayList<Outcome>();
@@ -165,9 +165,9 @@ final class RunSession {
     };
   }
 
-  /** Who hears the story of a run while it happens. */
+  /** Receives the log of a run in progress. */
   private interface Listener {
-    /** Nobody. */
+    /** Discards the log. */
     Listener DEAF =
         new Listener() {
           @Override

@@ -21,7 +21,7 @@ final class ScenarioShelf {
   private final ScenarioReader reader;
   private final Consumer<String> warnings;
 
-  /** One that reads lock files that were changed without a word. */
+  /** Creates an instance that does not warn about changed lock files. */
   ScenarioShelf(ScenarioReader reader) {
     this(reader, warning -> {});
   }
@@ -35,10 +35,9 @@ final class ScenarioShelf {
   }
 
   /**
-   * The scenario files that are meant: files as named, and of each folder its {@code *.yaml} and
-   * {@code *.yml}, by name.
+   * Expands each directory to its {@code *.yaml} and {@code *.yml} files, sorted by name.
    *
-   * @throws MistakeException if there is no such file or folder, or a folder holds no scenario
+   * @throws MistakeException if a path does not exist, or a directory contains no scenario
    */
   static List<Path> files(List<Path> named) {
     var files = new ArrayList<Path>();
@@ -54,21 +53,21 @@ final class ScenarioShelf {
     return List.copyOf(files);
   }
 
-  /** Nothing of that name is there; says what may have been meant. */
+  /** Returns the error for a missing path, with a suggestion if a similar one exists. */
   static MistakeException missing(Path path) {
     var near = new ArrayList<>(List.of(DefaultCampaign.NAME));
     Path folder = path.getParent() == null ? Path.of("") : path.getParent();
     try (var found = Files.list(folder)) {
       found.map(other -> path.resolveSibling(other.getFileName()).toString()).forEach(near::add);
     } catch (IOException nothingThere) {
-      // Then the folder is what is mistyped.
+      // The directory itself is missing or unreadable, so it offers no suggestions.
     }
     near.sort(null);
     String hint =
         Suggestions.nearest(path.toString(), near)
             .map(meant -> "\n  did you mean: " + meant)
             .orElse("");
-    return mistake("there is no file or folder \"" + path + "\"" + hint);
+    return mistake("no such file or directory \"" + path + "\"" + hint);
   }
 
   /**
@@ -86,8 +85,8 @@ final class ScenarioShelf {
       Checksum.Seal seal = LockHeader.seal(bytes);
       if (seal == Checksum.Seal.BROKEN) {
         warnings.accept(
-            ("warning: the lock file \"%s\" was edited or damaged after it was recorded; it is"
-                    + " read as it is now")
+            ("warning: lock file \"%s\" was edited or damaged after it was recorded; using its"
+                 + " current content")
                 .formatted(file));
       }
       boolean lock = seal != Checksum.Seal.NONE || LockHeader.of(bytes).isPresent();
@@ -98,9 +97,9 @@ final class ScenarioShelf {
   }
 
   /**
-   * The scenarios of a folder with the first sentence about each.
+   * Lists the scenarios in a directory, each with the first sentence of its description.
    *
-   * @param command what a person types to start the program
+   * @param command the command that starts swarmsim
    */
   List<Entry> entries(Path folder, String command) {
     var entries = new ArrayList<Entry>();
@@ -116,7 +115,7 @@ final class ScenarioShelf {
     return List.copyOf(entries);
   }
 
-  /** Whether the campaign that ships with the program is meant: a file of that name comes first. */
+  /** Returns whether the path means the built-in campaign; a file of that name takes precedence. */
   static boolean isDefaultCampaign(Path path) {
     return path.toString().equals(DefaultCampaign.NAME) && !Files.exists(path);
   }
@@ -130,7 +129,7 @@ final class ScenarioShelf {
               .sorted((left, right) -> left.toString().compareTo(right.toString()))
               .toList();
       if (found.isEmpty()) {
-        throw mistake("there is no scenario (*.yaml, *.yml) in the folder \"" + folder + "\"");
+        throw mistake("no scenario files (*.yaml, *.yml) in \"" + folder + "\"");
       }
       return found;
     } catch (IOException unreadable) {

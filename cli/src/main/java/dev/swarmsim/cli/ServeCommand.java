@@ -27,30 +27,31 @@ import picocli.CommandLine.Option;
 /** Runs a swarm in real time behind the Docker Engine API. */
 @picocli.CommandLine.Command(
     name = "serve",
-    header = "Runs a simulated swarm that the real docker command can drive.",
+    header = "Serves a simulated swarm that the real docker command can connect to.",
+    description = {
+      "Each node serves the Docker Engine API on its own port. Only this machine can connect unless"
+          + " you use --host with --expose. Clients are not authenticated unless you use"
+          + " --tlsverify."
+    },
     footer = {
-      "  swarmsim serve                            three managers and two workers, at ports 2375 to"
-          + " 2379",
-      "  swarmsim serve --managers 5 --workers 20  a larger one",
-      "  swarmsim serve --nodes 3                  three Engines in no swarm: docker swarm init is"
-          + " yours",
-      "  swarmsim serve scenarios/leader-crash.yaml          a scenario's cluster",
-      "  swarmsim serve scenarios/leader-crash.yaml --steps  and its steps, at their times",
-      "  swarmsim serve --speed 10                 ten virtual seconds for each real one",
+      "  swarmsim serve                            3 managers and 2 workers on ports 2375 to 2379",
+      "  swarmsim serve --managers 5 --workers 20  a larger swarm",
+      "  swarmsim serve --nodes 3                  3 standalone Engines, for docker swarm init",
+      "  swarmsim serve --speed 10                 ten times faster than real time",
+      "  swarmsim serve --sockets /tmp/swarm       also on unix:///tmp/swarm/m1.sock, ...",
+      "  swarmsim serve --publish                  curl 127.0.1.1:8080 reaches the routing mesh",
+      "  swarmsim serve scenarios/leader-crash.yaml --steps",
+      "  swarmsim serve --tlsverify --tlscacert ca.pem --tlscert cert.pem --tlskey key.pem",
       "",
-      "Then, in another shell:",
+      "While it runs, in another shell:",
       "  docker -H tcp://127.0.0.1:2375 service create --name web --replicas 3 nginx",
       "  swarmsim fault crash m2",
-      "  swarmsim live pause                       and step, resume, speed",
-      "  swarmsim replay DIR                       the same again, offline, from what was recorded",
-      "  swarmsim serve --resume DIR               goes on where it ended; --at 5m: from there",
+      "  swarmsim live pause",
       "",
-      "  swarmsim serve --tlsverify --tlscacert ca.pem --tlscert cert.pem --tlskey key.pem",
-      "  swarmsim serve --sockets /tmp/swarm       unix:///tmp/swarm/m1.sock, ...",
-      "  swarmsim serve --publish                  curl 127.0.1.1:8080 goes through the routing"
-          + " mesh",
-      "",
-      "Only this machine can connect, unless --expose is given. There is no authentication."
+      "Afterwards, with the recording:",
+      "  swarmsim replay DIR                       replay the session offline",
+      "  swarmsim serve --resume DIR               continue where it ended",
+      "  swarmsim serve --resume DIR --at 5m       continue from an earlier time"
     })
 final class ServeCommand extends Command {
   private static final long LOOK_MILLIS = 100;
@@ -64,7 +65,7 @@ final class ServeCommand extends Command {
 
   @Option(
       names = "--stop-on-breach",
-      description = "Ends with exit code 1 at a broken check (default: tells it and goes on).")
+      description = "Exit with code 1 when a check breaks (default: report it and continue).")
   private boolean stopOnBreach;
 
   private final Simulator simulator;
@@ -81,7 +82,7 @@ final class ServeCommand extends Command {
     Optional<Session> resumed = recording.resumed(simulator.reader());
     if (resumed.isPresent() && fresh.areGiven()) {
       throw mistake(
-          "a recorded session has its own swarm and speed: leave out what describes a new one");
+          "--resume uses the recorded swarm and speed; omit the options that describe a new swarm");
     }
     Session session = resumed.isPresent() ? resumed.get() : fresh.begin(simulator.reader());
     long begunNanos = System.nanoTime();
@@ -124,9 +125,9 @@ final class ServeCommand extends Command {
       notes.forEach(this::printError);
       replaced.ifPresent(old -> printError("the earlier recording is kept: " + old));
       if (live.speed() == 0) {
-        print("time stands still; it goes on with: %s live resume".formatted(command()));
+        print("the swarm is paused; continue with: %s live resume".formatted(command()));
       }
-      print("ctrl-C ends it");
+      print("press Ctrl-C to stop");
       return untilInterrupted(live, world.stage(), keeping);
     } catch (IOException taken) {
       throw mistake(taken.getMessage() + "; choose another --port or --control-port");
@@ -156,14 +157,14 @@ final class ServeCommand extends Command {
         world.ask(
             now -> {
               keeping.end(now);
-              // Nobody is answered any more, because the recording would not know of it.
+              // Stop serving now: later requests would be missing from the recording.
               world.close();
               return null;
             });
     try {
       ended.get(LAST_WORDS_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException late) {
-      printError("the recording has no proper end: " + late.getMessage());
+      printError("warning: cannot finish the recording: " + late.getMessage());
     }
     return ExitCode.INTERRUPTED;
   }
@@ -205,7 +206,7 @@ final class ServeCommand extends Command {
     return address.getAddress().getHostAddress() + ":" + address.getPort();
   }
 
-  /** What a person types to start the program. */
+  /** Returns the shell-quoted command that starts swarmsim. */
   private String command() {
     return ShellWords.quote(surroundings.command());
   }

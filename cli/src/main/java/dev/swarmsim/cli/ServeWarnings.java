@@ -6,9 +6,7 @@ import dev.swarmsim.simulator.scenario.text.Times;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Tells once of each thing that is wrong in a served swarm: broken checks, a recording that ended.
- */
+/** Reports each broken check of a served swarm, and a stopped recording, once. */
 final class ServeWarnings {
   private final LiveWorld world;
   private final long beganNanos;
@@ -18,7 +16,7 @@ final class ServeWarnings {
   private boolean recordingTold;
 
   /**
-   * @param beganNanos from when on times are told, in virtual nanoseconds
+   * @param beganNanos virtual time that printed times are relative to
    */
   ServeWarnings(LiveWorld world, long beganNanos, SessionKeeping session, Consumer<String> errors) {
     this.world = world;
@@ -27,7 +25,7 @@ final class ServeWarnings {
     this.errors = errors;
   }
 
-  /** Looks for something new. */
+  /** Prints the warnings that are new since the last call. */
   void look() {
     List<Violation> breaches = world.breaches().first();
     for (Violation breach : breaches.subList(told, breaches.size())) {

@@ -28,16 +28,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A session of a served swarm, as far as it has come.
+ * A session of a served swarm: its initial state and the requests recorded so far.
  *
- * @param past from what its world is made, and what has entered it
- * @param scenario the one in its header, read
- * @param untilNanos how much of its past counts, in virtual time
+ * @param past the header and the recorded requests
+ * @param scenario the parsed scenario from the header
+ * @param untilNanos virtual time up to which the recording is used
  */
 record Session(SessionFile past, Scenario scenario, long untilNanos) {
   private static final long MILLISECOND = 1_000_000;
 
-  /** One that begins; nothing has entered it. */
+  /** Creates a session without any requests. */
   static Session fresh(SessionHeader header, Scenario scenario) {
     return new Session(
         new SessionFile(header, List.of(), false, Optional.empty()),
@@ -46,16 +46,16 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
   }
 
   /**
-   * One that was recorded, to its end.
+   * Reads a whole recorded session.
    *
-   * @throws MistakeException if there is none, or a line of it was changed
+   * @throws MistakeException if it is missing or a line was changed
    */
   static Session read(SessionFolder folder, ScenarioReader reader) {
     return read(folder, Optional.empty(), reader);
   }
 
   /**
-   * One that was recorded, up to a moment. Damage in what comes later does no harm.
+   * Reads a recorded session up to a virtual time, ignoring damage after that time.
    *
    * @param at the virtual time since it began; empty for its end
    * @throws MistakeException if there is none, it ends before that, or a line up to there was
@@ -68,7 +68,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
     if (damage.isPresent() && at.filter(nanos -> nanos <= sound).isEmpty()) {
       throw mistake(
           ("cannot use \"%s\": %s\n"
-                  + "  what comes before it can be used: --at %s, or --frame %3$s for report")
+                  + "  to use the part before the damage, add --at %s (for report: --frame %3$s)")
               .formatted(
                   folder.journal(),
                   damage.get().getMessage(),
@@ -92,10 +92,10 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
   }
 
   /**
-   * The same up to a moment.
+   * Returns this session cut off at a virtual time.
    *
    * @param nanos the virtual time since it began
-   * @throws MistakeException if it did not come that far
+   * @throws MistakeException if the session ends earlier
    */
   private Session until(long nanos) {
     long began = past.header().beginsNanos();
@@ -107,19 +107,19 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
     return new Session(past, scenario, began + nanos);
   }
 
-  /** From what its world is made, by this program. */
+  /** Returns the session header, stamped with this build. */
   SessionHeader header() {
     return past.header().madeBy(Version.build());
   }
 
   /**
-   * Makes its world, and replays its past.
+   * Creates the session's world and replays the recorded requests.
    *
-   * @param options who else looks
-   * @param journal is told what enters
-   * @param interrupted whether ctrl-C was pressed
+   * @param options run options with any additional observers
+   * @param journal receives every request
+   * @param interrupted whether Ctrl-C was pressed
    * @param notes receives lines about what differs, if another build recorded it
-   * @throws MistakeException if the world fails as it did, or if it was interrupted
+   * @throws MistakeException if the simulation fails during the replay, or on Ctrl-C
    */
   SessionWorld relive(
       RunOptions options,
@@ -138,14 +138,13 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
     } catch (RuntimeException | AssertionError failure) {
       throw new MistakeException(
           ExitCode.OUR_ERROR,
-          "the simulated world fails at %s of this session: %s\n  --at an earlier moment goes on"
-                  .formatted(clock(world.stage().nowNanos()), failure.getMessage())
-              + " from there");
+          "the simulation fails at %s in this session: %s\n  use --at with an earlier time"
+              .formatted(clock(world.stage().nowNanos()), failure.getMessage()));
     }
     return world;
   }
 
-  /** What has come of its world so far: of the checks that always run, where each broke first. */
+  /** Returns the result so far, with the first violation of each invariant. */
   RunResult result(SessionWorld world) {
     long began = past.header().beginsNanos();
     SortedMap<String, Violation> breaches = world.live().breaches().firstOfEach();
@@ -177,10 +176,11 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
   }
 
   private static CheckResult held(String check) {
-    return new CheckResult(RunResult.title(check), CheckResult.Outcome.HELD, Optional.empty(), "", 0);
+    return new CheckResult(
+        RunResult.title(check), CheckResult.Outcome.HELD, Optional.empty(), "", 0);
   }
 
-  /** How far it has come, in words; empty if it only begins. */
+  /** Describes the time the session has reached; empty for a new session. */
   Optional<String> reached() {
     if (past.lines().isEmpty()) {
       return Optional.empty();
@@ -192,10 +192,9 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
     return Times.clock(nanos - past.header().beginsNanos());
   }
 
-  /** Somebody pressed ctrl-C before it had lived its past again. */
+  /** Returns the error for Ctrl-C during the replay. */
   static MistakeException interrupted() {
-    return new MistakeException(
-        ExitCode.INTERRUPTED, "interrupted; the recording is as it was before");
+    return new MistakeException(ExitCode.INTERRUPTED, "interrupted; the recording is unchanged");
   }
 
   private static MistakeException mistake(String message) {

@@ -11,15 +11,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of one recorded session of a served swarm. While its world is being made they have
- * other names, so that what is there stays until the swarm is served.
+ * Files of one recorded session. They have temporary names during startup, so that an existing
+ * recording stays intact until the swarm is served.
  *
  * <p>When another build resumes a session it writes new files, and keeps those that were there as
  * {@code session.1.jsonl} and {@code trace.1.txt}, with the next free number.
  *
- * @param path the folder
- * @param kept whether somebody asked for it by name
- * @param number of files that another build has replaced; 0 for the present ones
+ * @param path the directory
+ * @param kept whether the user chose the directory; false for a temporary one
+ * @param number backup number of files that another build replaced; 0 for the current files
  */
 record SessionFolder(Path path, boolean kept, int number) {
   private static final String JOURNAL = "session.jsonl";
@@ -34,14 +34,14 @@ record SessionFolder(Path path, boolean kept, int number) {
   }
 
   /**
-   * Makes the folder for a new session.
+   * Creates the directory for a new session.
    *
-   * @throws MistakeException if it cannot be made, holds anything already, or is another's
+   * @throws MistakeException if it cannot be created, is not empty, or is in use
    */
   static SessionFolder prepare(Path path) {
     if (isOne(path)) {
       throw OwnFolder.mistake(
-          path, "it holds a session; go on with that by --resume, or name another folder");
+          path, "it contains a session; continue it with --resume, or choose another directory");
     }
     var folder = new SessionFolder(path, true);
     folder.refuseWritten(folder.nextJournal());
@@ -50,13 +50,13 @@ record SessionFolder(Path path, boolean kept, int number) {
   }
 
   /**
-   * The folder of a session that is gone on with.
+   * Opens the directory of a session to resume.
    *
    * @throws MistakeException if its swarm is still served
    */
   static SessionFolder goOn(Path named) {
     SessionFolder folder = of(named);
-    // In this order: the one is moved to the place of the other.
+    // Check in this order, because the first file is renamed to the second.
     folder.refuseWritten(folder.nextJournal());
     folder.refuseWritten(folder.journal());
     return folder;
@@ -65,7 +65,8 @@ record SessionFolder(Path path, boolean kept, int number) {
   private void refuseWritten(Path file) {
     try {
       if (Files.exists(file) && SessionJournal.isBeingWritten(file)) {
-        throw OwnFolder.mistake(path, "its swarm is served now; name another folder with --record");
+        throw OwnFolder.mistake(
+            path, "a running swarm is recording there; choose another directory with --record");
       }
     } catch (IOException unwritable) {
       throw OwnFolder.mistake(path, WhyUnusable.of(unwritable));
@@ -73,9 +74,9 @@ record SessionFolder(Path path, boolean kept, int number) {
   }
 
   /**
-   * A new folder among the system's temporary ones, for this user only.
+   * Creates a temporary directory that only this user can access.
    *
-   * @throws MistakeException if it cannot be made
+   * @throws MistakeException if it cannot be created
    */
   static SessionFolder temporary() {
     try {
@@ -83,18 +84,17 @@ record SessionFolder(Path path, boolean kept, int number) {
     } catch (IOException unwritable) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "cannot record in the folder for temporary files (%s); say where with --record DIR, or"
-                  .formatted(WhyUnusable.of(unwritable))
-              + " --no-record");
+          "cannot record in the temporary directory (%s); use --record DIR or --no-record"
+              .formatted(WhyUnusable.of(unwritable)));
     }
   }
 
-  /** Whether a folder or file is a recorded session. */
+  /** Returns whether a directory or file is a recorded session. */
   static boolean isOne(Path named) {
     return Files.isRegularFile(named.resolve(JOURNAL)) || isJournal(named);
   }
 
-  /** The session that is named: its folder, or the journal in it. */
+  /** Returns the session at a path, which is its directory or its journal file. */
   static SessionFolder of(Path named) {
     if (!isJournal(named)) {
       return new SessionFolder(named, true);
@@ -124,9 +124,9 @@ record SessionFolder(Path path, boolean kept, int number) {
   }
 
   /**
-   * Keeps the present files under the next free number too, before they are replaced.
+   * Backs up the current files under the next free number before they are replaced.
    *
-   * @return where the journal is kept
+   * @return the path of the journal's backup
    */
   Path keepReplaced() throws IOException {
     int free = 1;
@@ -139,7 +139,7 @@ record SessionFolder(Path path, boolean kept, int number) {
     return replaced.journal();
   }
 
-  /** There is no moment at which a file is missing. */
+  /** Links or copies a file instead of moving it, so that the original is never missing. */
   private static void link(Path from, Path to) throws IOException {
     if (!Files.exists(from)) {
       return;
@@ -151,17 +151,17 @@ record SessionFolder(Path path, boolean kept, int number) {
     }
   }
 
-  /** The journal's name until the swarm is served. */
+  /** Returns the journal's temporary path during startup. */
   Path nextJournal() {
     return path.resolve(JOURNAL + NEXT);
   }
 
-  /** The trace's name until the swarm is served. */
+  /** Returns the trace's temporary path during startup. */
   Path nextTrace() {
     return path.resolve(RecordFolder.TRACE + NEXT);
   }
 
-  /** No swarm was served: takes away what was recorded of it. */
+  /** Deletes the temporary files after a failed startup. */
   void giveUp() {
     try {
       OwnFolder.empty(path, UNSETTLED);
@@ -169,17 +169,17 @@ record SessionFolder(Path path, boolean kept, int number) {
         Files.deleteIfExists(path);
       }
     } catch (IOException left) {
-      // They are written over the next time.
+      // The next start overwrites them.
     }
   }
 
-  /** Takes it away, files and all. */
+  /** Deletes the directory and its files. */
   void remove() {
     try {
       OwnFolder.empty(path, OURS);
       Files.deleteIfExists(path);
     } catch (IOException left) {
-      // A temporary folder with next to nothing in it: the system takes it away some day.
+      // Harmless: the directory is temporary and almost empty.
     }
   }
 }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Records one session of a served swarm, or does not. */
+/** Records the journal and trace of a session, unless recording is off. */
 final class SessionKeeping implements AutoCloseable {
-  /** How large the journal becomes that nobody asked for, and the events of any. */
+  /** Size limit of every trace, and of a journal in a temporary directory. */
   private static final long UNASKED_BYTES = 256L << 20;
 
   private final Optional<SessionFolder> folder;
@@ -33,11 +33,11 @@ final class SessionKeeping implements AutoCloseable {
   }
 
   /**
-   * Begins to record. Until {@link #settle} another recording in the folder stays as it is.
+   * Starts recording. An existing recording stays intact until {@link #settle}.
    *
-   * @param folder where; empty for nowhere
-   * @param header from what the world is made
-   * @throws MistakeException if the folder is of no use
+   * @param folder where to record; empty to record nothing
+   * @param header the initial state of the session
+   * @throws MistakeException if the directory is not writable
    */
   static SessionKeeping begin(Optional<SessionFolder> folder, SessionHeader header) {
     if (folder.isEmpty()) {
@@ -56,11 +56,11 @@ final class SessionKeeping implements AutoCloseable {
   }
 
   /**
-   * The swarm is served: the recording takes its place, and that of what it goes on from.
+   * Moves the recording to its final name once the swarm is served, replacing the resumed one.
    *
-   * @param keepReplaced whether to keep what it replaces, because it is not the same
-   * @return where that is kept now
-   * @throws MistakeException if it cannot, or is not whole
+   * @param keepReplaced whether to back up the replaced recording because it differs
+   * @return the path of the backup, if any
+   * @throws MistakeException if the move fails or the recording is incomplete
    */
   Optional<Path> settle(boolean keepReplaced) {
     if (folder.filter(SessionFolder::kept).isPresent() && stopped().isPresent()) {
@@ -84,42 +84,42 @@ final class SessionKeeping implements AutoCloseable {
     }
   }
 
-  /** The options for the world that is recorded. */
+  /** Returns the options with the recording observers added. */
   RunOptions watching(RunOptions options) {
     RunOptions watched = journal.map(options::watchedBy).orElse(options);
     return trace.map(watched::watchedBy).orElse(watched);
   }
 
-  /** Is told what enters. */
+  /** Returns the journal that receives every request. */
   Journal journal() {
     return journal.<Journal>map(kept -> kept).orElse(Journal.NONE);
   }
 
-  /** Where, for people; empty if nowhere. */
+  /** Returns the directory for display; empty if recording is off. */
   Optional<String> place() {
     return folder.map(where -> where.path().toString());
   }
 
-  /** Why it was not recorded to the end, if so. */
+  /** Returns the reason if recording stopped early. */
   Optional<String> stopped() {
     return journal.map(SessionJournal::stopped).filter(reason -> !reason.isEmpty());
   }
 
-  /** The session ends in good order; on the world's thread. */
+  /** Records a clean shutdown; call it on the world's thread. */
   void end(WorldStage stage) {
     journal.ifPresent(kept -> kept.end(stage));
   }
 
-  /** The world has failed, and stands still. */
+  /** Records the failure that stopped the simulation. */
   void failed(WorldStage stage, Throwable failure) {
     journal.ifPresent(kept -> kept.failed(stage, failure));
   }
 
   /**
-   * Ends the recording, and takes it away again if nobody asked for it and nothing was told.
+   * Closes the recording, and deletes it if it is temporary and has no requests.
    *
-   * @param command what a person types to start the program
-   * @return what there is now, in lines for people
+   * @param command the command that starts swarmsim
+   * @return a summary and follow-up commands to print
    */
   List<String> close(String command) {
     close();
@@ -139,9 +139,9 @@ final class SessionKeeping implements AutoCloseable {
     String place = ShellWords.quote(folder.get().path().toString());
     return List.of(
         String.format(Locale.ROOT, "recorded %,d request%s", calls, calls == 1 ? "" : "s"),
-        "go on:   %s serve --resume %s".formatted(program, place),
-        "picture: %s report %s -o session.html".formatted(program, place),
-        "repeat:  %s replay %s".formatted(program, place));
+        "resume:  %s serve --resume %s".formatted(program, place),
+        "report:  %s report %s -o session.html".formatted(program, place),
+        "replay:  %s replay %s".formatted(program, place));
   }
 
   @Override
@@ -154,7 +154,7 @@ final class SessionKeeping implements AutoCloseable {
         trace.get().close();
       }
     } catch (IOException unwritable) {
-      // What could not be written is missing at the end, and a replay says where that is.
+      // Only the end of the recording is lost, and a replay reports that.
     }
   }
 }

@@ -7,43 +7,45 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** With which recorded session a served swarm goes on, and where its own is recorded. */
+/** Options of {@code serve} for resuming and recording a session. */
 final class SessionOptions {
   @Option(
       names = "--resume",
       paramLabel = "DIR",
       description =
-          "Goes on with a recorded session where it ended, and records on in its folder. With"
-              + " --record, --no-record or --at that folder stays as it is.")
+          "Continue the session recorded in DIR and keep recording there. With --record,"
+              + " --no-record or --at, DIR is left unchanged.")
   private Optional<Path> resumed = Optional.empty();
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       converter = Moments.class,
-      description = "Goes on with it from this moment, as in 1m30s; what came later has not been.")
+      description =
+          "With --resume: continue from this virtual time, such as 1m30s, and ignore later"
+              + " requests.")
   private Optional<Long> at = Optional.empty();
 
   @Option(
       names = "--record",
       paramLabel = "DIR",
       description =
-          "Records the session in this folder: all that the swarm is told, for swarmsim replay"
-              + " (default: in a temporary folder, up to 256 MiB).")
+          "Record all requests in DIR for swarmsim replay (default: a temporary directory, up to"
+              + " 256 MiB).")
   private Optional<Path> record = Optional.empty();
 
-  @Option(names = "--no-record", description = "Records nothing.")
+  @Option(names = "--no-record", description = "Do not record the session.")
   private boolean noRecord;
 
   /**
-   * The session to go on with; empty for a new one.
+   * Reads the session to resume; empty for a new session.
    *
-   * @throws MistakeException if there is none, or it did not come that far
+   * @throws MistakeException if it is missing or ends before {@code --at}
    */
   Optional<Session> resumed(ScenarioReader reader) {
     if (resumed.isEmpty()) {
       if (at.isPresent()) {
-        throw usage("--at is a moment of a recorded session: name it with --resume DIR");
+        throw usage("--at needs --resume DIR");
       }
       return Optional.empty();
     }
@@ -53,20 +55,20 @@ final class SessionOptions {
     if (!SessionFolder.isOne(resumed.get())) {
       throw new MistakeException(
           ExitCode.INVALID_SCENARIO,
-          "\"%s\" is no session of a served swarm; serve --record DIR records one"
+          "\"%s\" is not a recorded session; record one with: swarmsim serve --record DIR"
               .formatted(resumed.get()));
     }
     return Optional.of(Session.read(SessionFolder.of(resumed.get()), at, reader));
   }
 
   /**
-   * Where to record; empty for nowhere.
+   * Returns the directory to record in; empty if recording is off.
    *
-   * @throws MistakeException if the options contradict each other, or the folder is of no use
+   * @throws MistakeException if the options conflict or the directory is unusable
    */
   Optional<SessionFolder> folder() {
     if (noRecord && record.isPresent()) {
-      throw usage("either --record DIR or --no-record, not both");
+      throw usage("use either --record DIR or --no-record, not both");
     }
     if (noRecord) {
       return Optional.empty();

@@ -23,9 +23,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
-/** Repeats a recorded session of a served swarm, and says what came of it. */
+/** Replays a recorded session and reports how it compares with the recording. */
 final class SessionReplaying {
-  private static final String CUT = "the recording was cut off, so the session may have gone on";
+  private static final String CUT = "the recording was cut off, so the session may have continued";
   private static final int MOST_EVENTS = 12;
   private static final long RING = 65_536;
 
@@ -43,16 +43,16 @@ final class SessionReplaying {
     this.paint = paint;
   }
 
-  /** What there is to say, after {@link #run}. */
+  /** Returns the report after {@link #run}. */
   List<String> lines() {
     return lines;
   }
 
   /**
-   * Repeats it.
+   * Replays the session.
    *
    * @return the exit code
-   * @throws MistakeException if there is no session to repeat, or it was interrupted
+   * @throws MistakeException if the session cannot be read, or on Ctrl-C
    */
   int run() {
     Session session = Session.read(folder, simulator.reader());
@@ -76,7 +76,7 @@ final class SessionReplaying {
     replayed.parted().ifPresent(stretch -> parted(stretch, replayed));
     OtherBuild.answers(replayed.otherAnswers()).forEach(this::add);
     if (!replayed.failure().isEmpty()) {
-      add("the world failed: " + replayed.failure());
+      add("the simulation failed: " + replayed.failure());
     }
     replayed
         .breaches()
@@ -97,7 +97,7 @@ final class SessionReplaying {
     String what =
         String.format(
             Locale.ROOT,
-            "%s: %,d requests, %,d answers, %,d events, trace %s, %s virtual",
+            "%s: %,d requests, %,d responses, %,d events, trace %s, %s virtual",
             name,
             replayed.calls(),
             replayed.answers(),
@@ -106,24 +106,23 @@ final class SessionReplaying {
             Times.clock(reached.atNanos() - replayed.beganNanos()));
     lines.add(
         replayed.same()
-            ? paint.good("replayed") + "  " + what + ": the same to the last"
+            ? paint.good("replayed") + "  " + what + ": all identical"
             : paint.bad("differs") + "   " + what);
   }
 
-  /** How the recording ended, where that is not in good order. */
+  /** Reports how the recording ended, unless it ended cleanly. */
   private void how(SessionFile file, Replayed replayed) {
     String end = file.lines().isEmpty() ? CUT : end(file.lines().getLast());
     if (!end.isEmpty() && replayed.parted().isEmpty()) {
-      add(end + (file.torn() ? ", in the middle of a line, which is left out" : ""));
+      add(end + (file.torn() ? "; its incomplete last line is ignored" : ""));
     }
   }
 
   private static String end(SessionLine last) {
     return switch (last) {
       case SessionLine.Closed closed -> "";
-      case SessionLine.Failed failed -> "it was recorded up to: " + failed.text();
-      case SessionLine.Full full ->
-          "the recording became too large and stops before the session's end";
+      case SessionLine.Failed failed -> "the recording ends with a failure: " + failed.text();
+      case SessionLine.Full full -> "the recording reached its size limit before the session ended";
       case SessionLine.Call call -> CUT;
       case SessionLine.Answered answered -> CUT;
       case SessionLine.Opened opened -> CUT;
@@ -143,14 +142,14 @@ final class SessionReplaying {
     add(
         String.format(
             Locale.ROOT,
-            "first difference: one of the events %,d to %,d; up to %,d they are the same",
+            "first difference: between events %,d and %,d; identical up to event %,d",
             stretch.equal() + 1,
             stretch.differsBy(),
             stretch.equal()));
     List<TraceRecord> now = replayed.tape().from(stretch.equal() + 1);
-    add("now there comes");
+    add("events in this replay:");
     now.stream().limit(MOST_EVENTS).forEach(record -> add("  " + text(record, replayed)));
-    add("which event came then is not recorded, or was lost when the program was killed");
+    add("the original events were not recorded, or were lost when the process was killed");
   }
 
   private static String text(TraceRecord record, Replayed replayed) {
@@ -164,7 +163,7 @@ final class SessionReplaying {
         .text();
   }
 
-  /** The very event, if the events are recorded. */
+  /** Returns the first event that differs, if the recorded trace contains it. */
   private Optional<Difference> exact(Tape now) {
     if (!Files.exists(folder.trace())) {
       return Optional.empty();

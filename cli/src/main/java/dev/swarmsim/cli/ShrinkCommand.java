@@ -15,17 +15,18 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Cuts a failing scenario down to what its failure needs. */
+/** Reduces a failing scenario to a smaller one with the same failure. */
 @picocli.CommandLine.Command(
     name = "shrink",
-    header = "Cuts a failing scenario down to what its failure needs.",
+    header = "Reduces a failing scenario to a smaller one with the same failure.",
     description = {
-      "%nLeaves out faults, commands and nodes, and makes what is left simpler, as long as the",
-      "same failure comes. Exit code 0: the scenario does not fail; 1: it does, and what is left",
-      "of it is printed; 5: equal runs ended differently. Ctrl-C prints the best so far.%n"
+      "Removes faults, commands and nodes and simplifies the rest, as long as the same failure"
+          + " occurs. Ctrl-C prints the smallest scenario found so far.",
+      "",
+      "Exit code: 0 if the scenario does not fail, 1 if it does, 5 if identical runs differ."
     },
     footer = {
-      "  swarmsim shrink failing.yaml                     tries for a minute, prints the rest",
+      "  swarmsim shrink failing.yaml  search for up to a minute and print the result",
       "  swarmsim shrink failing.yaml --seed 7 -o small.yaml",
       "  swarmsim shrink failing.yaml --wall 10m --jobs 1"
     })
@@ -35,8 +36,8 @@ final class ShrinkCommand extends Command {
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "SCENARIO",
-      description = "Writes the scenario to this file instead of standard output.")
+      paramLabel = "FILE",
+      description = "Write the scenario to FILE instead of standard output.")
   private Optional<Path> output = Optional.empty();
 
   private final Simulator simulator;
@@ -80,7 +81,7 @@ final class ShrinkCommand extends Command {
     }
   }
 
-  /** Makes one more run, to say whether a recording of another build still runs as it did. */
+  /** Reruns a recording from another build to report whether its trace still matches. */
   private void compare(Scenario scenario, RunOptions options) {
     NewRun newRun = chosen.newRun();
     if (newRun.isOne()) {
@@ -89,7 +90,7 @@ final class ShrinkCommand extends Command {
     }
   }
 
-  /** What took a minute to find is not lost because a file cannot be written. */
+  /** Writes the scenario, falling back to standard output so that the result is not lost. */
   private void write(String scenario) {
     try (var sink = ReportSink.open(output, this)) {
       sink.line(scenario);
@@ -106,19 +107,19 @@ final class ShrinkCommand extends Command {
     printError(
         String.format(
             Locale.ROOT,
-            "%.1f s, %d runs (%d more were known)",
+            "%.1f s, %d runs (%d duplicates skipped)",
             seconds,
             shrunk.runs(),
             shrunk.repeats()));
     if (surroundings.interrupted().getAsBoolean()) {
-      printError("interrupted: this is the best so far");
+      printError("interrupted: this is the smallest scenario found so far");
     } else if (!shrunk.finished()) {
-      printError("time was up: with a longer --wall it may get smaller still");
+      printError("time limit reached: a longer --wall may shrink it further");
     }
     if (shrunk.steady()) {
-      printError("3 of 3 more runs left the same trace");
+      printError("verified: 3 of 3 reruns produced the same trace");
     } else {
-      printError("equal runs left different traces: this is a mistake in swarmsim; report it");
+      printError("identical runs produced different traces: please report this bug in swarmsim");
     }
     String replayed = output.map(Path::toString).orElse("SCENARIO");
     printError(
@@ -126,7 +127,7 @@ final class ShrinkCommand extends Command {
             .formatted(
                 ShellWords.quote(surroundings.command()),
                 ShellWords.quote(replayed),
-                output.isPresent() ? "" : "     (SCENARIO: the lines above in a file)"));
+                output.isPresent() ? "" : "     (save the scenario above as SCENARIO first)"));
   }
 
   private int exitCode(Shrunk shrunk) {

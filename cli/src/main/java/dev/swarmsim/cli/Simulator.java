@@ -11,29 +11,29 @@ import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** All that the commands ask of the simulated world. */
+/** The simulator as the commands use it; tests substitute a fake. */
 public interface Simulator {
-  /** Reads scenario files; knows the checks and docker commands of this world. */
+  /** Returns a scenario reader that validates check names and docker commands. */
   ScenarioReader reader();
 
-  /** The checks that a scenario can name after {@code always:}, with a line about each. */
+  /** Returns the checks that {@code always:} accepts, each with a one-line description. */
   List<ScenarioCatalogue.Entry> checks();
 
   /**
    * Runs a scenario to its verdict.
    *
-   * @param story told what happens, in order of virtual time
+   * @param story receives the log lines in order of virtual time
    */
   RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story);
 
   /**
-   * Sets a scenario's swarm up for somebody to drive; the scenario's steps are not taken.
+   * Sets up a scenario's swarm for the caller to drive, without running its steps.
    *
-   * @param seed the seed of all dice
-   * @param story told what happens, in order of virtual time
+   * @param seed the seed of all random streams
+   * @param story receives the log lines in order of virtual time
    */
   WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> story);
 
-  /** Crashes subsets of managers and tries to write. */
+  /** Returns the experiment that crashes subsets of managers and attempts a write. */
   QuorumExperiment quorumExperiment();
 }

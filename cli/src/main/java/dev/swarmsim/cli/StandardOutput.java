@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Standard output, which remembers why it took no more: a PrintWriter keeps that to itself. */
+/** Standard output that stores its first I/O error, which {@code PrintWriter} would swallow. */
 final class StandardOutput extends OutputStream {
-  /** Kinds of files in a Unix mode: all of them, pipes, and sockets. */
+  /** Mask for the file type in a Unix mode ({@code S_IFMT}). */
   private static final int KIND = 0170000;
 
   private static final int PIPE = 0010000;
@@ -42,12 +42,14 @@ final class StandardOutput extends OutputStream {
     }
   }
 
-  /** Why not all was written; empty if it was, or if a reader has had enough, as head may. */
+  /**
+   * Returns why output was lost; empty if none was, or if a reader such as head closed the pipe.
+   */
   Optional<String> loss() {
     return failure.isEmpty() || isRead() ? Optional.empty() : failure.map(IOException::getMessage);
   }
 
-  /** Whether it goes to another process. Nobody can say so on Windows, where it may be. */
+  /** Returns whether the output is a pipe or socket; true if unknown, as on Windows. */
   private static boolean isRead() {
     try {
       int kind = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & KIND;

@@ -7,21 +7,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import picocli.CommandLine.Mixin;
 
-/** Walks through a run, event by event, forward and back. */
+/** Steps through a run event by event, forwards and backwards. */
 @picocli.CommandLine.Command(
     name = "step",
-    header = "Walks through a run event by event, forward and back, and shows any node's state.",
-    description = {
-      "Reads commands from standard input, a line each:",
-      "  next [N]            the next event, or the next N        back [N]   the same back",
-      "  to TIME | to #N     to a virtual time, or to an event    show NODE  its state now",
-      "  find node NODE      to the next event on a node          story      tell it, or not",
-      "  find WHAT           to the next event of a kind          nodes      who there is",
-      "  find fault | election | violation                        quit",
-    },
+    header = "Steps through a run event by event, forwards and backwards.",
+    description = {"Reads one command per line from standard input:", StepShell.HELP},
     footer = {
       "  swarmsim step scenarios/leader-crash.yaml",
-      "  swarmsim step run1                                       a recorded run",
+      "  swarmsim step run1  step through a recorded run",
       "  printf 'to 60s\\nfind election\\nshow m2\\n' | swarmsim step scenarios/leader-crash.yaml"
     })
 final class StepCommand extends Command {
@@ -54,7 +47,7 @@ final class StepCommand extends Command {
       }
     } catch (IOException unreadable) {
       throw new MistakeException(
-          ExitCode.USAGE, "cannot read what is typed: " + unreadable.getMessage());
+          ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
     }
     shell.endHash().ifPresent(hash -> newRun.ended(hash, this::printError));
     return shell.mistaken() ? ExitCode.USAGE : ExitCode.HELD;

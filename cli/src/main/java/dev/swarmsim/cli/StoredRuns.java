@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Counts the runs of a campaign by the build that made them, and stored lines that are damaged. */
 final class StoredRuns {
-  /** So many damaged lines of a file are named. */
+  /** Maximum number of damaged lines listed for one file. */
   private static final int MAX_NAMED = 10;
 
   private final Map<Build, Long> builds = new LinkedHashMap<>();
@@ -30,17 +30,17 @@ final class StoredRuns {
     damaged.computeIfAbsent(file, name -> new ArrayList<>()).add(line);
   }
 
-  /** How many runs there are of each build, in the order in which they were added. */
+  /** Returns the number of runs of each build, in insertion order. */
   Map<Build, Long> builds() {
     return Collections.unmodifiableMap(builds);
   }
 
-  /** How many lines are damaged. */
+  /** Returns the number of damaged lines. */
   long damagedLines() {
     return damaged.values().stream().mapToLong(List::size).sum();
   }
 
-  /** The damaged lines and what to do about them, a line for each file. */
+  /** Returns one message for each file with damaged lines. */
   List<String> problems() {
     return damaged.entrySet().stream()
         .map(
@@ -48,7 +48,7 @@ final class StoredRuns {
                 file.getKey()
                     + ": "
                     + lines(file.getValue())
-                    + "; fuzz --resume makes what is missing again, then delete what is damaged")
+                    + "; repeat the missing runs with fuzz --resume, then delete the damaged lines")
         .toList();
   }
 

@@ -6,15 +6,15 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where the program runs, as far as it makes a difference to what is printed.
+ * Process context of a command: environment, terminal, standard input and interruption.
  *
  * @param environment environment variables
  * @param outputIsTerminal whether standard output goes to a terminal
  * @param errorsAreTerminal whether standard error goes to a terminal
- * @param inputIsTerminal whether somebody can type
- * @param input what is typed
- * @param interrupted whether ctrl-C was pressed: finish what was begun, and begin nothing new
- * @param command what a person types to start the program, for commands that repeat a run
+ * @param inputIsTerminal whether standard input is a terminal
+ * @param input standard input
+ * @param interrupted whether Ctrl-C was pressed: finish the current work and start nothing new
+ * @param command the command that starts swarmsim, for printing follow-up commands
  */
 public record Surroundings(
     SortedMap<String, String> environment,
@@ -25,16 +25,16 @@ public record Surroundings(
     BooleanSupplier interrupted,
     String command) {
 
-  /** Without a terminal, an environment or anybody who types or interrupts. */
+  /** Returns a context without terminal, environment, input or interruption. */
   public static Surroundings none() {
     return new Surroundings(
         new TreeMap<>(), false, false, false, Reader.nullReader(), () -> false, "swarmsim");
   }
 
   /**
-   * Whether to print colours. A word on the command line comes first, then {@code NO_COLOR} and
-   * {@code CLICOLOR_FORCE} (each if not empty), then whether the output goes to a terminal that
-   * can.
+   * Returns whether to print colours. {@code --color} takes precedence, then a non-empty {@code
+   * NO_COLOR} or {@code CLICOLOR_FORCE}, then whether the output is a terminal that supports
+   * colour.
    */
   public boolean colours(ColourMode mode) {
     return switch (mode) {

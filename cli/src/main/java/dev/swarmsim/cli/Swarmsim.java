@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The whole program, put together. */
+/** Parses a command line and executes the matching command from {@link CommandTable}. */
 public final class Swarmsim {
   private static final int HELP_WIDTH = 100;
 
@@ -32,8 +32,8 @@ public final class Swarmsim {
   private final Surroundings surroundings;
 
   /**
-   * @param simulator the world that commands run in
-   * @param surroundings where the program runs
+   * @param simulator runs the scenarios
+   * @param surroundings the terminal and environment of the process
    */
   public Swarmsim(Simulator simulator, Surroundings surroundings) {
     this.simulator = simulator;
@@ -41,10 +41,10 @@ public final class Swarmsim {
   }
 
   /**
-   * Does what a command line says.
+   * Executes a command line.
    *
-   * @param out takes results
-   * @param err takes progress and problems
+   * @param out receives results
+   * @param err receives progress and problems
    * @return one of {@link ExitCode}
    */
   public int execute(PrintWriter out, PrintWriter err, String... arguments) {
@@ -55,7 +55,7 @@ public final class Swarmsim {
     try {
       exitCode = line.execute(arguments);
     } catch (Error failure) {
-      // picocli hands on exceptions only; uncaught, an error would end as a check that failed.
+      // picocli handles only exceptions. An uncaught Error would exit with 1, "check failed".
       exitCode = Failures.ours(failure, err, List.of(arguments));
     }
     out.flush();

@@ -10,16 +10,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Makes every run twice, and tells at which event the second parts from the first, if it does. */
+/** Executes every run twice and reports the first event at which the two diverge. */
 final class TwiceSimulator extends WrappedSimulator {
   private final Simulator plain;
   private final Consumer<String> lines;
   private boolean differed;
 
   /**
-   * @param inside makes the first run
-   * @param plain makes the second
-   * @param lines told how the two compare
+   * @param inside executes the first run
+   * @param plain executes the second run
+   * @param lines receives the result of the comparison
    */
   TwiceSimulator(Simulator inside, Simulator plain, Consumer<String> lines) {
     super(inside);
@@ -27,7 +27,7 @@ final class TwiceSimulator extends WrappedSimulator {
     this.lines = lines;
   }
 
-  /** Whether any second run differed from its first. */
+  /** Returns whether any second run differed from its first. */
   boolean differed() {
     return differed;
   }
@@ -43,14 +43,14 @@ final class TwiceSimulator extends WrappedSimulator {
     if (difference.isPresent()) {
       differed = true;
       lines.accept(
-          "not deterministic: two runs of %s end in the traces %s and %s"
+          "not deterministic: two runs of %s produced the traces %s and %s"
               .formatted(scenario.name(), result.traceHash(), repeated.traceHash()));
       difference.get().lines("first", "second").forEach(line -> lines.accept("  " + line));
     } else {
       lines.accept(
           String.format(
               Locale.ROOT,
-              "run twice: %s is the same to the last of %,d events",
+              "deterministic: two runs of %s produced the same %,d events",
               scenario.name(),
               first.length()));
     }

@@ -10,12 +10,12 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells what is wrong with a command line, what was probably meant, and where help is. */
+/** Prints a usage error with a spelling suggestion and a pointer to the help. */
 final class UsageMistakes implements IParameterExceptionHandler {
   private final String command;
 
   /**
-   * @param command what a person types to start the program
+   * @param command the command that starts swarmsim
    */
   UsageMistakes(String command) {
     this.command = command;
@@ -63,7 +63,7 @@ final class UsageMistakes implements IParameterExceptionHandler {
   private static String message(ParameterException mistake) {
     String first = mistake.getMessage().lines().findFirst().orElse("");
     return first.isEmpty()
-        ? "the command line was not understood"
+        ? "invalid command line"
         : Character.toLowerCase(first.charAt(0)) + first.substring(1);
   }
 

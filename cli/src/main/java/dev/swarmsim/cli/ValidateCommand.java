@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
-/** Reads scenarios and says all that is wrong with them, without running any. */
+/** Checks scenario files for errors without running them. */
 @picocli.CommandLine.Command(
     name = "validate",
-    header = "Says what is wrong with scenarios, without running any.",
+    header = "Checks scenario files for errors without running them.",
     footer = {"  swarmsim validate scenarios/quorum-loss.yaml", "  swarmsim validate scenarios/"})
 final class ValidateCommand extends Command {
   @Parameters(
       arity = "1..*",
-      paramLabel = "FILE|FOLDER",
-      description = "Scenario files, and folders of them.")
+      paramLabel = "FILE|DIR",
+      description = "Scenario files or directories.")
   private List<Path> named;
 
   private final Simulator simulator;

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** Which swarmsim this is, and on what it runs. */
+/** Versions of swarmsim, the JDK and the operating system. */
 final class Version implements IVersionProvider {
-  /** Written by the build where there is a repository. */
+  /** Resource that Maven generates when it builds in a Git checkout. */
   private static final String COMMIT_FILE = "commit.properties";
 
   private static final Build BUILD = new Build(ofBuild(), commit(), ofJava());
 
-  /** The build that runs: stored files say so. */
+  /** Returns the running build, as written into stored files. */
   static Build build() {
     return BUILD;
   }
 
-  /** The version of the build; {@code development} if it was started from class files. */
+  /** Returns the release version, or {@code development} when run from class files. */
   static String ofBuild() {
     return Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
         .orElse("development");
@@ -40,12 +40,12 @@ final class Version implements IVersionProvider {
     }
   }
 
-  /** The JDK it runs on: {@code 25.0.1 (Eclipse Adoptium)}. */
+  /** Returns the JDK version, such as {@code 25.0.1 (Eclipse Adoptium)}. */
   static String ofJava() {
     return System.getProperty("java.version") + " (" + System.getProperty("java.vendor") + ")";
   }
 
-  /** The system it runs on: {@code Linux amd64}. */
+  /** Returns the platform, such as {@code Linux amd64}. */
   static String ofSystem() {
     return System.getProperty("os.name") + " " + System.getProperty("os.arch");
   }

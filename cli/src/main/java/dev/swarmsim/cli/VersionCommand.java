@@ -3,13 +3,13 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.text.Json;
 import picocli.CommandLine.Option;
 
-/** Says which swarmsim this is, and on what it runs. */
+/** Shows the swarmsim version, JDK and platform. */
 @picocli.CommandLine.Command(
     name = "version",
-    header = "Says which swarmsim this is, and on what it runs.",
+    header = "Shows the swarmsim version, JDK and platform.",
     footer = {"  swarmsim version", "  swarmsim version --json"})
 final class VersionCommand extends Command {
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print as JSON.")
   private boolean json;
 
   @Override

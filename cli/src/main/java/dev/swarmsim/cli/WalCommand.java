@@ -9,24 +9,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Parameters;
 
-/** Shows the log of a member, and whether it would start from it. */
+/** Dumps a Raft member's write-ahead log and checks whether it can be recovered. */
 @picocli.CommandLine.Command(
     name = "wal",
-    header = "Shows the log that a Raft member keeps on disk, and whether it could start from it.",
+    header = "Dumps a Raft member's write-ahead log and checks that it is recoverable.",
     description = {
-      "One line for each record and snapshot: file, offset, bytes, whether it is whole, content.",
-      "The last line says what recovery would do: accept the log, cut a torn end off, or refuse"
-          + " it.",
-      "Nothing is changed, and the member may be running. Exit code 1 if recovery would refuse."
+      "Prints one line per record and snapshot: file, offset, size, integrity and content. The last"
+          + " line shows what recovery would do: accept the log, truncate a torn tail, or reject"
+          + " the log. The command only reads, so it is safe while the member is running.",
+      "",
+      "Exit code: 1 if recovery would reject the log."
     },
     footer = {
-      "  swarmsim wal /var/lib/member1          the directory that the member was started with",
-      "  swarmsim wal /var/lib/member1/raft     or the one in it that holds the log"
+      "  swarmsim wal /var/lib/member1       the member's data directory",
+      "  swarmsim wal /var/lib/member1/raft  or the log directory inside it"
     })
 final class WalCommand extends Command {
   private static final String LOG_FOLDER = "raft";
 
-  @Parameters(paramLabel = "DIR", description = "The directory of a member, or of its log.")
+  @Parameters(paramLabel = "DIR", description = "Data directory or log directory of a member.")
   private Path directory;
 
   private final Surroundings surroundings;
@@ -40,8 +41,7 @@ final class WalCommand extends Command {
     if (!Files.isDirectory(directory)) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "there is no directory \"%s\"; name the one that the member was started with"
-              .formatted(directory));
+          "no such directory \"%s\"; specify the member's data directory".formatted(directory));
     }
     try {
       boolean member = Files.isDirectory(directory.resolve(LOG_FOLDER));
@@ -49,9 +49,9 @@ final class WalCommand extends Command {
     } catch (DiskException unreadable) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "cannot read the log in \"%s\" (%s); may you read it? If the member is running, it may"
-                  .formatted(directory, unreadable.getMessage())
-              + " just have removed a file: try again");
+          ("cannot read the log in \"%s\" (%s); check the permissions, or retry if the"
+                  + " member is running and has just removed a file")
+              .formatted(directory, unreadable.getMessage()));
     }
   }
 
@@ -62,9 +62,9 @@ final class WalCommand extends Command {
       case Verdict.Absent absent ->
           throw new MistakeException(
               ExitCode.USAGE,
-              "\"%s\" holds no log (no log-*.wal in it, or in a directory \"%s\" in it); name"
-                      .formatted(directory, LOG_FOLDER)
-                  + " the directory that the member was started with");
+              ("no log in \"%s\" (no log-*.wal there or in its subdirectory \"%s\");"
+                      + " specify the member's data directory")
+                  .formatted(directory, LOG_FOLDER));
       case Verdict.Accepted accepted -> {
         printLog(disk, folder);
         print(paint.good(accepted.text()));

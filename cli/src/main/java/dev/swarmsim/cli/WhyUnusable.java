@@ -5,16 +5,16 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file or folder cannot be used: many exceptions say its name and nothing else. */
+/** Describes I/O errors, because many exception messages contain only the path. */
 final class WhyUnusable {
   private WhyUnusable() {}
 
-  /** The reason in words. */
+  /** Returns the reason for an I/O error. */
   static String of(IOException failed) {
     return switch (failed) {
-      case AccessDeniedException denied -> "that is not allowed";
-      case NoSuchFileException missing -> "there is no such file or folder";
-      case FileAlreadyExistsException taken -> "a file is in the way";
+      case AccessDeniedException denied -> "permission denied";
+      case NoSuchFileException missing -> "no such file or directory";
+      case FileAlreadyExistsException taken -> "a file with that name already exists";
       default -> failed.getMessage();
     };
   }

@@ -16,50 +16,55 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Of what a new served swarm is made. */
+/** Options of {@code serve} that describe a new swarm. */
 final class WorldOptions {
   private static final int MOST_NODES = 2_000;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "A scenario whose cluster, settings and images are taken.")
+      description = "Scenario that supplies the cluster, settings and images.")
   private Optional<Path> file = Optional.empty();
 
   @Option(
       names = "--managers",
       paramLabel = "N",
-      description = "Managers m1, m2, ... (default: 3).")
+      description = "Number of managers, named m1, m2, ... (default: 3).")
   private Optional<Integer> managers = Optional.empty();
 
-  @Option(names = "--workers", paramLabel = "N", description = "Workers w1, w2, ... (default: 2).")
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "Number of workers, named w1, w2, ... (default: 2).")
   private Optional<Integer> workers = Optional.empty();
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Engines n1, n2, ... in no swarm; alone or beside the swarm.")
+      description =
+          "Number of standalone Engines, named n1, n2, ... Without --managers or --workers, no"
+              + " swarm is created.")
   private Optional<Integer> nodes = Optional.empty();
 
   @Option(
       names = "--speed",
       paramLabel = "X",
-      description = "Virtual seconds for each real one, 0 to 10000 (default: 1).")
+      description = "Virtual seconds per real second, 0 to 10000 (default: 1).")
   private Optional<Double> speed = Optional.empty();
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       converter = Seeds.class,
-      description = "Seed of all dice, decimal or 0x... (default: the scenario's own).")
+      description = "Random seed, decimal or 0x... (default: the scenario's seed).")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--steps",
-      description = "Takes the scenario's steps, too, at their times (default: only its cluster).")
+      description = "Also run the scenario's steps at their scheduled times.")
   private boolean steps;
 
-  /** Whether a new swarm is described at all. */
+  /** Returns whether any of these options was given. */
   boolean areGiven() {
     return file.isPresent() || isSized() || speed.isPresent() || seed.isPresent() || steps;
   }
@@ -69,7 +74,7 @@ final class WorldOptions {
   }
 
   /**
-   * A session that begins now.
+   * Creates a session that starts now. Its virtual clock starts at today's date.
    *
    * @throws MistakeException if the options contradict each other
    * @throws ScenarioException if the file is not a scenario
@@ -77,7 +82,7 @@ final class WorldOptions {
   Session begin(ScenarioReader reader) throws ScenarioException {
     double pace = speed.orElse(1.0);
     if (!(pace >= 0 && pace <= 10_000)) {
-      throw mistake("--speed is a number from 0 to 10000");
+      throw mistake("--speed must be from 0 to 10000");
     }
     Scenario scenario = scenario(reader);
     return Session.fresh(
@@ -93,11 +98,11 @@ final class WorldOptions {
 
   private Scenario scenario(ScenarioReader reader) throws ScenarioException {
     if (steps && file.isEmpty()) {
-      throw mistake("--steps takes those of a scenario: name its file");
+      throw mistake("--steps needs a scenario file");
     }
     if (file.isPresent()) {
       if (isSized()) {
-        throw mistake("a scenario brings its own nodes: leave --managers, --workers, --nodes out");
+        throw mistake("the scenario defines its nodes; omit --managers, --workers and --nodes");
       }
       return new ScenarioShelf(reader).read(file.get());
     }
@@ -123,7 +128,7 @@ final class WorldOptions {
 
   private static void check(int count, int least, String what) {
     if (count < least || count > MOST_NODES) {
-      throw mistake("%s is from %d to %d".formatted(what, least, MOST_NODES));
+      throw mistake("%s must be from %d to %d".formatted(what, least, MOST_NODES));
     }
   }
 

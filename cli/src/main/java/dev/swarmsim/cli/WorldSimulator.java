@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The simulated world. */
+/** The production {@link Simulator}, backed by {@link ScenarioRunner}. */
 final class WorldSimulator implements Simulator {
   @Override
   public ScenarioReader reader() {

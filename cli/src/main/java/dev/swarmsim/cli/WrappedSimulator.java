@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A simulator that does something more with each run than the one inside it. */
+/** Base class for decorators that add behaviour to each run of a {@link Simulator}. */
 abstract class WrappedSimulator implements Simulator {
   private final Simulator inside;
 

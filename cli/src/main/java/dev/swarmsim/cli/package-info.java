@@ -1,10 +1,12 @@
 /**
- * What people see: thin commands that parse, call one thing, print one thing and return a named
- * exit code.
+ * The {@code swarmsim} command line. Each command parses its options, calls the simulator or the
+ * server, prints the result and returns an {@link dev.swarmsim.cli.ExitCode}. There is no
+ * simulation logic here.
  *
- * <p>Start at {@link dev.swarmsim.cli.Swarmsim}, which puts the commands together. All they know of
- * the simulated world is the port {@link dev.swarmsim.cli.Simulator}; what they know of the real
- * one (terminal, environment, interruption) is {@link dev.swarmsim.cli.Surroundings}. Results go to
- * the command's output, progress and problems to its error output.
+ * <p>Start at {@link dev.swarmsim.cli.CommandTable}, which lists the commands; {@link
+ * dev.swarmsim.cli.Command} explains how to add one. Commands run scenarios through {@link
+ * dev.swarmsim.cli.Simulator}, and reach the terminal, environment and Ctrl-C through {@link
+ * dev.swarmsim.cli.Surroundings}, so tests can replace both. Results go to standard output;
+ * progress and problems go to standard error.
  */
 package dev.swarmsim.cli;

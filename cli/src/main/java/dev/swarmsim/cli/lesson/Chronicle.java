@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Keeps what happens until a lesson tells it, shortened as a run's story is. */
+/** Buffers log lines until a lesson prints them, condensed like the log of a run. */
 public final class Chronicle implements Consumer<StoryLine> {
   private static final int NODE_WIDTH = 2;
 
-  /** Where the text of a told line begins, after time, node and mark. */
+  /** Column at which the text starts, after the time, node and marker. */
   private static final int HANG = 17;
 
   private final List<StoryLine> untold = new ArrayList<>();
@@ -22,12 +22,12 @@ public final class Chronicle implements Consumer<StoryLine> {
     untold.add(line);
   }
 
-  /** Leaves untold what happened until now. */
+  /** Discards the buffered lines. */
   void forget() {
     untold.clear();
   }
 
-  /** What happened since the last time this was asked. */
+  /** Returns the buffered lines, condensed and wrapped, and clears the buffer. */
   List<String> tell(int width) {
     var lines = new ArrayList<String>();
     var teller =

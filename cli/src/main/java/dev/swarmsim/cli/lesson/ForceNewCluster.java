@@ -4,9 +4,9 @@ import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.scenario.expression.Facts.NodeState;
 import java.util.List;
 
-/** How a swarm is saved out of one manager's copy, when the majority will never return. */
+/** Lesson on recovering a swarm from one manager after permanent quorum loss. */
 final class ForceNewCluster {
-  /** What to try after it. */
+  /** Suggested follow-up commands. */
   static final List<Lesson.Next> NEXT =
       List.of(
           new Lesson.Next(
@@ -19,7 +19,7 @@ final class ForceNewCluster {
   private static final String SERVICE = "web";
   private static final int REPLICAS = 6;
 
-  /** The manager that leads at first and lives through everything. */
+  /** The initial leader, which never fails. */
   private String survivor = "";
 
   private List<String> lost = List.of();

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How managers find a leader. The first is lost and returns as a follower; the second freezes, and
- * thaws beside its successor.
+ * Lesson on leader election. The first leader crashes and returns as a follower; the second is
+ * paused, and resumes after its successor is elected.
  */
 final class LeaderElection {
-  /** What to try after it. */
+  /** Suggested follow-up commands. */
   static final List<Lesson.Next> NEXT =
       List.of(
           new Lesson.Next(
@@ -17,10 +17,10 @@ final class LeaderElection {
               "run scenarios/leader-in-the-minority.yaml", "a leader is cut off from the majority"),
           new Lesson.Next("demo quorum-loss", "what if there is no majority left to vote"));
 
-  /** Who leads at first, and is lost. */
+  /** The first leader, which crashes. */
   private String first = "";
 
-  /** Who leads after it, and freezes. */
+  /** The second leader, which is paused. */
   private String second = "";
 
   List<LessonStep> steps() {

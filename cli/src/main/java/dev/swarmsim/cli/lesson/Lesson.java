@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A story that teaches.
+ * A lesson that {@code swarmsim demo} plays.
  *
- * @param name how it is asked for; its cluster is the resource {@code NAME.yaml} of this package
- * @param about what it shows, in half a sentence
- * @param script makes its steps anew for each telling, since a script remembers what happened
- * @param next commands to go on with after it
+ * @param name its name on the command line; its cluster is the resource {@code NAME.yaml}
+ * @param about a short description
+ * @param script creates fresh steps for each playback, because scripts have state
+ * @param next suggested follow-up commands
  */
 public record Lesson(
     String name, String about, Supplier<List<LessonStep>> script, List<Next> next) {
@@ -26,14 +26,14 @@ public record Lesson(
   }
 
   /**
-   * A command to go on with.
+   * A suggested follow-up command.
    *
-   * @param arguments what follows the program's name
-   * @param about what it does, in half a sentence
+   * @param arguments the arguments after the program name
+   * @param about a short description
    */
   public record Next(String arguments, String about) {}
 
-  /** All lessons, the one to begin with first. */
+  /** All lessons, starting with the introductory one. */
   public static final List<Lesson> ALL =
       List.of(
           new Lesson(
@@ -57,27 +57,27 @@ public record Lesson(
               () -> new ForceNewCluster().steps(),
               ForceNewCluster.NEXT));
 
-  /** The lesson of that name, if there is one. */
+  /** Finds a lesson by name. */
   public static Optional<Lesson> named(String name) {
     return ALL.stream().filter(lesson -> lesson.name().equals(name)).findFirst();
   }
 
   /**
-   * The machines it is told on.
+   * Reads the scenario that defines the lesson's cluster.
    *
-   * @param reader knows how scenarios are written
+   * @param reader parses the scenario
    */
   public Scenario cluster(ScenarioReader reader) {
     String resource = name + ".yaml";
     try (InputStream bytes = Lesson.class.getResourceAsStream(resource)) {
       if (bytes == null) {
-        throw new IllegalStateException("the program lacks its resource " + resource);
+        throw new IllegalStateException("missing resource " + resource);
       }
       return reader.read(resource, new String(bytes.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the program's resource " + resource, e);
+      throw new UncheckedIOException("cannot read resource " + resource, e);
     } catch (ScenarioException e) {
-      throw new IllegalStateException("the program's resource " + resource + " is not valid", e);
+      throw new IllegalStateException("invalid scenario in resource " + resource, e);
     }
   }
 }

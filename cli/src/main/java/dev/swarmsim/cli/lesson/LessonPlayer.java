@@ -2,14 +2,14 @@ package dev.swarmsim.cli.lesson;
 
 import java.util.List;
 
-/** Goes through the steps of a lesson, with a pause after each but the last. */
+/** Plays the steps of a lesson with pauses between them. */
 public final class LessonPlayer {
   private final Screen screen;
   private final Pauses pauses;
 
   /**
    * @param screen where the steps are shown
-   * @param pauses what waits between them
+   * @param pauses waits between the steps
    */
   public LessonPlayer(Screen screen, Pauses pauses) {
     this.screen = screen;
@@ -19,7 +19,7 @@ public final class LessonPlayer {
   /**
    * Plays the steps in order.
    *
-   * @return whether it came to the end; false after ctrl-C
+   * @return true if the lesson finished, false after Ctrl-C
    */
   public boolean play(List<LessonStep> steps, Scene scene) {
     for (int i = 0; i < steps.size(); i++) {

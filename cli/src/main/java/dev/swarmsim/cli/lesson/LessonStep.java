@@ -6,6 +6,6 @@ import java.util.function.Consumer;
  * One step of a lesson: a screenful, after which the reader may pause.
  *
  * @param title its heading
- * @param act what happens and is told
+ * @param act drives the swarm and prints the text
  */
 public record LessonStep(String title, Consumer<Scene> act) {}

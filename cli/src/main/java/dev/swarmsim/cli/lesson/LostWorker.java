@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** How Swarm replaces the tasks of a lost worker, and what it leaves to people. */
+/** Lesson on how Swarm replaces a lost worker's tasks, and what the operator has to do. */
 final class LostWorker {
-  /** What to try after it. */
+  /** Suggested follow-up commands. */
   static final List<Lesson.Next> NEXT =
       List.of(
           new Lesson.Next(
@@ -25,7 +25,7 @@ final class LostWorker {
           + SERVICE
           + " --format 'table {{.Name}}\\t{{.Node}}\\t{{.DesiredState}}\\t{{.CurrentState}}'";
 
-  /** Who is lost, and returns. */
+  /** The worker that crashes and restarts. */
   private String lost = "";
 
   List<LessonStep> steps() {
@@ -66,7 +66,7 @@ final class LostWorker {
     scene.stage().crash(List.of(lost));
     double seconds = scene.waitUntil(() -> scene.facts().node(lost) == NodeState.DOWN);
     double more = scene.waitUntil(() -> scene.running(SERVICE) == REPLICAS);
-    // The leader hears a moment later that the new containers run.
+    // The status reports of the new containers take a little time to reach the leader.
     scene.letPass(1);
     scene.happened();
     scene.say(
@@ -130,7 +130,7 @@ final class LostWorker {
     scene.say("`docker node update --availability active " + name + "` lets it take tasks again.");
   }
 
-  /** The worker with the most tasks, the first of them. */
+  /** Returns the first of the workers with the most tasks. */
   private static NodeView busiest(Scene scene) {
     return scene.workers().stream()
         .sorted(Comparator.comparingInt(node -> -node.running().size()))

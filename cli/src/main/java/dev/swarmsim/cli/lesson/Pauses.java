@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Waits for Enter between the steps of a lesson, if somebody is there to press it. */
+/** Waits for Enter between the steps of an interactive lesson. */
 public final class Pauses {
   private static final long LOOK_MILLIS = 50;
 
@@ -20,9 +20,9 @@ public final class Pauses {
 
   /**
    * @param wanted whether to wait at all
-   * @param input what is typed; its end counts as Enter for all pauses to come
-   * @param interrupted whether ctrl-C was pressed; looked at often while waiting
-   * @param lines takes the invitation to go on
+   * @param input standard input; end of input skips all further pauses
+   * @param interrupted whether Ctrl-C was pressed; polled while waiting
+   * @param lines receives the prompt
    */
   public Pauses(boolean wanted, Reader input, BooleanSupplier interrupted, Consumer<String> lines) {
     this.wanted = wanted;
@@ -32,9 +32,9 @@ public final class Pauses {
   }
 
   /**
-   * Waits for Enter, or not at all.
+   * Waits for Enter if pauses are enabled.
    *
-   * @return whether to go on; false after ctrl-C
+   * @return whether to continue; false after Ctrl-C
    */
   boolean goOn() {
     if (wanted && !interrupted.getAsBoolean()) {
@@ -44,9 +44,9 @@ public final class Pauses {
     return !interrupted.getAsBoolean();
   }
 
-  /** Whether a line was typed; false at the end of the input and after ctrl-C. */
+  /** Returns whether a line was typed; false at the end of the input and after Ctrl-C. */
   private boolean enterPressed() {
-    // The read cannot be interrupted, so it waits elsewhere, while this thread looks for ctrl-C.
+    // The read is not interruptible, so it runs on another thread while this one polls for Ctrl-C.
     CompletableFuture<Boolean> typed = CompletableFuture.supplyAsync(this::readLine);
     try {
       while (!typed.isDone() && !interrupted.getAsBoolean()) {

@@ -8,18 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fits what docker printed into the lines of a narrow terminal: progress as it stands at the end,
- * tables without the last columns that do not fit, sentences broken between words. Nothing else is
- * changed.
+ * Fits docker output into a narrow terminal: keeps only the final progress lines, drops trailing
+ * table columns that do not fit, and wraps text. Nothing else changes.
  */
 final class Printout {
-  /** What docker writes over on a terminal, again and again. */
+  /** Progress lines, which docker overwrites on a terminal. */
   private static final Pattern PROGRESS =
       Pattern.compile("(overall progress|verify|[0-9]+/[0-9]+):.*");
 
   private static final Pattern BAR = Pattern.compile("[0-9]+/[0-9]+: *");
 
-  /** Titles of columns stand apart by two blanks or more; within a title there is one. */
+  /** A column title: one space separates its words, and two or more separate titles. */
   private static final Pattern TITLE = Pattern.compile("[A-Z]+(?: [A-Z]+)*");
 
   private Printout() {}
@@ -40,7 +39,7 @@ final class Printout {
     return List.copyOf(lines);
   }
 
-  /** Of the progress of each thing only its last state, in the order of the last states. */
+  /** Keeps only the last progress line of each item, in the order of those lines. */
   private static List<String> settled(List<String> output) {
     var settled = new ArrayList<String>();
     for (String line : output) {
@@ -60,7 +59,7 @@ final class Printout {
     return header.contains("  ") && header.equals(header.toUpperCase(Locale.ROOT));
   }
 
-  /** Where the first column begins that does not fit. */
+  /** Returns the offset of the first column that does not fit. */
   private static int tableEnd(List<String> table, int width) {
     Matcher title = TITLE.matcher(table.get(0));
     int end = 0;

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Breaks text into lines between words. */
+/** Wraps text at word boundaries. */
 final class Prose {
   private static final Pattern BEFORE_OPTION = Pattern.compile(" (?=--)");
 
   private Prose() {}
 
   /**
-   * Breaks at blanks; a word that is longer than a line stays whole.
+   * Wraps at spaces; a word longer than a line is not split.
    *
    * @param width the longest line, in characters
-   * @param hang by how many blanks all lines but the first are indented
+   * @param hang indentation of continuation lines
    */
   static List<String> wrap(String text, int width, int hang) {
     var lines = new ArrayList<String>();
@@ -23,7 +23,7 @@ final class Prose {
     while (rest.length() > width - indent.length()) {
       int room = width - indent.length();
       int blank = rest.lastIndexOf(' ', room);
-      // A blank that only indents is no place to break.
+      // Do not break inside the indentation.
       if (blank <= leadingBlanks(rest)) {
         blank = rest.indexOf(' ', room);
       }
@@ -39,11 +39,10 @@ final class Prose {
   }
 
   /**
-   * Breaks a command before options, as a person does in a shell; an argument stays with its
-   * option.
+   * Wraps a shell command before its options, keeping each value with its option.
    *
-   * @param width the longest line, in characters, with the backslash that goes on
-   * @param hang by how many blanks all lines but the first are indented
+   * @param width the longest line, in characters, including the trailing backslash
+   * @param hang indentation of continuation lines
    */
   static List<String> wrapCommand(String command, int width, int hang) {
     var lines = new ArrayList<String>();

@@ -3,29 +3,29 @@ package dev.swarmsim.cli.lesson;
 import dev.swarmsim.cli.quorum.Numbers;
 
 /**
- * The sum that decides whether a swarm can be changed.
+ * The quorum calculation that decides whether a swarm accepts writes.
  *
  * @param managers how many managers the swarm has, dead ones included
  * @param alive how many of them are up
  */
 record QuorumArithmetic(int managers, int alive) {
-  /** More than half of all managers (Raft §5.2: a majority of the cluster, not of the living). */
+  /** Returns the majority of all managers, including those that are down (Raft §5.2). */
   int majority() {
     return managers / 2 + 1;
   }
 
-  /** How many of the managers can fail before none can be elected. */
+  /** Returns how many managers can fail without losing the quorum. */
   int tolerated() {
     return managers - majority();
   }
 
-  /** The sum. */
+  /** Returns the calculation as text. */
   String sum() {
     return "%d manager%s: majority %s. Alive: %d."
         .formatted(managers, managers == 1 ? "" : "s", Numbers.of(managers).sum(), alive);
   }
 
-  /** What follows from the sum. */
+  /** Returns a sentence on whether the swarm has a quorum. */
   String consequence() {
     if (alive < majority()) {
       return "%d < %d: no leader can be elected, nothing can be committed."

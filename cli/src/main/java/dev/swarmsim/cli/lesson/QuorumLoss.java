@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a swarm of three managers loses its majority. The two followers crash, one after the other,
- * so that the old leader survives alone and can be watched while it finds out.
+ * Lesson on quorum loss with three managers. The two followers crash in turn, so that the reader
+ * can watch the remaining leader detect the loss.
  */
 final class QuorumLoss {
-  /** What to try after it. */
+  /** Suggested follow-up commands. */
   static final List<Lesson.Next> NEXT =
       List.of(
           new Lesson.Next(
@@ -30,7 +30,7 @@ final class QuorumLoss {
   private static final String TASKS =
       "--format 'table {{.Name}}\\t{{.Node}}\\t{{.CurrentState}}\\t{{.Error}}'";
 
-  /** The manager that leads at first and lives through everything. */
+  /** The initial leader, which never fails. */
   private String survivor = "";
 
   private String firstLost = "";
@@ -193,7 +193,7 @@ final class QuorumLoss {
             leader));
     scene.docker(leader, "node ls");
     double more = scene.waitUntil(() -> isWhole(scene));
-    // The managers hear a moment later that the new container runs.
+    // The status report of the new container takes a little time to reach the managers.
     scene.letPass(3);
     scene.passOver();
     scene.say(
@@ -209,7 +209,7 @@ final class QuorumLoss {
     scene.say(fateOfTheUnanswered(scene.facts().replicas(SERVICE), leader));
   }
 
-  /** What became of the order that failed: it depends on whose log won the election. */
+  /** Describes the outcome of the timed-out write, which depends on who won the election. */
   private String fateOfTheUnanswered(int replicas, String leader) {
     String fate =
         replicas == UNANSWERED_REPLICAS

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** What a lesson's script can do: let things happen on the stage, and tell of them. */
+/** Operations for lesson scripts: drive the simulated swarm and print what happens. */
 public final class Scene {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -20,11 +20,11 @@ public final class Scene {
   private final Chronicle chronicle;
   private final Screen screen;
 
-  /** How many lines about elections were asked for. */
+  /** Number of lines of the election explanation already printed or skipped. */
   private int electionsTold;
 
   /**
-   * @param chronicle what the stage tells its story to
+   * @param chronicle receives the log of the stage
    */
   public Scene(WorldStage stage, Chronicle chronicle, Screen screen) {
     this.stage = stage;
@@ -48,7 +48,7 @@ public final class Scene {
     screen.prose(text);
   }
 
-  /** Types a command, waits for its end and shows what it printed. */
+  /** Runs a docker command to completion and prints its output. */
   Printed docker(String node, String command) {
     screen.typed(stage.nowNanos(), node, command);
     Printed printed = stage.docker(node, command, PATIENCE_NANOS);
@@ -56,15 +56,15 @@ public final class Scene {
     return printed;
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   void letPass(int seconds) {
     stage.runFor(TimeUnit.SECONDS.toNanos(seconds));
   }
 
   /**
-   * Lets time pass until something is so, looking ten times a second, for two minutes at most.
+   * Advances time until a condition holds, checking every 100 ms for up to two minutes.
    *
-   * @return for how many virtual seconds
+   * @return the elapsed virtual seconds
    */
   double waitUntil(BooleanSupplier claim) {
     long begin = stage.nowNanos();
@@ -75,18 +75,18 @@ public final class Scene {
     return (stage.nowNanos() - begin) / 1e9;
   }
 
-  /** Tells what happened since this was last told. */
+  /** Prints the log lines that are new since the last call. */
   void happened() {
     screen.block(chronicle.tell(Screen.WIDTH));
   }
 
-  /** Leaves untold what happened until now. */
+  /** Skips the log lines and elections so far. */
   void passOver() {
     chronicle.forget();
     electionsTold = stage.accounts().of(Accounts.ELECTIONS).size();
   }
 
-  /** Why managers stood for election since this was last told or passed over, and who voted. */
+  /** Explains the elections that have not been printed or skipped yet. */
   List<String> elections() {
     List<String> all = stage.accounts().of(Accounts.ELECTIONS);
     List<String> fresh = all.subList(electionsTold, all.size());
@@ -94,7 +94,7 @@ public final class Scene {
     return fresh;
   }
 
-  /** Draws the machines, but for those that are off and that the swarm has struck off its list. */
+  /** Draws the machines, except those that are off and removed from the swarm. */
   void picture() {
     screen.picture(
         stage.nodes().stream()
@@ -106,7 +106,7 @@ public final class Scene {
     screen.arithmetic(new QuorumArithmetic(facts().managers(), facts().managersUp()));
   }
 
-  /** How that node stands. */
+  /** Returns the state of a node. */
   NodeView node(String name) {
     return stage.nodes().stream()
         .filter(node -> node.name().equals(name))
@@ -114,33 +114,33 @@ public final class Scene {
         .orElseThrow();
   }
 
-  /** How many containers of a service run, whether or not a manager knows of it. */
+  /** Counts a service's running containers on the machines, regardless of the managers' view. */
   int running(String service) {
     return facts().running(Optional.of(service), Optional.empty());
   }
 
-  /** The managers in order. */
+  /** Returns the managers in order. */
   List<NodeView> managers() {
     return stage.nodes().stream().filter(NodeView::manager).toList();
   }
 
-  /** The workers in order. */
+  /** Returns the workers in order. */
   List<NodeView> workers() {
     return stage.nodes().stream().filter(node -> !node.manager()).toList();
   }
 
-  /** Whether the newest committed state has some node in that state. */
+  /** Returns whether the newest committed state has some node in that state. */
   boolean anyIs(NodeState state) {
     return stage.nodes().stream().anyMatch(node -> facts().node(node.name()) == state);
   }
 
-  /** Whether the newest committed state has all nodes in that state. */
+  /** Returns whether the newest committed state has all nodes in that state. */
   boolean allAre(NodeState state) {
     return stage.nodes().stream().allMatch(node -> facts().node(node.name()) == state);
   }
 
-  /** The manager that leads. */
+  /** Returns the name of the leader. */
   String leader() {
-    return facts().leader().orElseThrow(() -> new IllegalStateException("nobody leads"));
+    return facts().leader().orElseThrow(() -> new IllegalStateException("there is no leader"));
   }
 }

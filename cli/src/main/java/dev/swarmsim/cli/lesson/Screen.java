@@ -13,21 +13,21 @@ public final class Screen {
 
   private static final int COMMAND_HANG = 4;
 
-  /** Where the text of an account begins, after its time. */
+  /** Column at which the text of an explanation starts, after its time. */
   private static final int ACCOUNT_HANG = 12;
 
   private final Paint paint;
   private final Consumer<String> lines;
 
   /**
-   * @param lines takes the finished lines
+   * @param lines receives the formatted lines
    */
   public Screen(Paint paint, Consumer<String> lines) {
     this.paint = paint;
     this.lines = lines;
   }
 
-  /** Where a step begins. */
+  /** Prints the heading of a step. */
   void heading(String number, String title, long timeNanos) {
     String left = "== " + number + "  " + title + " ";
     String right = " " + Times.clock(timeNanos) + " ==";
@@ -39,7 +39,7 @@ public final class Screen {
     block(Prose.wrap(text, WIDTH, 0));
   }
 
-  /** A point of a list. */
+  /** Prints a list item. */
   void point(String text) {
     Prose.wrap(text, WIDTH, 3).forEach(lines);
   }
@@ -57,7 +57,7 @@ public final class Screen {
     }
   }
 
-  /** Why something came about, as the program explains it. */
+  /** Prints an explanation in the form of {@code swarmsim explain}. */
   void account(List<String> why) {
     block(why.stream().flatMap(line -> Prose.wrap(line, WIDTH, ACCOUNT_HANG).stream()).toList());
   }
@@ -66,7 +66,7 @@ public final class Screen {
     block(new SwarmPicture(paint).draw(nodes));
   }
 
-  /** A command, broken as in a shell if it is long. */
+  /** Prints a docker command, with shell continuation lines if it is long. */
   void typed(long timeNanos, String node, String command) {
     String prompt = Times.clock(timeNanos) + "  " + node + "  $ docker ";
     lines.accept("");
@@ -82,7 +82,7 @@ public final class Screen {
     lines.accept("");
   }
 
-  /** What the lesson is, before its first step. */
+  /** Prints the introduction of a lesson. */
   public void introduction(Lesson lesson, String seed) {
     lines.accept(paint.strong(lesson.name()) + ": " + lesson.about());
     prose(
@@ -93,7 +93,7 @@ public final class Screen {
     blank();
   }
 
-  /** Commands to go on with, after the last step. */
+  /** Prints the suggested follow-up commands. */
   public void tryNext(String program, List<Lesson.Next> commands) {
     lines.accept("Try next:");
     for (Lesson.Next next : commands) {

@@ -94,7 +94,7 @@ final class SwarmPicture {
     return content;
   }
 
-  /** Cut or filled up to a length. */
+  /** Truncates or pads text to a length. */
   private static String padded(String text, int length, char fill) {
     return text.length() >= length
         ? text.substring(0, length)

@@ -1,8 +1,8 @@
 /**
- * Lessons told in the terminal, step by step. What they show is what a simulated swarm does while
- * they are told: every table and refusal was printed by a docker command, typed at that moment.
+ * The terminal lessons of {@code swarmsim demo}. No output is canned: every table and error comes
+ * from a docker command that runs on a simulated swarm during the lesson.
  *
- * <p>Start at {@link dev.swarmsim.cli.lesson.Lesson}; {@link dev.swarmsim.cli.lesson.QuorumLoss} is
- * a script, {@link dev.swarmsim.cli.lesson.Scene} what a script can do.
+ * <p>Start at {@link dev.swarmsim.cli.lesson.Lesson}. {@link dev.swarmsim.cli.lesson.QuorumLoss} is
+ * a typical script, and {@link dev.swarmsim.cli.lesson.Scene} has the operations that scripts use.
  */
 package dev.swarmsim.cli.lesson;

@@ -4,10 +4,10 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import java.util.Locale;
 
 /**
- * The numbers for a group of managers.
+ * Quorum size and fault tolerance of a group of managers.
  *
  * @param managers N
- * @param majority how many decide: ⌊N/2⌋+1
+ * @param majority the quorum size: ⌊N/2⌋+1
  * @param tolerance how many may fail: N minus the majority
  * @param quotedQuorum the often-quoted (N+1)/2 in integers
  * @param quotedTolerance the often-quoted (N−1)/2 in integers
@@ -15,7 +15,7 @@ import java.util.Locale;
 public record Numbers(
     int managers, int majority, int tolerance, int quotedQuorum, int quotedTolerance) {
 
-  /** The numbers for N managers. */
+  /** Computes the numbers for N managers. */
   public static Numbers of(int managers) {
     return new Numbers(
         managers,
@@ -25,12 +25,12 @@ public record Numbers(
         (managers - 1) / 2);
   }
 
-  /** Whether the often-quoted formula gives a majority. */
+  /** Returns whether the often-quoted formula gives a majority. */
   public boolean quoteIsRight() {
     return quotedQuorum == majority;
   }
 
-  /** How the majority is worked out: {@code 3/2 rounded down, + 1 = 2}. */
+  /** Returns the calculation as text: {@code 3/2 rounded down, + 1 = 2}. */
   public String sum() {
     return String.format(
         Locale.ROOT,

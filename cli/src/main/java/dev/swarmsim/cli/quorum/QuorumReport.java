@@ -6,29 +6,29 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Prints the quorum numbers for people. */
+/** Prints the quorum tables. */
 public final class QuorumReport {
   private final Paint paint;
   private final Consumer<String> lines;
 
   /**
-   * Prints somewhere.
+   * Creates a report.
    *
-   * @param lines takes the finished lines
+   * @param lines receives the formatted lines
    */
   public QuorumReport(Paint paint, Consumer<String> lines) {
     this.paint = paint;
     this.lines = lines;
   }
 
-  /** The head of the table of {@link #row}s. */
+  /** Prints the header above the {@link #row}s. */
   public void head() {
     lines.accept(
         paint.strong(
             "managers  majority  may fail   quoted: (N+1)/2  (N-1)/2   every subset crashed once"));
   }
 
-  /** One size of group. */
+  /** Prints the row for one group size. */
   public void row(Numbers numbers, Optional<Tally> tally) {
     String quoted = numbers.quotedQuorum() + (numbers.quoteIsRight() ? "  " : " !");
     lines.accept(
@@ -58,31 +58,32 @@ public final class QuorumReport {
     return "%s with %s crashed"
         .formatted(
             outcome.writable() ? "writable" : "not writable",
-            outcome.crashed().isEmpty() ? "nobody" : String.join(", ", outcome.crashed()));
+            outcome.crashed().isEmpty() ? "no manager" : String.join(", ", outcome.crashed()));
   }
 
   /**
-   * What the table teaches.
+   * Prints the explanation below the table.
    *
-   * @param command what a person types to start the program
+   * @param command the command that starts swarmsim
    */
   public void lesson(String command) {
     lines.accept("");
-    lines.accept("A majority is N/2, rounded down, + 1: any two of them share a manager.");
+    lines.accept("A majority is N/2, rounded down, + 1, so any two majorities share a manager.");
     lines.accept(
         "The often-quoted (N+1)/2 is the same for odd N. For even N (marked !) it is one short:");
     lines.accept(
-        "two halves would both decide, and the swarm would have two histories. (N-1)/2 for the");
+        "both halves could commit writes (split brain). The fault tolerance (N-1)/2 is correct"
+            + " for");
     lines.accept(
-        "failures it survives is right for every N. An even group survives no more than the odd");
-    lines.accept("one below it.");
+        "every N. An even number of managers tolerates no more failures than the odd number");
+    lines.accept("below it.");
     lines.accept("");
     lines.accept("  " + command + " run scenarios/half-is-not-a-majority.yaml    see it happen");
     lines.accept(
         "  " + command + " quorum 4                                     four managers in detail");
   }
 
-  /** One size of group, by how many managers crashed. */
+  /** Prints the results for one group size, by number of crashed managers. */
   public void detail(Numbers numbers, Tally tally) {
     lines.accept(
         String.format(
@@ -97,7 +98,7 @@ public final class QuorumReport {
                 Locale.ROOT, "The often-quoted (N+1)/2 = %d is the same.", numbers.quotedQuorum())
             : String.format(
                 Locale.ROOT,
-                "The often-quoted (N+1)/2 = %d is one short: two halves of %d would both decide.",
+                "The often-quoted (N+1)/2 = %d is one short: two halves of %d could both commit.",
                 numbers.quotedQuorum(),
                 numbers.managers() / 2));
     lines.accept("");
@@ -126,8 +127,7 @@ public final class QuorumReport {
     lines.accept(
         tally.agrees()
             ? paint.good(
-                String.format(
-                    Locale.ROOT, "all %d subsets did as the formula says", tally.subsets()))
+                String.format(Locale.ROOT, "all %d subsets match the formula", tally.subsets()))
             : paint.bad("the formula does not hold: " + surprise(tally)));
   }
 }

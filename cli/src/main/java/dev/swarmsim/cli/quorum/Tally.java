@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of crashing every subset of N managers, against what the majority predicts.
+ * Results of crashing every subset of N managers, compared with the majority rule.
  *
  * @param managers N
  * @param byCrashed one entry for each number of crashed managers, from 0 to N
- * @param surprise the first subset that did otherwise than predicted
+ * @param surprise the first subset that contradicted the prediction
  */
 public record Tally(
     int managers, List<Count> byCrashed, Optional<QuorumExperiment.Outcome> surprise) {
@@ -18,9 +18,9 @@ public record Tally(
   /**
    * Subsets with the same number of crashed managers.
    *
-   * @param subsets how many there are
-   * @param writable after how many of them a write was accepted
-   * @param predicted whether the majority says that it would be
+   * @param subsets number of subsets
+   * @param writable number of subsets that left the swarm writable
+   * @param predicted whether the majority rule predicts a writable swarm
    */
   public record Count(int subsets, int writable, boolean predicted) {}
 
@@ -43,17 +43,17 @@ public record Tally(
     return new Tally(managers, List.copyOf(counts), surprise);
   }
 
-  /** How many subsets there are. */
+  /** Returns the number of subsets. */
   public int subsets() {
     return byCrashed.stream().mapToInt(Count::subsets).sum();
   }
 
-  /** After how many subsets a write was accepted. */
+  /** Returns the number of subsets that left the swarm writable. */
   public int writable() {
     return byCrashed.stream().mapToInt(Count::writable).sum();
   }
 
-  /** Whether every subset did as predicted. */
+  /** Returns whether every subset matched the prediction. */
   public boolean agrees() {
     return surprise.isEmpty();
   }

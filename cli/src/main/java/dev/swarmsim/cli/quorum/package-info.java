@@ -1,2 +1,6 @@
-/** The quorum numbers: by formula, by the often-quoted formulas, and by experiment. */
+/**
+ * The tables of {@code swarmsim quorum}, which compare the majority rule with the often-quoted
+ * formulas and with simulation results. Start at {@link dev.swarmsim.cli.quorum.QuorumReport}. The
+ * experiment itself runs in the simulator.
+ */
 package dev.swarmsim.cli.quorum;

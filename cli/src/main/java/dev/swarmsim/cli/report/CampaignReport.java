@@ -22,13 +22,13 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 
 /**
- * What a campaign came to: for people, for programs, for build servers.
+ * Formats the results of a campaign as text, JSON, JUnit XML or GitHub annotations.
  *
- * @param tally its runs, those that were kept by earlier sessions included
- * @param session what was done this time
+ * @param tally all runs, including saved runs of earlier invocations
+ * @param session the runs of this invocation
  * @param builds how many runs there are of each build
  * @param damagedLines how many lines of stored results cannot be read
- * @param sometimes what some run was to reach
+ * @param sometimes the marks that at least one run should reach
  * @param repeat the command that repeats a run
  * @param file the file of a run's scenario
  */
@@ -44,16 +44,16 @@ public record CampaignReport(
   private static final int LONGEST_TEXT_LINES = 4;
 
   /**
-   * One time that the campaign was gone on with.
+   * One invocation of a campaign, which may have been resumed several times.
    *
-   * @param runs what was run
+   * @param runs its runs
    * @param wallNanos how long it took, in real nanoseconds
-   * @param ending why no more was run; empty if nothing was to be run
+   * @param ending why it stopped; empty if it only merged results
    */
   public record Session(Tally runs, long wallNanos, Optional<Ending> ending) {}
 
   /**
-   * For people.
+   * Returns the report as lines of text.
    *
    * @param build the build that reports
    */
@@ -84,10 +84,10 @@ public record CampaignReport(
       lines.add("  repeat with: " + repeat.apply(run));
     }
     lines.add("");
-    lines.add("reached in so many runs:");
+    lines.add("coverage (number of runs that reached each mark):");
     tally.reached().forEach((mark, runs) -> lines.add(format("  %,10d  %s", runs, mark)));
     for (String missed : tally.missed(sometimes)) {
-      lines.add("  never       " + missed + " (weak coverage: more seeds, or other faults)");
+      lines.add("  never       " + missed + " (try more seeds or other faults)");
     }
     return lines;
   }
@@ -96,7 +96,7 @@ public record CampaignReport(
     double seconds = Math.max(session.wallNanos(), 1) / NANOS;
     Tally runs = session.runs();
     return format(
-        "%,d runs in %.1f s: %,.1f runs/s, %,.0f virtual seconds a second, %,.0f events/s",
+        "%,d runs in %.1f s: %,.1f runs/s, %,.0f virtual s/s, %,.0f events/s",
         runs.runs(),
         seconds,
         runs.runs() / seconds,
@@ -114,29 +114,29 @@ public record CampaignReport(
                         made.getKey(),
                         build.isOtherThan(made.getKey()) ? "" : ", this one"))
             .collect(Collectors.joining("; ", "runs by build: ", ""))
-        + ". A failure that another build found may not repeat on this one";
+        + ". A failure found by another build may not reproduce on this one";
   }
 
-  /** Why it ended before each seed was run. */
+  /** Returns the reason if the campaign stopped before the last seed. */
   private Optional<String> early(Ending ending) {
     return switch (ending) {
       case SEEDS -> Optional.empty();
       case FAILURES ->
           Optional.of(
               format(
-                  "ended before the last seed: %,d runs failed; --failures allows for more",
+                  "stopped early: %,d runs failed; raise --failures to continue",
                   session.runs().failures()));
-      case TIME -> Optional.of("ended before the last seed: the time of --time was over");
-      case INTERRUPTED -> Optional.of("ended before the last seed: interrupted");
+      case TIME -> Optional.of("stopped early: reached the --time limit");
+      case INTERRUPTED -> Optional.of("stopped early: interrupted");
     };
   }
 
   private String verdicts() {
     long earlier = tally.runs() - session.runs().runs();
-    String all = earlier == 0 ? "" : format("with %,d runs of earlier sessions: ", earlier);
+    String all = earlier == 0 ? "" : format("including %,d earlier runs: ", earlier);
     return all
         + format(
-            "held %,d, broken %,d, unknown %,d, not deterministic %,d of %,d run twice, our own"
+            "held %,d, broken %,d, unknown %,d, not deterministic %,d of %,d run twice, internal"
                 + " errors %,d",
             tally.runs(Verdict.HELD),
             tally.runs(Verdict.BROKEN),
@@ -146,12 +146,12 @@ public record CampaignReport(
             tally.runs(Verdict.ERROR));
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // That annotation is no dependency of ours.
+  @SuppressWarnings("AnnotateFormatMethod") // @FormatMethod is not on the class path.
   private static String format(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }
 
-  /** Annotations as GitHub's build server shows them beside the file, a line each. */
+  /** Returns one GitHub Actions annotation for each kind of failure. */
   public List<String> annotations() {
     return tally.groups().stream()
         .map(
@@ -176,7 +176,7 @@ public record CampaignReport(
     return data(text).replace(":", "%3A").replace(",", "%2C");
   }
 
-  /** For programs; without a line feed at its end. */
+  /** Returns the report as JSON, without a trailing line feed. */
   public String json(Build build) {
     var json = Json.by(build).put("runs", tally.runs());
     for (Verdict verdict : Verdict.values()) {
@@ -220,7 +220,7 @@ public record CampaignReport(
         .build();
   }
 
-  /** For build servers: a case for each kind of failure, and one for the campaign as such. */
+  /** Returns JUnit XML with one test case per kind of failure and one for the whole campaign. */
   public String junit(Build build) {
     var text = new StringWriter();
     try {

@@ -15,9 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Tells when a failure became inevitable: as a chart for people, or as JSON. */
+/** Formats a cause analysis as a text chart or as JSON. */
 public final class CauseReport {
-  /** So many lines of the story are told before and after the moment. */
+  /** Number of log lines shown before and after the critical interval. */
   private static final int LINES_AROUND = 4;
 
   private static final int MOST_BETWEEN = 12;
@@ -27,16 +27,21 @@ public final class CauseReport {
   private final Cause cause;
   private final List<StoryLine> story;
 
-  /** How it is told. */
+  /** Output format. */
   public enum Format {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** For machines. */
-    JSON
+    /** Machine-readable JSON. */
+    JSON;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /**
-   * @param story what happened in the failing run, in the order of time
+   * @param story the log of the failing run, in time order
    */
   public CauseReport(Scenario scenario, Cause cause, List<StoryLine> story) {
     this.scenario = scenario;
@@ -44,21 +49,21 @@ public final class CauseReport {
     this.story = story.stream().filter(line -> line.kind() != StoryLine.Kind.OUTPUT).toList();
   }
 
-  /** The chart, the moment, and what happened then. */
+  /** Prints the chart, the conclusion and the log around the critical interval. */
   public void text(Paint paint, Consumer<String> lines) {
     lines.accept(
         "%s, seed %s: %s"
             .formatted(scenario.name(), Seeds.format(scenario.seed()), cause.failure().check()));
     lines.accept("  " + cause.failure().text().lines().findFirst().orElse(""));
     lines.accept("");
-    lines.accept("  dice from     the same failure comes in");
+    lines.accept("reseeded at  runs with the same failure");
     for (Point point : cause.points()) {
       lines.accept(line(point, paint));
     }
     lines.accept("");
     lines.accept(sentence());
     lines.accept("");
-    lines.accept("what happened then");
+    lines.accept("log around that time:");
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
     var teller = new StoryTeller(width, paint, lines);
     around().forEach(teller::tell);
@@ -68,7 +73,7 @@ public final class CauseReport {
             Locale.ROOT,
             "%d runs%s",
             cause.runs(),
-            cause.finished() ? "" : "; stopped early: with more time (--wall) more is known"));
+            cause.finished() ? "" : "; stopped early: raise --wall for a more precise result"));
   }
 
   private String line(Point point, Paint paint) {
@@ -78,7 +83,7 @@ public final class CauseReport {
     } else if (point.timeNanos() == cause.inevitableNanos()) {
       mark = "  inevitable";
     } else if (point.timeNanos() == cause.lastChanceNanos().orElse(-1)) {
-      mark = "  last chance";
+      mark = "  still avoidable";
     }
     int length = point.rolls() == 0 ? 0 : point.failed() * BAR / point.rolls();
     String bar = (point.failed() > 0 && length == 0 ? "▏" : "█".repeat(length));
@@ -94,21 +99,21 @@ public final class CauseReport {
 
   private String sentence() {
     if (cause.lastChanceNanos().isEmpty() && cause.inevitableNanos() > 0) {
-      return "Whether it could be avoided is not known: it was stopped before enough runs.";
+      return "The search stopped too early to determine whether the failure was avoidable.";
     }
     if (cause.lastChanceNanos().isEmpty()) {
-      return "It comes whatever the dice do: the scenario alone decides.";
+      return "The failure occurred in every reseeded run: the scenario alone causes it.";
     }
     long warning = cause.failure().timeNanos() - cause.inevitableNanos();
     return String.format(
         Locale.ROOT,
-        "Up to %s it could be avoided; from %s on it was inevitable, %s before it was seen.",
+        "The failure was avoidable until %s and inevitable from %s, %s before it was detected.",
         Times.clock(cause.lastChanceNanos().getAsLong()),
         Times.clock(cause.inevitableNanos()),
         Times.clock(warning));
   }
 
-  /** The story around the moment, and within its span as much as a reader bears. */
+  /** Returns a bounded excerpt of the log around the critical interval. */
   private List<StoryLine> around() {
     long from = cause.lastChanceNanos().orElse(0);
     int first = 0;
@@ -124,7 +129,7 @@ public final class CauseReport {
         Math.min(story.size(), Math.min(last, first + MOST_BETWEEN) + LINES_AROUND));
   }
 
-  /** The same as one JSON object. Times are virtual nanoseconds. */
+  /** Returns the report as one JSON object. Times are virtual nanoseconds. */
   public String json(Build build) {
     var json =
         Json.by(build)

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The run as a table in which time goes down: one line for each change, a column for each manager.
- * A line shows what every manager is after the change; the one it is about is named, with its term
- * and what it committed. Made to be scanned and grepped: {@code grep ' \* '} finds every leader.
+ * Prints a run as a table with one line per change and one column per manager. A line shows every
+ * manager's role after the change, and names the affected manager with its term and commits. The
+ * format suits grep: {@code grep ' \* '} finds every leader.
  */
 public final class ColumnLog implements Observer {
   private final ColumnTable table;
@@ -35,14 +35,14 @@ public final class ColumnLog implements Observer {
   /**
    * @param managers the names of the managers at the start; others get a column when they first
    *     take part
-   * @param lines takes the finished lines
+   * @param lines receives the formatted lines
    */
   public ColumnLog(List<String> managers, Paint paint, Consumer<String> lines) {
     this.table = new ColumnTable(managers, paint, lines);
     table.legend();
   }
 
-  /** Tells what still waits. */
+  /** Prints any buffered commits. */
   public void end() {
     tellCommits();
   }
@@ -110,7 +110,7 @@ public final class ColumnLog implements Observer {
     commitNanos = commit.timeNanos();
   }
 
-  /** Commits that nothing interrupted are one line. */
+  /** Prints consecutive commits as one line. */
   private void tellCommits() {
     if (!commitNode.isEmpty()) {
       String range = commitFrom == commitTo ? "" + commitTo : commitFrom + ".." + commitTo;
@@ -136,12 +136,12 @@ public final class ColumnLog implements Observer {
     switch (state) {
       case UP -> {
         if (before == MachineState.PAUSED) {
-          table.line(timeNanos, '+', node, "goes on");
+          table.line(timeNanos, '+', node, "resumes");
         }
       }
-      case PAUSED -> table.line(timeNanos, 'x', node, "stands still");
-      case WITHOUT_ENGINE -> table.line(timeNanos, 'x', node, "its Engine is gone");
-      case OFF -> table.line(timeNanos, 'x', node, "has no power");
+      case PAUSED -> table.line(timeNanos, 'x', node, "is paused");
+      case WITHOUT_ENGINE -> table.line(timeNanos, 'x', node, "daemon is down");
+      case OFF -> table.line(timeNanos, 'x', node, "is powered off");
     }
   }
 
@@ -158,8 +158,8 @@ public final class ColumnLog implements Observer {
   @Override
   public void faultEnded(FaultEnded fault) {
     tellCommits();
-    String effect = fault.effect().isEmpty() ? "did nothing" : fault.effect();
-    table.line(fault.timeNanos(), '!', "", fault.id() + " in all: " + effect);
+    String effect = fault.effect().isEmpty() ? "had no effect" : fault.effect();
+    table.line(fault.timeNanos(), '!', "", fault.id() + " ended: " + effect);
   }
 
   @Override

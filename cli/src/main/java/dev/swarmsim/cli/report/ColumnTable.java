@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The lines of a {@link ColumnLog}: who is what, in fixed columns. */
+/** Tracks each manager's state and formats the lines of a {@link ColumnLog}. */
 final class ColumnTable {
   private static final int TIME_WIDTH = 9;
   private static final char ABSENT = '.';
@@ -34,14 +34,15 @@ final class ColumnTable {
     nameWidth = Math.max(nameWidth, node.length());
   }
 
-  /** What the signs mean, and the head of the table. */
+  /** Prints the legend and the table header. */
   void legend() {
-    lines.accept("one line for each change; a column for each manager shows what it is then");
-    lines.accept("  is       L leader  F follower  C candidate  P asks if it could win");
-    lines.accept("           = paused  k no Engine  x no power  . takes no part");
+    lines.accept("one line per change; each manager's column shows its state after the change");
+    lines.accept("  state  L leader  F follower  C candidate  P pre-candidate");
+    lines.accept("         = paused  k daemon down  x powered off  . not a member");
     lines.accept(
-        "  happens  + starts  x goes  ? stands  * leads  - leads no more  > new term or leader");
-    lines.accept("           c commits  $ docker  ! a fault or its end  # a check broke");
+        "  event  + starts  x stops  ? starts election  * leads  - steps down  > new term or"
+            + " leader");
+    lines.accept("         c commits  $ docker  ! fault starts or ends  # check broken");
     head();
   }
 
@@ -52,7 +53,7 @@ final class ColumnTable {
         paint.faint(" ".repeat(TIME_WIDTH - 4) + "time   " + padded("") + " " + names + "  term"));
   }
 
-  /** A manager's role and term from now on. */
+  /** Sets a manager's role and term. */
   void role(String node, char sign, long term) {
     if (!columns.contains(node)) {
       column(node);
@@ -67,9 +68,9 @@ final class ColumnTable {
   }
 
   /**
-   * A machine's state from now on.
+   * Sets a machine's state.
    *
-   * @return its state until now; up if it was not known
+   * @return the previous state; up if there was none
    */
   MachineState life(String node, MachineState state) {
     MachineState before = lives.put(node, state);
@@ -81,11 +82,11 @@ final class ColumnTable {
   }
 
   /**
-   * Tells one line.
+   * Prints one line.
    *
-   * @param event the sign of what happened
-   * @param node whom it is about; empty for nobody alone
-   * @param text what else there is to say
+   * @param event the symbol of the event
+   * @param node the affected node; empty if the event is not about one node
+   * @param text details; may be empty
    */
   void line(long timeNanos, char event, String node, String text) {
     String time = Times.clock(timeNanos);

@@ -3,9 +3,9 @@ package dev.swarmsim.cli.report;
 import dev.swarmsim.simulator.run.StoryLine;
 import java.util.Optional;
 
-/** Tasks of one service, or nodes, to which the same happened at nearly the same time. */
+/** A group of log lines that report the same change for several nodes or tasks of one service. */
 final class Company {
-  /** How many nodes are named; the others are counted. */
+  /** Maximum number of nodes listed by name; the rest are counted. */
   private static final int MOST_NAMES = 12;
 
   private final StoryLine first;
@@ -21,12 +21,12 @@ final class Company {
     this.nodes = new StringBuilder(first.node());
   }
 
-  /** When the first of them came. */
+  /** Returns the time of the first line. */
   long sinceNanos() {
     return first.timeNanos();
   }
 
-  /** Takes a line in if it says the same of another member. */
+  /** Adds a line if it reports the same change, and returns whether it was added. */
   boolean joins(StoryLine line) {
     boolean same =
         line.kind() == first.kind()
@@ -45,7 +45,7 @@ final class Company {
     return same;
   }
 
-  /** The one line for all of them, at the time of the last. */
+  /** Returns the summary line, with the time of the last line. */
   StoryLine line() {
     if (members == 1) {
       return first;

@@ -9,17 +9,16 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Makes a long story short: tasks and nodes that come to the same within a few seconds share a
- * line, what repeats itself with other numbers is told once and then counted, and long outputs are
- * cut.
+ * Condenses the log of a run. Tasks and nodes with the same change within five seconds share a
+ * line, lines that differ only in numbers are counted, and long command output is truncated.
  *
- * <p>Nothing is told out of order: a line that waits for company is told before the first line that
- * is of another kind. Call {@link #end} after the last line.
+ * <p>Order is preserved: buffered lines are flushed before the next line of another kind. Call
+ * {@link #end} after the last line.
  */
 public final class Digest implements Consumer<StoryLine> {
   private static final int LONGEST_OUTPUT = 8;
 
-  /** What docker overwrites on a terminal while it waits for a service. */
+  /** Progress lines, which docker overwrites on a terminal while it waits for a service. */
   private static final Pattern PROGRESS =
       Pattern.compile("overall progress: .*|[0-9]+/[0-9]+: .*|verify: Waiting .*|\\s*");
 
@@ -32,7 +31,7 @@ public final class Digest implements Consumer<StoryLine> {
   private StoryLine lastOutput;
 
   /**
-   * @param told takes the shorter story
+   * @param told receives the condensed log
    */
   public Digest(Consumer<StoryLine> told) {
     this.told = told;
@@ -59,12 +58,12 @@ public final class Digest implements Consumer<StoryLine> {
     }
   }
 
-  /** Whether a terminal would have shown this only for a moment. */
+  /** Returns whether this is a progress line that a terminal would overwrite. */
   public static boolean isProgress(StoryLine line) {
     return line.kind() == Kind.OUTPUT && PROGRESS.matcher(line.text()).matches();
   }
 
-  /** Tells what still waits. */
+  /** Flushes the buffered lines. */
   public void end() {
     endOutput();
     endCompany();

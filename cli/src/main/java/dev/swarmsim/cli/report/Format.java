@@ -2,16 +2,16 @@ package dev.swarmsim.cli.report;
 
 import java.util.Locale;
 
-/** The forms of a report. */
+/** Output format of a report. */
 public enum Format {
-  /** For people. */
+  /** Human-readable text. */
   TEXT,
-  /** For programs. */
+  /** Machine-readable JSON. */
   JSON,
-  /** For build servers: JUnit's XML. */
+  /** JUnit XML, for CI servers. */
   JUNIT;
 
-  /** As it is written on the command line. */
+  /** Returns the value as written on the command line. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

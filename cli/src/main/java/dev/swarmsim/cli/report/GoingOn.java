@@ -5,46 +5,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What somebody can type after a run, in words that a shell reads as they stand.
+ * Follow-up commands to suggest after a run. All strings are already shell-quoted.
  *
- * @param program what starts this program
+ * @param program the command that starts swarmsim
  * @param file the scenario's file
  * @param seed the seed of the run
- * @param failed whether something went wrong that can be looked for in other runs, too
- * @param kept the folder in which the run was kept; empty if it was not
+ * @param failed whether the run has a failure that shrink and cause can search for
+ * @param kept the directory of the recording, if the run was saved
  */
 public record GoingOn(
     String program, String file, String seed, boolean failed, Optional<String> kept) {
 
-  /** The command that repeats the run. */
+  /** Returns the command that repeats the run. */
   public String repeat() {
     return command("run", file, " --seed " + seed);
   }
 
-  /** What comes next, in a line. */
+  /** Returns the most useful next command as one line. */
   public String brief() {
-    return failed ? "go on with:  " + command("shrink") : "look at it:  " + look();
+    return failed ? "shrink with: " + command("shrink") : "view with:   " + look();
   }
 
   private String look() {
     return command("report") + " -o run.html";
   }
 
-  /** What can be done with a failure, a command a line. */
+  /** Returns the commands for investigating a failure, one per line. */
   public List<String> lines() {
     var lines = new ArrayList<String>();
     lines.add("repeat with: " + repeat());
-    kept.ifPresent(folder -> lines.add("kept in:     " + folder));
+    kept.ifPresent(folder -> lines.add("saved in:    " + folder));
     var ways = new ArrayList<Way>();
     kept.ifPresent(
         folder -> {
-          ways.add(new Way(command("replay"), "whether it comes again, event for event"));
-          ways.add(new Way(command("step"), "walk through it, forward and back"));
+          ways.add(new Way(command("replay"), "verify that it reproduces exactly"));
+          ways.add(new Way(command("step"), "step through it event by event"));
         });
-    ways.add(new Way(look(), "look at it in a browser"));
+    ways.add(new Way(look(), "write an HTML report"));
     if (failed) {
-      ways.add(new Way(command("shrink"), "leave out what does not matter"));
-      ways.add(new Way(command("cause"), "from which moment on it was inevitable"));
+      ways.add(new Way(command("shrink"), "reduce it to a smaller scenario"));
+      ways.add(new Way(command("cause"), "find when the failure became inevitable"));
     }
     int width = ways.stream().mapToInt(way -> way.command().length()).max().orElse(0);
     ways.forEach(
@@ -59,7 +59,7 @@ public record GoingOn(
 
   private record Way(String command, String what) {}
 
-  /** A command for the run: for its folder, which has the seed in it, or for file and seed. */
+  /** Returns a command for the recording if there is one, otherwise for the file and seed. */
   private String command(String name) {
     return kept.map(folder -> command(name, folder, ""))
         .orElseGet(() -> command(name, file, " --seed " + seed));

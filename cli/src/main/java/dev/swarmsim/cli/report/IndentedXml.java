@@ -3,7 +3,7 @@ package dev.swarmsim.cli.report;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** XML with two spaces a level. Characters that XML cannot hold become question marks. */
+/** Writes XML indented by two spaces. Characters that XML forbids become question marks. */
 final class IndentedXml {
   private final XMLStreamWriter out;
   private int depth;
@@ -31,14 +31,14 @@ final class IndentedXml {
     out.writeEndElement();
   }
 
-  /** An element without content; attributes are names and values in turn. */
+  /** Writes an empty element; attributes alternate between name and value. */
   void empty(String name, String... attributes) throws XMLStreamException {
     indent();
     out.writeEmptyElement(name);
     attributes(attributes);
   }
 
-  /** An element with text in it. */
+  /** Writes an element with text content. */
   void text(String name, String text) throws XMLStreamException {
     indent();
     out.writeStartElement(name);
@@ -46,7 +46,7 @@ final class IndentedXml {
     out.writeEndElement();
   }
 
-  /** An element with a message and text in it. */
+  /** Writes an element with a {@code message} attribute and text content. */
   void text(String name, String message, String text) throws XMLStreamException {
     indent();
     out.writeStartElement(name);

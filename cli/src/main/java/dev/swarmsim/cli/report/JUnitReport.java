@@ -10,8 +10,8 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 
 /**
- * Verdicts as JUnit's XML: a suite for each file, a case for each check, times in virtual seconds.
- * A run that did not hold although no check broke has one more case, {@code verdict}, that failed.
+ * Formats verdicts as JUnit XML: one suite per file, one test case per check, times in virtual
+ * seconds. A run that fails without a broken check gets an extra failing case, {@code verdict}.
  */
 final class JUnitReport {
   private static final int NANOS_DIGITS = 9;
@@ -66,7 +66,7 @@ final class JUnitReport {
       openCase(out, "verdict", ran.result().scenario(), ran.file(), 0);
       out.text(
           "failure",
-          "the run did not end as the scenario says",
+          "the run did not end with the expected verdict",
           String.join("\n", ran.goingOn().lines()));
       out.close();
     }
@@ -81,7 +81,7 @@ final class JUnitReport {
       case HELD -> {}
       case BROKEN -> {
         if (excused) {
-          out.text("system-out", "broke, as the scenario says it must: " + message);
+          out.text("system-out", "broken as expected: " + message);
         } else {
           out.text("failure", message, message + "\n" + String.join("\n", ran.goingOn().lines()));
         }

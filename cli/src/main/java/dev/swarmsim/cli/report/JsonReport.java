@@ -13,7 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Verdicts as JSON. Times are virtual nanoseconds; a seed is a string, as {@code --seed} reads it.
+ * Formats verdicts as JSON. Times are virtual nanoseconds; seeds are strings in the syntax of
+ * {@code --seed}.
  */
 final class JsonReport {
   private JsonReport() {}
@@ -53,7 +54,7 @@ final class JsonReport {
     }
   }
 
-  /** Each check and how it ended. */
+  /** Converts check results to JSON. */
   static List<Map<String, Object>> checks(List<CheckResult> checks) {
     return checks.stream()
         .map(
@@ -91,7 +92,7 @@ final class JsonReport {
     return json.build();
   }
 
-  /** What a run or a search ended with. */
+  /** Converts a failure to JSON. */
   static Map<String, Object> failure(Failure failure) {
     return new JsonObject()
         .put("check", failure.check())

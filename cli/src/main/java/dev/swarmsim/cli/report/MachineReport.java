@@ -3,21 +3,21 @@ package dev.swarmsim.cli.report;
 import dev.swarmsim.simulator.stored.Build;
 import java.util.List;
 
-/** Verdicts for machines. */
+/** Formats verdicts in a machine-readable format. */
 public final class MachineReport {
   private MachineReport() {}
 
   /**
-   * The whole report, without a line feed at its end.
+   * Returns the whole report, without a trailing line feed.
    *
-   * @param format JSON or JUnit's XML
+   * @param format JSON or JUnit XML
    * @param build the build that ran them
    */
   public static String text(Format format, List<Outcome> outcomes, Build build) {
     return switch (format) {
       case JSON -> JsonReport.text(outcomes, build);
       case JUNIT -> JUnitReport.text(outcomes, build);
-      case TEXT -> throw new IllegalArgumentException("text is for people: see TextReport");
+      case TEXT -> throw new IllegalArgumentException("use TextReport for text output");
     };
   }
 }

@@ -6,19 +6,19 @@ import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Problem;
 import java.util.List;
 
-/** What came of one scenario file. */
+/** The outcome of one scenario file. */
 public sealed interface Outcome {
-  /** The file as it was named. */
+  /** Returns the path as given on the command line. */
   String file();
 
-  /** {@code held}, {@code broken}, {@code undecided} or {@code invalid}. */
+  /** Returns {@code held}, {@code broken}, {@code undecided} or {@code invalid}. */
   String verdict();
 
   /**
-   * It was run.
+   * A scenario that was run.
    *
-   * @param story what happened; empty if nobody asked for it
-   * @param goingOn what can be done with the run
+   * @param story the log; empty unless {@code --verbose} was given
+   * @param goingOn suggested follow-up commands
    */
   record Ran(String file, RunResult result, List<StoryLine> story, GoingOn goingOn)
       implements Outcome {
@@ -36,18 +36,18 @@ public sealed interface Outcome {
       return gaveUp ? "undecided" : "broken";
     }
 
-    /** How many of its checks ended like that. */
+    /** Counts the checks with this outcome. */
     public long count(CheckResult.Outcome outcome) {
       return result.checks().stream().filter(check -> check.outcome() == outcome).count();
     }
 
-    /** Whether it was meant to break a check, and did. */
+    /** Returns whether a check broke that the scenario expects to break. */
     public boolean brokeAsExpected() {
       return result.held() && count(CheckResult.Outcome.BROKEN) > 0;
     }
   }
 
-  /** It is not a scenario. */
+  /** A file that is not a valid scenario. */
   record Invalid(String file, List<Problem> problems) implements Outcome {
     public Invalid {
       problems = List.copyOf(problems);

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Tells a few lines that differ only in their numbers, counts the others, and tells the count and
+ * Collapses log lines that differ only in their numbers: passes on the first two, then a count and
  * the last one.
  */
 final class Repetitions {
@@ -33,7 +33,7 @@ final class Repetitions {
     }
   }
 
-  /** Something else happened: what comes now is not a repetition. */
+  /** Flushes the count and starts a new series. */
   void end() {
     if (untold == 1) {
       told.accept(last);

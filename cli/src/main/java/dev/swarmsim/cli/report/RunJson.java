@@ -6,12 +6,12 @@ import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.stored.Build;
 
-/** {@code result.json}: what came of one recorded run, for programs. */
+/** Formats {@code result.json}, the result of a recorded run. */
 public final class RunJson {
   private RunJson() {}
 
   /**
-   * The text, without a line feed at its end.
+   * Returns the JSON text, without a trailing line feed.
    *
    * @param build the build that ran it
    * @param trace the name of the trace's file

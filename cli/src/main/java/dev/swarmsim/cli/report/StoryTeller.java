@@ -6,9 +6,8 @@ import dev.swarmsim.simulator.scenario.text.Times;
 import java.util.function.Consumer;
 
 /**
- * Tells what happens, a line each: virtual time, node, a mark ({@code !} a fault, {@code $} a
- * docker command) and a text. With {@link #tell} alone every line is told; {@link Digest} shortens
- * the story before it comes here.
+ * Prints log lines: virtual time, node, a marker ({@code !} for a fault, {@code $} for a docker
+ * command) and the text. It prints every line; put a {@link Digest} in front to condense the log.
  */
 public final class StoryTeller {
   private static final int TIME_WIDTH = 9;
@@ -19,7 +18,7 @@ public final class StoryTeller {
 
   /**
    * @param nodeWidth the length of the longest node name, in characters
-   * @param lines takes the finished lines
+   * @param lines receives the formatted lines
    */
   public StoryTeller(int nodeWidth, Paint paint, Consumer<String> lines) {
     this.nodeWidth = nodeWidth;
@@ -27,7 +26,7 @@ public final class StoryTeller {
     this.lines = lines;
   }
 
-  /** Tells one line. */
+  /** Prints one line. */
   public void tell(StoryLine line) {
     lines.accept(
         switch (line.kind()) {
@@ -51,7 +50,7 @@ public final class StoryTeller {
         + text;
   }
 
-  /** What is typed on a node is a docker command; what is asked of the world is none. */
+  /** Prefixes a command with "docker" if it runs on a node. */
   private static String typed(StoryLine line) {
     boolean whole = line.node().isEmpty() || line.text().startsWith("docker ");
     return whole ? line.text() : "docker " + line.text();

@@ -6,22 +6,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line about a task, taken apart: {@code web.3 running} is a service, a slot and what became of
- * it.
+ * A parsed log line about a task: {@code web.3 running} has a service, a slot and a state.
  *
  * @param service its service
  * @param slot its slot, or its node for a global service
- * @param became what became of it
+ * @param became its new state
  */
 record TaskText(String service, String slot, String became) {
   private static final Pattern TEXT = Pattern.compile("([\\w-]+)\\.(\\S+?):? (.+)");
 
-  /** Steps on the way to running, which a short story leaves out. */
+  /** Transient states before running, which the condensed log omits. */
   private static final List<String> PASSING =
       List.of(
           "new", "allocated", "pending", "assigned", "accepted", "preparing", "ready", "starting");
 
-  /** Takes a line apart; empty if it is not of that form. */
+  /** Parses a line; empty if it has another form. */
   static Optional<TaskText> of(String text) {
     Matcher matcher = TEXT.matcher(text);
     return matcher.matches()
@@ -29,7 +28,7 @@ record TaskText(String service, String slot, String became) {
         : Optional.empty();
   }
 
-  /** Whether it is only on its way. */
+  /** Returns whether the state is transient. */
   boolean passing() {
     return PASSING.contains(became);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Verdicts for people. */
+/** Prints verdicts as text. */
 public final class TextReport {
   private static final int OUTCOME_WIDTH = 11;
 
@@ -18,14 +18,14 @@ public final class TextReport {
   private final Consumer<String> lines;
 
   /**
-   * @param lines takes the finished lines
+   * @param lines receives the formatted lines
    */
   public TextReport(Paint paint, Consumer<String> lines) {
     this.paint = paint;
     this.lines = lines;
   }
 
-  /** Each check of a run, the verdict, and what is needed to repeat it. */
+  /** Prints every check, the verdict, and how to repeat the run. */
   public void whole(Outcome.Ran ran) {
     lines.accept("");
     ran.result().checks().forEach(this::check);
@@ -45,7 +45,7 @@ public final class TextReport {
     }
   }
 
-  /** A line for one of several files; of one that did not hold, also why. */
+  /** Prints a one-line summary, followed by the reasons if the scenario did not hold. */
   public void brief(Outcome outcome) {
     switch (outcome) {
       case Outcome.Ran ran -> {
@@ -77,7 +77,7 @@ public final class TextReport {
     }
   }
 
-  /** How many files ended how. */
+  /** Prints the number of scenarios with each verdict. */
   public void total(List<Outcome> outcomes) {
     lines.accept("");
     lines.accept(
@@ -97,7 +97,7 @@ public final class TextReport {
     return outcomes.stream().filter(one -> one.verdict().equals(verdict)).count() + " " + verdict;
   }
 
-  /** What held is told in one line; of what did not, also when, and what was seen. */
+  /** Prints one check, with the time and details if it did not hold. */
   private void check(CheckResult check) {
     String head = "  " + word(check.outcome().name().toLowerCase(Locale.ROOT)) + check.name();
     switch (check.outcome()) {
@@ -125,7 +125,7 @@ public final class TextReport {
   private static String counts(Outcome.Ran ran) {
     int all = ran.result().checks().size();
     if (ran.brokeAsExpected()) {
-      return "broke what the scenario says must break";
+      return "a check broke, as the scenario expects";
     }
     if (!ran.result().held() && ran.count(CheckResult.Outcome.HELD) == all) {
       return "every check held, but the scenario expects one to break (verdict:)";

@@ -1,5 +1,8 @@
 /**
- * What came of runs, told to people and to machines: the story as it happens ({@link
- * dev.swarmsim.cli.report.StoryTeller}), then the verdicts as text, JSON or JUnit's XML.
+ * Formats logs and verdicts as text, JSON or JUnit XML. Start at {@link
+ * dev.swarmsim.cli.report.StoryTeller} for the log of a run, {@link
+ * dev.swarmsim.cli.report.TextReport} for its verdict, and {@link
+ * dev.swarmsim.cli.report.CampaignReport} for campaigns. The HTML report is rendered by the
+ * simulator's runner module.
  */
 package dev.swarmsim.cli.report;

@@ -23,14 +23,31 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Understands the commands with which somebody walks through a run, and answers each with the
- * events that it came to. A mistake is answered by what to type instead, and changes nothing.
+ * Interprets the commands of {@code swarmsim step} and prints the events they reach. An invalid
+ * command prints a hint and changes nothing.
  */
 public final class StepShell {
+  /** The list of commands, shown by {@code help} and by {@code swarmsim step --help}. */
+  public static final String HELP =
+      """
+        next [N]        go forward one event, or N (an empty line also means next)
+        back [N]        go back one event, or N
+        to TIME         go to a virtual time, such as 1m30s
+        to #N           go to event N
+        find node NODE  go to the next event on a node
+        find KIND       go to the next event of a kind, such as commits, Received or docker
+        find fault      go to the next scenario step; also: find election, find violation
+        show NODE       print the state of a node
+        nodes           list the nodes
+        story           turn log output on or off
+        help            list these commands
+        quit            exit\
+      """;
+
   private static final List<String> COMMANDS =
       List.of("next", "back", "to", "find", "show", "nodes", "story", "help", "quit");
 
-  /** What is found besides the kinds of event. */
+  /** Keywords that {@code find} accepts in addition to event kinds. */
   private static final List<String> SIGNS = List.of("fault", "election", "violation", "node");
 
   private static final int MOST_EVENTS = 20;
@@ -44,7 +61,7 @@ public final class StepShell {
   private boolean open = true;
   private boolean mistaken;
 
-  /** Something was typed that cannot be done. */
+  /** An invalid command. */
   private static final class NotUnderstood extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -54,10 +71,10 @@ public final class StepShell {
   }
 
   /**
-   * A shell at the beginning of a run.
+   * Creates a shell at the start of a run.
    *
-   * @param lines takes the answers
-   * @param realNanos a clock, to say how long going back took
+   * @param lines receives the output
+   * @param realNanos wall clock for timing backward steps, which rerun the scenario
    */
   public StepShell(
       Scenario scenario, RunOptions options, Consumer<String> lines, LongSupplier realNanos) {
@@ -68,27 +85,27 @@ public final class StepShell {
     this.walk = new Walk(scenario, options, this::tell);
   }
 
-  /** Whether nobody has typed {@code quit}. */
+  /** Returns true until the user enters {@code quit}. */
   public boolean open() {
     return open;
   }
 
-  /** Whether anything was typed that was not understood. */
+  /** Returns whether any command was invalid. */
   public boolean mistaken() {
     return mistaken;
   }
 
-  /** The trace hash of the whole run; empty unless the walk is at its end. */
+  /** Returns the trace hash of the run; empty before its end. */
   public Optional<String> endHash() {
     return walk.endHash();
   }
 
-  /** What stands before the next command: {@code #1234 0:30.125> }. */
+  /** Returns the prompt, such as {@code #1234 0:30.125> }. */
   public String prompt() {
     return "#" + walk.event() + " " + Times.clock(walk.nowNanos()) + "> ";
   }
 
-  /** Does what a line says; an empty one is {@code next}. */
+  /** Executes a command; an empty line means {@code next}. */
   public void type(String line) {
     String[] words = line.isBlank() ? new String[] {"next"} : line.strip().split("\\s+", -1);
     try {
@@ -113,9 +130,9 @@ public final class StepShell {
       case "nodes" -> lines.accept(String.join(" ", walk.nodes()));
       case "story" -> {
         telling = !telling;
-        lines.accept(telling ? "the story is told" : "the story is not told");
+        lines.accept(telling ? "log output is on" : "log output is off");
       }
-      case "help", "?" -> help();
+      case "help", "?" -> HELP.lines().forEach(lines);
       case "quit", "q" -> open = false;
       default -> throw unknown(words[0], "command", COMMANDS);
     }
@@ -151,8 +168,7 @@ public final class StepShell {
     long took = realNanos.getAsLong() - began;
     if (back && took >= TOLD_FROM_NANOS) {
       lines.accept(
-          String.format(
-              Locale.ROOT, "ran again from the start, which took %.1f s", took / 1_000_000_000.0));
+          String.format(Locale.ROOT, "reran from the start in %.1f s", took / 1_000_000_000.0));
     }
   }
 
@@ -173,7 +189,7 @@ public final class StepShell {
     if (!SIGNS.contains(what)) {
       demandKind(what);
     }
-    lines.accept("none comes from here to the end; this is still #" + walk.event());
+    lines.accept("no match before the end of the run; still at #" + walk.event());
   }
 
   private void demandKind(String what) throws NotUnderstood {
@@ -181,22 +197,22 @@ public final class StepShell {
     if (!kinds.contains(what)) {
       kinds.removeAll(walk.nodes());
       kinds.addAll(SIGNS);
-      throw unknown(what, "kind of event in this run", kinds);
+      throw unknown(what, "event kind", kinds);
     }
   }
 
   private static NotUnderstood unknown(String word, String what, Collection<String> known) {
     String near =
         Suggestions.nearest(word, known)
-            .map(meant -> ", did you mean \"" + meant + "\"?")
+            .map(meant -> " (did you mean \"" + meant + "\"?)")
             .orElse("");
     return new NotUnderstood(
-        "\"%s\" is no %s%s; there are: %s".formatted(word, what, near, String.join(", ", known)));
+        "unknown %s \"%s\"%s; available: %s".formatted(what, word, near, String.join(", ", known)));
   }
 
   private Predicate<TraceRecord> on(String[] words) throws NotUnderstood {
     if (words.length < 3) {
-      throw new NotUnderstood("name the node, as in: find node m1");
+      throw new NotUnderstood("missing node, for example: find node m1");
     }
     String node = known(words[2]);
     return record -> record.node().equals(node);
@@ -209,13 +225,12 @@ public final class StepShell {
   private String known(String node) throws NotUnderstood {
     if (!walk.nodes().contains(node)) {
       throw new NotUnderstood(
-          "no node is called \"%s\"; there are: %s"
-              .formatted(node, String.join(" ", walk.nodes())));
+          "unknown node \"%s\"; available: %s".formatted(node, String.join(" ", walk.nodes())));
     }
     return node;
   }
 
-  /** Tells the events since one, or the last of them. */
+  /** Prints the events after the given one, or only the last 20 if there are more. */
   private void arrived(long from) {
     List<TraceRecord> events = walk.since(from + 1);
     int left = Math.max(0, events.size() - MOST_EVENTS);
@@ -226,31 +241,13 @@ public final class StepShell {
         .subList(left, events.size())
         .forEach(event -> lines.accept("#" + event.number() + "  " + event.text()));
     if (walk.over()) {
-      lines.accept("the run is over at " + Times.clock(walk.nowNanos()));
+      lines.accept("the run ended at " + Times.clock(walk.nowNanos()));
     }
   }
 
   private void tell(StoryLine line) {
     if (telling && !Digest.isProgress(line)) {
       teller.tell(line);
-    }
-  }
-
-  private void help() {
-    for (String line :
-        List.of(
-            "next [N]        the next event, or the next N (an empty line is next)",
-            "back [N]        the same back",
-            "to TIME         everything up to a virtual time, as in 1m30s",
-            "to #N           to an event",
-            "find node NODE  to the next event on a node",
-            "find WHAT       to the next event of a kind, as in commits, Received, docker",
-            "find fault      to the next step of the scenario; also: election, violation",
-            "show NODE       its state now",
-            "nodes           who there is",
-            "story           tell the story on the way, or not",
-            "quit            end")) {
-      lines.accept(line);
     }
   }
 
@@ -262,12 +259,12 @@ public final class StepShell {
     return Optional.of(words)
         .filter(all -> all.length > 1)
         .map(all -> all[1])
-        .orElseThrow(() -> new NotUnderstood("one word more, as in: " + example));
+        .orElseThrow(() -> new NotUnderstood("missing argument, for example: " + example));
   }
 
   private static long number(String text, String example) throws NotUnderstood {
     if (!text.matches("[0-9]{1,12}")) {
-      throw new NotUnderstood("\"%s\" is no number; as in: %s".formatted(text, example));
+      throw new NotUnderstood("\"%s\" is not a number; for example: %s".formatted(text, example));
     }
     return Long.parseLong(text);
   }

@@ -5,9 +5,9 @@ import dev.swarmsim.simulator.scenario.text.TextException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Spans of time, virtual or real, as people write them: {@code 75s}, {@code 1m30s}. */
+/** Parses a duration such as {@code 75s} or {@code 1m30s} into nanoseconds. */
 public final class Moments implements ITypeConverter<Long> {
-  /** A session that is gone on with again and again becomes long; what a scenario says does not. */
+  /** Higher than the limit in scenarios, because a repeatedly resumed session can be long. */
   private static final int MOST_DAYS = 3_650;
 
   @Override

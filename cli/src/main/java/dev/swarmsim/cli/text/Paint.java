@@ -1,38 +1,38 @@
 package dev.swarmsim.cli.text;
 
-/** Colours text for a terminal, or leaves it as it is. A colour never says what no word says. */
+/** Applies ANSI colours, or none. Colour only adds emphasis: the text must be clear without it. */
 public enum Paint {
   /** Leaves text as it is. */
   PLAIN,
   /** Uses the sixteen colours that every terminal has. */
   COLOURED;
 
-  /** What held. */
+  /** Green, for success. */
   public String good(String text) {
     return in("32", text);
   }
 
-  /** What is broken. */
+  /** Bold red, for failures. */
   public String bad(String text) {
     return in("1;31", text);
   }
 
-  /** What is a fault or undecided. */
+  /** Yellow, for faults and undecided checks. */
   public String warning(String text) {
     return in("33", text);
   }
 
-  /** What was typed. */
+  /** Cyan, for commands. */
   public String typed(String text) {
     return in("36", text);
   }
 
-  /** What matters most. */
+  /** Bold, for emphasis. */
   public String strong(String text) {
     return in("1", text);
   }
 
-  /** What can be passed over. */
+  /** Dim, for secondary details. */
   public String faint(String text) {
     return in("2", text);
   }

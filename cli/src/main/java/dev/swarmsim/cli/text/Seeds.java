@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Seeds as people write them: {@code 42}, {@code 0x7f3a}. */
+/** Parses and formats seeds such as {@code 42} and {@code 0x7f3a}. */
 public final class Seeds implements ITypeConverter<Long> {
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}");
   private static final Pattern HEXADECIMAL = Pattern.compile("0[xX][0-9a-fA-F]{1,16}");
@@ -19,9 +19,7 @@ public final class Seeds implements ITypeConverter<Long> {
       return Long.parseUnsignedLong(text.substring(2), 16);
     }
     throw new TypeConversionException(
-        "\""
-            + text
-            + "\" is not a seed; write a whole number, or 0x and up to 16 hexadecimal digits");
+        "\"" + text + "\" is not a seed; use an integer, or 0x and up to 16 hexadecimal digits");
   }
 
   /** Writes a seed as {@link #convert} reads it: small ones in decimal, others in hexadecimal. */
