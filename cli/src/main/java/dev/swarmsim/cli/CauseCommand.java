@@ -25,7 +25,6 @@ import picocli.CommandLine.Spec;
 
 /** Finds the virtual time from which a failure was inevitable. */
 @picocli.CommandLine.Command(
-    name = "cause",
     header = "Finds the time from which a failure was inevitable.",
     description = {
       "Reruns the scenario with the random streams reseeded at different times, and counts how"

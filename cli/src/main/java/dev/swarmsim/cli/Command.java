@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Paint;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -18,6 +19,9 @@ import picocli.CommandLine.Spec;
 abstract class Command implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand root;
+
+  /** Adjusts parser settings that annotations cannot express; does nothing by default. */
+  void configure(CommandLine parser) {}
 
   /** Prints a line to standard output. */
   final void print(String line) {

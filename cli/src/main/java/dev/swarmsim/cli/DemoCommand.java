@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 
 /** Plays a lesson step by step on a simulated swarm. */
 @picocli.CommandLine.Command(
-    name = "demo",
     header = "Plays a step-by-step lesson on a simulated swarm.",
     footer = {
       "  swarmsim demo                         list the lessons",

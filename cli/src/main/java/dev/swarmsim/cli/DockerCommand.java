@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Runs the in-process docker command on a served swarm. */
 @picocli.CommandLine.Command(
-    name = "docker",
     header = "Runs a docker command on the served swarm, without Docker installed.",
     description = {
       "Start the swarm with swarmsim serve first. The command runs inside the simulation on virtual"
@@ -55,6 +55,12 @@ final class DockerCommand extends Command {
   DockerCommand(Surroundings surroundings) {
     this.control = new ControlPort(surroundings);
     this.surroundings = surroundings;
+  }
+
+  @Override
+  void configure(CommandLine parser) {
+    // Everything from the first positional argument on belongs to docker, including options.
+    parser.setStopAtPositional(true);
   }
 
   @Override

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 
 /** Runs a scenario and explains its elections, services or tasks. */
 @picocli.CommandLine.Command(
-    name = "explain",
     header = "Explains the elections of a run, or what happened to a service or task.",
     footer = {
       "  swarmsim explain scenarios/leader-crash.yaml elections  candidates, votes, reasons",

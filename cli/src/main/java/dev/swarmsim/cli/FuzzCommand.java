@@ -19,7 +19,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Runs a campaign: scenarios with many seeds, with the failures grouped by kind. */
 @picocli.CommandLine.Command(
-    name = "fuzz",
     header = "Runs scenarios with many seeds in parallel and groups the failures.",
     description = {
       "Saved results from other swarmsim versions also count; the report shows how many there are.",

@@ -11,7 +11,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Shows the help of a command, as {@code COMMAND --help} does. */
 @picocli.CommandLine.Command(
-    name = "help",
     header = "Shows the help for a command.",
     footer = {"  swarmsim help", "  swarmsim help run"})
 final class HelpCommand extends Command {

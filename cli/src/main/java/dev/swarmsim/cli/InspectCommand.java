@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 
 /** Runs a scenario to a virtual time and prints the state of its nodes. */
 @picocli.CommandLine.Command(
-    name = "inspect",
     header = "Shows the internal state of the nodes at any time in a run.",
     description = {
       "Prints each node's Raft state, store, agent, disk, links and containers after all events up"

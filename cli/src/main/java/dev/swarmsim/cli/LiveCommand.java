@@ -7,7 +7,6 @@ import picocli.CommandLine.Parameters;
 
 /** Controls the clock of a served swarm and shows its state. */
 @picocli.CommandLine.Command(
-    name = "live",
     header = "Shows, pauses, steps or speeds up the served swarm.",
     description = {
       "Start the swarm with swarmsim serve first. To inject faults, use swarmsim fault. The web"

@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 
 /** Prints the quorum numbers and verifies them on simulated swarms. */
 @picocli.CommandLine.Command(
-    name = "quorum",
     header = "Shows how many managers form a quorum and how many can fail.",
     description = {
       "Verifies the formula by simulation: for every subset of the managers, crashes that subset"

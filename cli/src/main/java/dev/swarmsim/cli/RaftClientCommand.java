@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 
 /** Sends one request to the replicated key-value store. */
 @picocli.CommandLine.Command(
-    name = "raft-client",
     header = "Reads and writes the key-value store that raft-node runs.",
     description = {
       "Operations:",

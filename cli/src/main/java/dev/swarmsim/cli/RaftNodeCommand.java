@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
 
 /** Runs one member of a real Raft group until it is interrupted. */
 @picocli.CommandLine.Command(
-    name = "raft-node",
     header = "Runs one node of a replicated key-value store on real sockets and files.",
     description = {
       "Uses the same Raft library as the simulation. Start one process per member, then connect"

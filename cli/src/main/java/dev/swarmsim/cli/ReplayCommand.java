@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 
 /** Replays a run or session and verifies that every event is identical. */
 @picocli.CommandLine.Command(
-    name = "replay",
     header = "Replays a recording and verifies that every event is identical.",
     description = {
       "If the replay differs, shows the first different event that the recorded trace covers."
@@ -130,7 +129,7 @@ final class ReplayCommand extends Command {
                     new MistakeException(
                         ExitCode.USAGE,
                         ("\"%s\" is not a lock file and has no trace hash; add --hash, or record"
-                             + " the run first with: swarmsim run FILE --record DIR")
+                                + " the run first with: swarmsim run FILE --record DIR")
                             .formatted(named)));
     if (!wanted.toLowerCase(Locale.ROOT).matches("[0-9a-f]{16}")) {
       throw new MistakeException(

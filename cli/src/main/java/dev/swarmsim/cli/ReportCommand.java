@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 
 /** Writes an HTML report of a run or session, or an SVG picture of one frame. */
 @picocli.CommandLine.Command(
-    name = "report",
     header = "Writes an HTML report of a run, or an SVG picture of the swarm.",
     description = {
       "The report is one self-contained file that opens offline, from an email or from a CI server."

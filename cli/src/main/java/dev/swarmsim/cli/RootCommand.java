@@ -15,24 +15,21 @@ import picocli.CommandLine.Spec;
     header = {
       "swarmsim - a Docker Swarm you can break on your laptop",
       "",
-      "  swarmsim demo quorum-loss                  watch three managers lose their majority",
-      "  swarmsim run scenarios/quorum-loss.yaml    the same as a scenario with checks",
-      "  swarmsim serve                             a swarm for the real docker command",
-      "  swarmsim quorum 5                          what five managers can lose, and why",
+      "Quick start:",
+      "  swarmsim demo quorum-loss                  watch three managers lose their quorum",
+      "  swarmsim run scenarios/quorum-loss.yaml    run the same failure as a scenario",
+      "  swarmsim serve                             start a swarm for the real docker command",
+      "  swarmsim quorum 5                          see how many of five managers can fail",
+      ""
+    },
+    footer = {
       "",
-      "Learn      demo, explain, quorum",
-      "Test       run, fuzz, shrink, cause, validate, replay",
-      "Look       inspect, step, report",
-      "Drive      serve, docker, fault, live",
-      "Real       raft-node, raft-client",
-      "Other      list, wal, version, help",
+      "Options:     --color auto|always|never, --help, --version",
+      "Exit codes:  0 held, 1 check failed, 2 usage error, 3 invalid scenario, 4 internal error,",
+      "             5 replay differed, 6 undecided, 130 interrupted",
+      "More help:   swarmsim help COMMAND",
       "",
-      "Options:  --color auto|always|never  --help  --version",
-      "Exit:     0 held  1 a check failed  2 usage  3 invalid scenario  4 our own error",
-      "          5 not the same run  6 unknown  130 interrupted",
-      "More:     swarmsim help COMMAND",
-      "",
-      "All but the line Real is simulated: no command touches a real Docker."
+      "Every swarm is simulated: no command touches a real Docker daemon."
     })
 final class RootCommand implements Callable<Integer> {
   @Option(

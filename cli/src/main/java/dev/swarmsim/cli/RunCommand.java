@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 
 /** Runs scenarios and reports whether their checks held. */
 @picocli.CommandLine.Command(
-    name = "run",
     header = "Runs scenarios and reports whether their checks held.",
     description = {
       "Exit code: 0 held, 1 check failed, 3 invalid scenario, 5 replay differed, 6 undecided"

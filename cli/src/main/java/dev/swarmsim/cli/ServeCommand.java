@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
 
 /** Runs a swarm in real time behind the Docker Engine API. */
 @picocli.CommandLine.Command(
-    name = "serve",
     header = "Serves a simulated swarm that the real docker command can connect to.",
     description = {
       "Each node serves the Docker Engine API on its own port. Only this machine can connect unless"

@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 
 /** Reduces a failing scenario to a smaller one with the same failure. */
 @picocli.CommandLine.Command(
-    name = "shrink",
     header = "Reduces a failing scenario to a smaller one with the same failure.",
     description = {
       "Removes faults, commands and nodes and simplifies the rest, as long as the same failure"

@@ -9,7 +9,6 @@ import picocli.CommandLine.Mixin;
 
 /** Steps through a run event by event, forwards and backwards. */
 @picocli.CommandLine.Command(
-    name = "step",
     header = "Steps through a run event by event, forwards and backwards.",
     description = {"Reads one command per line from standard input:", StepShell.HELP},
     footer = {

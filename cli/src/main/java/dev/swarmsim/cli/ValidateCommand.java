@@ -8,7 +8,6 @@ import picocli.CommandLine.Parameters;
 
 /** Checks scenario files for errors without running them. */
 @picocli.CommandLine.Command(
-    name = "validate",
     header = "Checks scenario files for errors without running them.",
     footer = {"  swarmsim validate scenarios/quorum-loss.yaml", "  swarmsim validate scenarios/"})
 final class ValidateCommand extends Command {

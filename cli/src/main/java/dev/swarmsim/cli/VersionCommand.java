@@ -5,7 +5,6 @@ import picocli.CommandLine.Option;
 
 /** Shows the swarmsim version, JDK and platform. */
 @picocli.CommandLine.Command(
-    name = "version",
     header = "Shows the swarmsim version, JDK and platform.",
     footer = {"  swarmsim version", "  swarmsim version --json"})
 final class VersionCommand extends Command {

@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 
 /** Dumps a Raft member's write-ahead log and checks whether it can be recovered. */
 @picocli.CommandLine.Command(
-    name = "wal",
     header = "Dumps a Raft member's write-ahead log and checks that it is recoverable.",
     description = {
       "Prints one line per record and snapshot: file, offset, size, integrity and content. The last"

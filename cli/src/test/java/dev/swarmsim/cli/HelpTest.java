@@ -13,15 +13,33 @@ class HelpTest {
   private static final int WIDEST = 100;
   private final Shell shell = new Shell(FakeSimulator.held()).calling("./swarmsim");
 
-  /** As the program's help lists them: {@code Test run, validate}. */
   static List<String> commands() {
-    return new Shell(FakeSimulator.held())
-        .type("help")
-        .out()
-        .lines()
-        .filter(line -> line.matches("[A-Z][a-z]+ {3,}[a-z-]+(, [a-z-]+)*"))
-        .flatMap(line -> Stream.of(line.replaceFirst("[A-Z][a-z]+ +", "").split(", ")))
-        .toList();
+    return needed();
+  }
+
+  private static List<String> needed(String... arguments) {
+    return CommandTable.neededFor(arguments).stream().map(CommandTable.Row::name).toList();
+  }
+
+  @Test
+  void onlyTheNamedCommandIsConstructed() {
+    assertEquals(List.of("run"), needed("run", "help"));
+  }
+
+  @Test
+  void globalOptionMayComeBeforeTheCommand() {
+    assertEquals(shell.type("version"), shell.type("--color", "never", "version"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void overviewListsEveryCommandWithItsSummary(String command) {
+    String summary = shell.type(command, "--help").out().lines().findFirst().orElseThrow();
+
+    String line = shell.type("help").line("  " + command + " ");
+
+    assertTrue(summary.endsWith(".") && line.endsWith(summary), line);
+    assertTrue(line.length() <= WIDEST, line);
   }
 
   @ParameterizedTest
@@ -95,11 +113,6 @@ class HelpTest {
 
   private static String lastLine(String text) {
     return text.substring(text.lastIndexOf('\n', text.length() - 2) + 1);
-  }
-
-  @Test
-  void theProgramsHelpNamesItsCommands() {
-    assertTrue(commands().containsAll(List.of("run", "validate", "list", "version", "help")));
   }
 
   @Test

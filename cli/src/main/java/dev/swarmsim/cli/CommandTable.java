@@ -1,0 +1,80 @@
+package dev.swarmsim.cli;
+
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * All {@code swarmsim} commands. Parsing, the help overview and suggestions follow from the rows.
+ */
+final class CommandTable {
+  private static final String HELP = "help";
+
+  /** The commands, in the order of the help overview. */
+  static final List<Group> GROUPS =
+      List.of(
+          group(
+              "Learn",
+              new Row("demo", DemoCommand::new),
+              new Row("explain", ExplainCommand::new),
+              new Row("quorum", QuorumCommand::new)),
+          group(
+              "Test",
+              new Row("run", RunCommand::new),
+              new Row("fuzz", FuzzCommand::new),
+              new Row("validate", ValidateCommand::new)),
+          group(
+              "Debug",
+              new Row("replay", ReplayCommand::new),
+              new Row("shrink", ShrinkCommand::new),
+              new Row("cause", CauseCommand::new),
+              new Row("inspect", InspectCommand::new),
+              new Row("step", StepCommand::new),
+              new Row("report", ReportCommand::new)),
+          group(
+              "Live swarm",
+              new Row("serve", ServeCommand::new),
+              new Row("docker", (simulator, context) -> new DockerCommand(context)),
+              new Row("fault", (simulator, context) -> new FaultCommand(context)),
+              new Row("live", (simulator, context) -> new LiveCommand(context))),
+          group(
+              "Real Raft (not simulated)",
+              new Row("raft-node", (simulator, context) -> new RaftNodeCommand(context)),
+              new Row("raft-client", (simulator, context) -> new RaftClientCommand()),
+              new Row("wal", (simulator, context) -> new WalCommand(context))),
+          group(
+              "Other",
+              new Row("list", ListCommand::new),
+              new Row("version", (simulator, context) -> new VersionCommand()),
+              new Row(HELP, (simulator, context) -> new HelpCommand())));
+
+  /** Commands that share a heading in the help overview. */
+  record Group(String heading, List<Row> rows) {}
+
+  /** The name of a command and its constructor. */
+  record Row(String name, BiFunction<Simulator, Surroundings, Command> factory) {}
+
+  private CommandTable() {}
+
+  /**
+   * Returns the commands that are needed to execute a command line.
+   *
+   * <p>picocli reflects on every command it is given, which slows down the start. A command line
+   * that starts with a command name therefore gets only that command; help and suggestions need
+   * all.
+   */
+  static List<Row> neededFor(String... arguments) {
+    List<Row> all = GROUPS.stream().flatMap(group -> group.rows().stream()).toList();
+    if (arguments.length == 0 || arguments[0].equals(HELP)) {
+      return all;
+    }
+    return all.stream()
+        .filter(row -> row.name().equals(arguments[0]))
+        .findFirst()
+        .map(List::of)
+        .orElse(all);
+  }
+
+  private static Group group(String heading, Row... rows) {
+    return new Group(heading, List.of(rows));
+  }
+}
