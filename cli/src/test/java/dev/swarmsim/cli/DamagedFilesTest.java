@@ -152,7 +152,7 @@ class DamagedFilesTest {
 
     var said = SHELL.type("fuzz", "--merge", out);
 
-    assertEquals(ExitCode.UNKNOWN, said.exitCode());
+    assertEquals(ExitCode.UNDECIDED, said.exitCode());
     assertTrue(said.out().contains("\nheld 2, broken 0"), said.out());
     assertTrue(said.err().startsWith(file + ": line "), said.err());
   }

@@ -50,7 +50,7 @@ class FailuresKeptTest {
 
     assertEquals(1, said.exitCode(), said.err());
     assertEquals("", said.err());
-    assertEquals("kept in:     " + kept, said.line("kept"));
+    assertEquals("saved in:    " + kept, said.line("saved"));
     assertEquals(List.of("result.json", "run.lock.yaml", "story.txt", "trace.txt"), names(kept));
     for (String command : List.of("replay", "step", "report", "shrink", "cause")) {
       assertTrue(said.out().contains("\n  swarmsim " + command + " " + kept), said.out());
@@ -91,7 +91,7 @@ class FailuresKeptTest {
     assertEquals(
         List.of("a-swarm-without-its-majority-seed-7", "another-swarm-without-its-majority-seed-7"),
         names(failures));
-    assertTrue(said.out().contains("\n  go on with:  swarmsim shrink " + kept + "\n"), said.out());
+    assertTrue(said.out().contains("\n  shrink with: swarmsim shrink " + kept + "\n"), said.out());
   }
 
   @Test
@@ -102,7 +102,7 @@ class FailuresKeptTest {
 
     assertEquals(1, said.exitCode());
     assertTrue(said.err().startsWith("cannot record in \"" + kept + "\": "), said.err());
-    assertTrue(said.err().endsWith("--failures DIR keeps failures elsewhere\n"), said.err());
+    assertTrue(said.err().endsWith("--failures DIR to save failures elsewhere\n"), said.err());
     assertTrue(said.out().contains("\n  swarmsim shrink " + file + " --seed 7 "), said.out());
   }
 

@@ -51,11 +51,11 @@ class FuzzCommandTest {
     assertTrue(
         said.out()
             .contains(
-                "held 3, broken 0, unknown 0, not deterministic 0 of 1 run twice, our own errors"
+                "held 3, broken 0, unknown 0, not deterministic 0 of 1 run twice, internal errors"
                     + " 0"),
         said.out());
     assertTrue(said.out().contains("           3  election\n"), said.out());
-    assertTrue(said.out().contains("  never       rollback (weak coverage"), said.out());
+    assertTrue(said.out().contains("  never       rollback (try more seeds"), said.out());
   }
 
   @Test
@@ -77,7 +77,7 @@ class FuzzCommandTest {
     List<String> lines = Files.readAllLines(Path.of(out, "results.jsonl"));
     assertEquals(5, lines.size());
     assertTrue(said.out().startsWith("2 runs in "), said.out());
-    assertTrue(said.out().contains("\nwith 2 runs of earlier sessions: held 4, "), said.out());
+    assertTrue(said.out().contains("\nincluding 2 earlier runs: held 4, "), said.out());
   }
 
   @Test
@@ -92,7 +92,7 @@ class FuzzCommandTest {
     assertEquals(ExitCode.CHECK_FAILED, said.exitCode());
     assertTrue(said.out().startsWith("3 runs in "), said.out());
     assertTrue(said.out().contains("repeat with: swarmsim run " + breaks + " --seed "), said.out());
-    assertTrue(said.out().contains("  never       rollback (weak coverage"), said.out());
+    assertTrue(said.out().contains("  never       rollback (try more seeds"), said.out());
   }
 
   @Test
@@ -119,8 +119,7 @@ class FuzzCommandTest {
     var said = shell.type("fuzz", breaks.toString(), "--failures", "1", "--jobs", "1");
 
     assertTrue(
-        said.out()
-            .contains("\nended before the last seed: 1 runs failed; --failures allows for more\n"),
+        said.out().contains("\nstopped early: 1 runs failed; raise --failures to continue\n"),
         said.out());
   }
 
@@ -142,7 +141,7 @@ class FuzzCommandTest {
     var said = shell.type("fuzz", holds.toString(), "--seeds", "7", "--out", out.toString());
 
     assertEquals(ExitCode.USAGE, said.exitCode());
-    assertTrue(said.err().contains("go on with it by --resume"), said.err());
+    assertTrue(said.err().contains("add --resume to continue it"), said.err());
     assertEquals(kept, Files.readString(out.resolve("results.jsonl")));
   }
 
@@ -189,7 +188,7 @@ class FuzzCommandTest {
     var time = shell.type("fuzz", holds.toString(), "--time", "0s");
 
     assertEquals(ExitCode.USAGE, failures.exitCode(), failures.out());
-    assertTrue(failures.err().contains("--failures must be 1 or more"), failures.err());
+    assertTrue(failures.err().contains("--failures must be at least 1"), failures.err());
     assertEquals(ExitCode.USAGE, time.exitCode(), time.out());
   }
 
@@ -200,8 +199,8 @@ class FuzzCommandTest {
     var recorded = shell.type("run", holds.toString(), "--record", "/proc/run");
 
     assertEquals(ExitCode.USAGE, said.exitCode());
-    assertTrue(said.err().contains(": a file is in the way"), said.err());
-    assertTrue(merged.err().contains(": there is no such file or folder"), merged.err());
+    assertTrue(said.err().contains(": a file with that name already exists"), said.err());
+    assertTrue(merged.err().contains(": no such file or directory"), merged.err());
     assertEquals(ExitCode.USAGE, recorded.exitCode());
     assertFalse(recorded.err().contains(": /proc/run\n"), recorded.err());
   }
@@ -217,7 +216,7 @@ class FuzzCommandTest {
         shell.type("report", holds.toString(), "-o", earlier.toString(), "--frame", "99h");
 
     assertEquals(ExitCode.USAGE, full.exitCode());
-    assertTrue(full.err().contains("cannot write the report \"/dev/full\": No space"), full.err());
+    assertTrue(full.err().contains("cannot write report \"/dev/full\": No space"), full.err());
     assertEquals(ExitCode.USAGE, wrong.exitCode());
     assertEquals(ExitCode.USAGE, refused.exitCode());
     assertEquals("earlier", Files.readString(earlier));
@@ -249,8 +248,8 @@ class FuzzCommandTest {
   @Test
   void mistakesAreNamed() {
     assertTrue(
-        shell.type("fuzz", "--seeds", "9..1").err().contains("\"9..1\" is no range of seeds"));
-    assertTrue(shell.type("fuzz", "--shard", "4/4").err().contains("is no part of a campaign"));
+        shell.type("fuzz", "--seeds", "9..1").err().contains("\"9..1\" is not a seed range"));
+    assertTrue(shell.type("fuzz", "--shard", "4/4").err().contains("is not a shard"));
     assertEquals(ExitCode.USAGE, shell.type("fuzz", "--resume").exitCode());
     assertEquals(ExitCode.USAGE, shell.type("fuzz", "--jobs", "-1").exitCode());
     assertEquals(ExitCode.HELD, shell.type("fuzz", holds.toString(), "--jobs", "0").exitCode());

@@ -66,7 +66,7 @@ class FuzzKilledTest {
 
     assertEquals(ExitCode.USAGE, process.waitFor(), said);
     assertTrue(said.contains(" runs in "), said);
-    assertTrue(said.contains("error: cannot keep results in \"out/results.jsonl\": "), said);
+    assertTrue(said.contains("error: cannot save results in \"out/results.jsonl\": "), said);
   }
 
   private void writeScenario() throws IOException {

@@ -43,8 +43,8 @@ class InspectAndStepTest {
     var said = shell.type("inspect", STORY, "--node", "m9");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().startsWith("error: no node is called \"m9\""), said.err());
-    assertTrue(said.err().contains("there are: m1 m2 m3"), said.err());
+    assertTrue(said.err().startsWith("error: unknown node \"m9\""), said.err());
+    assertTrue(said.err().contains("available: m1 m2 m3"), said.err());
   }
 
   @Test
@@ -55,8 +55,7 @@ class InspectAndStepTest {
 
     assertEquals(0, said.exitCode(), said.err());
     assertTrue(said.out().startsWith("m1 at 0:01.000: up, manager"), said.out());
-    assertTrue(
-        other.err().contains("there is no file or folder \"default-campaing\""), other.err());
+    assertTrue(other.err().contains("no such file or directory \"default-campaing\""), other.err());
   }
 
   @Test
@@ -124,8 +123,8 @@ class InspectAndStepTest {
             .type("step", STORY);
 
     List<String> last = said.out().lines().toList().reversed();
-    assertEquals("none comes from here to the end; this is still #247", last.get(1));
-    assertEquals("none comes from here to the end; this is still #247", last.get(2));
+    assertEquals("no match before the end of the run; still at #247", last.get(1));
+    assertEquals("no match before the end of the run; still at #247", last.get(2));
     assertTrue(last.getFirst().startsWith("#248  "), last.getFirst());
     assertEquals(0, said.exitCode());
   }

@@ -66,7 +66,7 @@ class OlderFilesTest {
 
       assertTrue(said.exitCode() <= ExitCode.CHECK_FAILED, command + said.err());
       assertTrue(said.err().startsWith(NEW_RUN), command + said.err());
-      assertTrue(said.err().contains("\nthe new run has the recorded trace, "), said.err());
+      assertTrue(said.err().contains("\nthe new run matches the recorded trace "), said.err());
     }
   }
 
@@ -76,7 +76,7 @@ class OlderFilesTest {
     var part = shell.typing("next\nquit\n").type("step", at("run"));
 
     assertTrue(whole.err().startsWith(NEW_RUN), whole.err());
-    assertTrue(whole.err().contains("\nthe new run has the recorded trace, "), whole.err());
+    assertTrue(whole.err().contains("\nthe new run matches the recorded trace "), whole.err());
     assertFalse(part.err().contains("trace"), part.err());
   }
 
@@ -107,9 +107,10 @@ class OlderFilesTest {
     assertEquals(ExitCode.REPLAY_DIFFERED, replayed.exitCode());
     assertTrue(replayed.out().startsWith("recorded by another version: "), replayed.out());
     assertEquals(ExitCode.HELD, report.exitCode());
-    assertTrue(report.err().contains("the new run is not the recorded one"), report.err());
+    assertTrue(report.err().contains("the new run differs from the recording"), report.err());
     assertTrue(
-        Files.readString(Path.of(at("page.html"))).contains("The new run is not the recorded one"));
+        Files.readString(Path.of(at("page.html")))
+            .contains("The new run differs from the recording"));
   }
 
   @Test
@@ -121,7 +122,7 @@ class OlderFilesTest {
 
     assertEquals(ExitCode.CHECK_FAILED, said.exitCode(), said.err());
     assertEquals("", said.err());
-    assertTrue(said.out().contains("with 3 runs of earlier sessions: held 2, broken 6"));
+    assertTrue(said.out().contains("including 3 earlier runs: held 2, broken 6"));
     assertTrue(
         said.out().contains("runs by build: 3 by swarmsim 0.1.0-SNAPSHOT; 5 by "), said.out());
     assertEquals(10, Files.readAllLines(Path.of(at("killed"), "results.jsonl")).size());

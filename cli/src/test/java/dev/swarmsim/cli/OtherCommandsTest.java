@@ -118,7 +118,7 @@ class OtherCommandsTest {
             .startsWith(
                 """
                 4 managers: majority 4/2 + 1 = 3, so 1 may fail.
-                The often-quoted (N+1)/2 = 2 is one short: two halves of 2 would both decide.
+                The often-quoted (N+1)/2 = 2 is one short: two halves of 2 could both commit.
                 """),
         said.out());
   }

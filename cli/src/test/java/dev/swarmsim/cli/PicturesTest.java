@@ -65,7 +65,7 @@ class PicturesTest {
     var said = shell.type("report", STORY, "-o", folder.resolve("no/run.html").toString());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("there is no such folder"), said.err());
+    assertTrue(said.err().contains("the directory does not exist"), said.err());
   }
 
   @Test
@@ -105,7 +105,7 @@ class PicturesTest {
     var machine = shell.type("run", STORY, "--columns", "--format", "json");
 
     assertEquals(2, several.exitCode());
-    assertTrue(several.err().contains("name one scenario file"), several.err());
+    assertTrue(several.err().contains("need a single scenario file"), several.err());
     assertEquals(2, machine.exitCode());
   }
 }

@@ -54,7 +54,7 @@ class RaftCommandsTest {
     for (var node : nodes) {
       Shell.Said said = node.get(30, TimeUnit.SECONDS);
       assertEquals(0, said.exitCode(), said.toString());
-      assertTrue(said.out().contains(" listens to clients on "), said.out());
+      assertTrue(said.out().contains(" listens for clients on "), said.out());
       assertTrue(said.lastLine().endsWith(" has stopped"), said.out());
     }
     goesOnAlone(ports);
@@ -112,7 +112,9 @@ class RaftCommandsTest {
 
     stop.set(true);
     Shell.Said said = node.get(30, TimeUnit.SECONDS);
-    assertTrue(said.out().startsWith("node 1 goes on alone, with all up to "), said.out());
+    assertTrue(
+        said.out().startsWith("node 1 continues as the only member, with all entries up to "),
+        said.out());
   }
 
   @Test
@@ -126,14 +128,14 @@ class RaftCommandsTest {
     assertEquals(1, said.exitCode());
     assertTrue(said.err().startsWith("error: no answer in time"), said.err());
     assertEquals(1, status.exitCode());
-    assertEquals(nobody + ": no answer\n", status.out());
+    assertEquals(nobody + ": no response\n", status.out());
   }
 
   @ParameterizedTest
   @CsvSource({
     "1, 1=127.0.0.1:7101, is no member; write ID=HOST:PORT/HOST:PORT",
     "1, 1=127.0.0.1/127.0.0.1:1, is no address (it has no port)",
-    "2, 1=127.0.0.1:7101/127.0.0.1:7201, no --member describes node 2",
+    "2, 1=127.0.0.1:7101/127.0.0.1:7201, --id 2 does not match any --member",
     "0, 1=127.0.0.1:7101/127.0.0.1:7201, member id"
   })
   void aNodeThatIsNotUnderstoodIsRefusedInASentence(String id, String member, String why) {
@@ -148,8 +150,8 @@ class RaftCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "127.0.0.1:1, fetch, is nothing that can be done",
-    "127.0.0.1:1, put, is nothing that can be done",
+    "127.0.0.1:1, fetch, unknown operation or wrong number of arguments",
+    "127.0.0.1:1, put, unknown operation or wrong number of arguments",
     "127.0.0.1, status, is no address (it has no port)"
   })
   void aRequestThatIsNotUnderstoodIsRefusedInASentence(String nodes, String word, String why) {

@@ -111,21 +111,21 @@ class RaftTlsTest {
       watch.warnAt(NOW.minus(Duration.ofDays(2)));
       assertTrue(said.removeFirst().contains(" expires at 2029-12-31T"), said.toString());
       watch.warnAt(NOW);
-      assertTrue(said.removeFirst().contains(" has expired at 2029-12-31T"), said.toString());
+      assertTrue(said.removeFirst().contains(" expired at 2029-12-31T"), said.toString());
 
       watch.look(NOW);
       assertEquals(List.of(), said, "nothing new");
       files("node", issued(authority, NOW.plus(Duration.ofDays(90))), authority);
       Files.setLastModifiedTime(files.privateKey(), FileTime.fromMillis(1));
       watch.look(NOW);
-      assertEquals(List.of("read new certificates; connections made from now on use them"), said);
+      assertEquals(List.of("reloaded the certificates; new connections use them"), said);
 
       Files.writeString(files.privateKey(), "half");
       watch.look(NOW);
       watch.look(NOW);
       assertEquals(2, said.size(), said.toString());
       assertTrue(
-          said.getLast().startsWith("warning: going on with the former certificates: TLS: "),
+          said.getLast().startsWith("warning: still using the previous certificates: TLS: "),
           said.getLast());
     }
   }

@@ -31,11 +31,11 @@ class RecordAndReplayTest {
 
     assertEquals(0, recorded.exitCode());
     assertEquals(
-        "recorded in %1$s; repeat it with: swarmsim replay %1$s\n".formatted(run), recorded.err());
+        "recorded in %1$s; replay it with: swarmsim replay %1$s\n".formatted(run), recorded.err());
     assertEquals(List.of("result.json", "run.lock.yaml", "story.txt", "trace.txt"), names(run));
     assertEquals(0, replayed.exitCode(), replayed.out() + replayed.err());
     assertTrue(
-        replayed.out().matches("(?s)replayed  crash: the same [0-9,]+ traced events .*"),
+        replayed.out().matches("(?s)replayed  crash: all [0-9,]+ traced events .*"),
         replayed.out());
     assertEquals("", replayed.err());
   }
@@ -112,7 +112,7 @@ class RecordAndReplayTest {
     assertTrue(replayed.err().contains("was edited or damaged after it was"), replayed.err());
     assertTrue(replayed.err().contains("swarmsim run " + lock + "\n"), replayed.err());
     assertEquals(ExitCode.HELD, ran.exitCode());
-    assertTrue(ran.err().startsWith("warning: the lock file \"" + lock), ran.err());
+    assertTrue(ran.err().startsWith("warning: lock file \"" + lock), ran.err());
     assertEquals(ExitCode.REPLAY_DIFFERED, demanded.exitCode(), demanded.err());
   }
 
@@ -125,8 +125,8 @@ class RecordAndReplayTest {
     assertTrue(wrong.out().contains(" instead of 0123456789abcdef\n"), wrong.out());
     assertEquals(2, without.exitCode());
     assertEquals(
-        ("error: \"%s\" is no lock file, so it does not say which trace to demand; say it with"
-                + " --hash, or record the run first: run --record DIR\n")
+        ("error: \"%s\" is not a lock file and has no trace hash; add"
+                + " --hash, or record the run first with: swarmsim run FILE --record DIR\n")
             .formatted(STORY),
         without.err());
   }
@@ -146,8 +146,8 @@ class RecordAndReplayTest {
 
     assertEquals(2, said.exitCode());
     assertEquals(
-        ("error: cannot record in \"%s\": it holds \"thesis.txt\"; name an empty folder or a new"
-                + " one\n")
+        ("error: cannot record in \"%s\": it contains \"thesis.txt\"; choose an empty or new"
+                + " directory\n")
             .formatted(folder),
         said.err());
   }
@@ -157,7 +157,7 @@ class RecordAndReplayTest {
     var said = shell.type("replay", folder.toString());
 
     assertEquals(3, said.exitCode());
-    assertTrue(said.err().contains("holds no run.lock.yaml"), said.err());
+    assertTrue(said.err().contains("contains no run.lock.yaml"), said.err());
   }
 
   @Test
@@ -167,7 +167,7 @@ class RecordAndReplayTest {
     var said = shell.type("replay", photo.toString());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("photo\" is no lock file"), said.err());
+    assertTrue(said.err().contains("photo\" is not a lock file"), said.err());
   }
 
   @Test
@@ -175,7 +175,7 @@ class RecordAndReplayTest {
     var said = shell.type("run", STORY, "--trace", "full");
 
     assertEquals(2, said.exitCode());
-    assertEquals("error: --trace says what is recorded; say where with --record DIR\n", said.err());
+    assertEquals("error: --trace needs --record DIR\n", said.err());
   }
 
   @Test
@@ -183,7 +183,8 @@ class RecordAndReplayTest {
     var said = shell.type("run", STORY, "--check-determinism");
 
     assertEquals(0, said.exitCode());
-    assertTrue(said.err().startsWith("run twice: crash is the same to the last of "), said.err());
+    assertTrue(
+        said.err().startsWith("deterministic: two runs of crash produced the same "), said.err());
   }
 
   @Test

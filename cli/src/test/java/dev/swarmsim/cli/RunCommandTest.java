@@ -41,7 +41,7 @@ class RunCommandTest {
     var said = new Shell(FakeSimulator.held(FakeSimulator.BROKEN)).type("run", Shell.ONE);
 
     assertEquals(0, said.exitCode());
-    assertTrue(said.out().contains("broke what the scenario says must break"), said.out());
+    assertTrue(said.out().contains("a check broke, as the scenario expects"), said.out());
   }
 
   @Test
@@ -49,7 +49,7 @@ class RunCommandTest {
     var said = new Shell(FakeSimulator.held()).type("run", "nowhere.yaml");
 
     assertEquals(3, said.exitCode());
-    assertEquals("error: there is no file or folder \"nowhere.yaml\"\n", said.err());
+    assertEquals("error: no such file or directory \"nowhere.yaml\"\n", said.err());
   }
 
   @Test
@@ -58,7 +58,7 @@ class RunCommandTest {
 
     assertEquals(
         """
-        error: there is no file or folder "../scenarios/quorumloss.yaml"
+        error: no such file or directory "../scenarios/quorumloss.yaml"
           did you mean: ../scenarios/quorum-loss.yaml
         """,
         said.err());
@@ -69,9 +69,7 @@ class RunCommandTest {
     var said = new Shell(FakeSimulator.held()).type("run", folder.toString());
 
     assertEquals(3, said.exitCode());
-    assertEquals(
-        "error: there is no scenario (*.yaml, *.yml) in the folder \"" + folder + "\"\n",
-        said.err());
+    assertEquals("error: no scenario files (*.yaml, *.yml) in \"" + folder + "\"\n", said.err());
   }
 
   @Test
@@ -99,7 +97,7 @@ class RunCommandTest {
     assertAll(
         () -> assertTrue(said.err().startsWith("java.lang.IllegalStateException: the world ended")),
         () -> assertTrue(said.err().contains("\tat ")),
-        () -> assertTrue(said.err().contains("a mistake in swarmsim, not in what you did")),
+        () -> assertTrue(said.err().contains("internal error in swarmsim")),
         () -> assertTrue(said.err().contains("please report it")),
         () -> assertTrue(said.err().contains("command: swarmsim run " + Shell.ONE)));
   }
@@ -116,7 +114,7 @@ class RunCommandTest {
     var said = new Shell(world).type("run", Shell.ONE);
 
     assertEquals(ExitCode.OUR_ERROR, said.exitCode());
-    assertTrue(said.err().startsWith("error: there is not enough memory for this"), said.err());
+    assertTrue(said.err().startsWith("error: out of memory"), said.err());
   }
 
   @Test
@@ -207,9 +205,7 @@ class RunCommandTest {
 
     assertEquals(2, said.exitCode());
     assertEquals(
-        "error: cannot write the report \""
-            + report
-            + "\": there is no such folder; make it first\n",
+        "error: cannot write report \"" + report + "\": the directory does not exist\n",
         said.err());
     assertTrue(world.asked().isEmpty());
   }
@@ -219,7 +215,7 @@ class RunCommandTest {
     var said = new Shell(FakeSimulator.held()).type("run", Shell.ONE, "-o", folder.toString());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().endsWith("it is a folder\n"), said.err());
+    assertTrue(said.err().endsWith("it is a directory\n"), said.err());
   }
 
   @Test
@@ -244,9 +240,9 @@ class RunCommandTest {
             .endsWith(
                 """
                 repeat with: swarmsim run %1$s --seed 42
-                  swarmsim report %1$s --seed 42 -o run.html  look at it in a browser
-                  swarmsim shrink %1$s --seed 42              leave out what does not matter
-                  swarmsim cause %1$s --seed 42               from which moment on it was inevitable
+                  swarmsim report %1$s --seed 42 -o run.html  write an HTML report
+                  swarmsim shrink %1$s --seed 42              reduce it to a smaller scenario
+                  swarmsim cause %1$s --seed 42               find when the failure became inevitable
                 """
                     .formatted(Shell.ONE)),
         said.out());

@@ -32,7 +32,7 @@ class ServeAndFaultTest {
     var said = shell.type("serve", "--host", "0.0.0.0");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("add --expose if that is meant"), said.err());
+    assertTrue(said.err().contains("add --expose to allow this"), said.err());
   }
 
   @Test
@@ -40,7 +40,7 @@ class ServeAndFaultTest {
     var said = shell.type("serve", "--managers", "0");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("--managers is from 1 to 2000"), said.err());
+    assertTrue(said.err().contains("--managers must be from 1 to 2000"), said.err());
   }
 
   @Test
@@ -48,7 +48,7 @@ class ServeAndFaultTest {
     var said = shell.type("serve", "../scenarios/leader-crash.yaml", "--workers", "3");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("a scenario brings its own nodes"), said.err());
+    assertTrue(said.err().contains("the scenario defines its nodes"), said.err());
   }
 
   @Test
@@ -93,6 +93,6 @@ class ServeAndFaultTest {
     var said = shell.type("fault", "crash", "m1", "--control", LoopbackPorts.freeAddress());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("is swarmsim serve running there?"), said.err());
+    assertTrue(said.err().contains("start one with: swarmsim serve"), said.err());
   }
 }

@@ -52,10 +52,10 @@ class SessionCommandsTest {
     assertTrue(answers.get(7).out().contains("m2     manager  down"), answers.get(7).out());
     assertTrue(served.out().contains("page:    http://127.0.0.1:"), served.out());
     assertEquals("recorded 6 requests", served.line("recorded"));
-    assertEquals("repeat:  swarmsim replay " + session, served.lastLine());
+    assertEquals("replay:  swarmsim replay " + session, served.lastLine());
     assertEquals(0, replayed.exitCode(), replayed.out() + replayed.err());
-    assertTrue(replayed.out().contains("6 requests, 6 answers"), replayed.out());
-    assertTrue(replayed.out().contains("the same to the last"), replayed.out());
+    assertTrue(replayed.out().contains("6 requests, 6 responses"), replayed.out());
+    assertTrue(replayed.out().contains("all identical"), replayed.out());
     assertFalse(replayed.out().contains("cut off"), replayed.out());
   }
 
@@ -92,11 +92,11 @@ class SessionCommandsTest {
 
     assertTrue(resumed.line("resumed:").matches("resumed: at 0:0\\d.*"), resumed.out());
     assertEquals(
-        "time stands still; it goes on with: swarmsim live resume", resumed.line("time stands"));
+        "the swarm is paused; continue with: swarmsim live resume", resumed.line("the swarm is"));
     assertEquals("web\n", answers.get(4).out());
     assertTrue(answers.get(5).out().contains("m2     manager  down"), answers.get(5).out());
     assertEquals("recorded 5 requests", resumed.line("recorded"));
-    assertTrue(replayed.out().contains("5 requests, 5 answers"), replayed.out());
+    assertTrue(replayed.out().contains("5 requests, 5 responses"), replayed.out());
     assertEquals(0, replayed.exitCode(), replayed.out());
   }
 
@@ -145,10 +145,12 @@ class SessionCommandsTest {
     Shell.Said other = shell.type("explain", session.toString(), "elections", "--seed", "7");
 
     assertEquals(3, stepped.exitCode());
-    assertTrue(stepped.err().contains("serve --resume goes on with it"), stepped.err());
+    assertTrue(stepped.err().contains("explain or serve --resume"), stepped.err());
     assertTrue(
         late.err().matches("error: the session ends at 0:0.*, before 3:00:00.000\n"), late.err());
-    assertEquals("error: a recorded session has its own seed: leave --seed out\n", other.err());
+    assertEquals(
+        "error: --seed cannot be used with a recorded session, which has its own seed\n",
+        other.err());
   }
 
   @Test
@@ -162,7 +164,7 @@ class SessionCommandsTest {
     Shell.Said resumed = impatient.type("serve", "--resume", session.toString());
 
     assertEquals(130, replayed.exitCode(), replayed.out());
-    assertEquals("error: interrupted; the recording is as it was before\n", replayed.err());
+    assertEquals("error: interrupted; the recording is unchanged\n", replayed.err());
     assertEquals(replayed, resumed);
     assertEquals(before, Files.readString(session.resolve("session.jsonl")));
   }
@@ -180,7 +182,7 @@ class SessionCommandsTest {
 
     assertEquals(2, again.exitCode());
     assertTrue(
-        again.err().contains("it holds a session; go on with that by --resume"), again.err());
+        again.err().contains("it contains a session; continue it with --resume"), again.err());
     assertEquals(before, Files.readString(session.resolve("session.jsonl")));
     assertTrue(Files.exists(folder.resolve("other/session.jsonl")));
   }
@@ -199,7 +201,7 @@ class SessionCommandsTest {
         Shell.Said refused = served(List.of(option, place.toString()));
 
         assertEquals(2, refused.exitCode());
-        assertTrue(refused.err().contains("its swarm is served now"), refused.err());
+        assertTrue(refused.err().contains("a running swarm is recording there"), refused.err());
         assertEquals("", other.stopped());
         assertTrue(Files.exists(next));
       }
@@ -212,20 +214,18 @@ class SessionCommandsTest {
     served(session, new String[] {"live", "pause"});
 
     assertEquals(
-        "error: a recorded session has its own swarm and speed: leave out what describes a new"
-            + " one\n",
+        "error: --resume uses the recorded swarm and speed; omit the options that describe a new"
+            + " swarm\n",
         served(List.of("--resume", session.toString(), "--workers", "3")).err());
     assertEquals(
-        "error: \"%s\" is no session of a served swarm; serve --record DIR records one\n"
+        "error: \"%s\" is not a recorded session; record one with: swarmsim serve --record DIR\n"
             .formatted(folder),
         served(List.of("--resume", folder.toString())).err());
     assertTrue(
         served(List.of("--resume", session.toString(), "--at", "2h"))
             .err()
             .matches("error: the session ends at 0:0.*, before 2:00:00.000\n"));
-    assertEquals(
-        "error: --at is a moment of a recorded session: name it with --resume DIR\n",
-        served(List.of("--at", "2s")).err());
+    assertEquals("error: --at needs --resume DIR\n", served(List.of("--at", "2s")).err());
   }
 
   @Test
@@ -247,13 +247,13 @@ class SessionCommandsTest {
             .type("report", session.resolve("session.1.jsonl").toString(), "-o", page.toString());
 
     assertTrue(
-        resumed.err().startsWith("its 3 requests were repeated here, and before 0:"),
+        resumed.err().startsWith("replayed 3 requests; the events diverge before 0:"),
         resumed.err());
     assertTrue(resumed.err().contains("the earlier recording is kept: "), resumed.err());
     assertEquals(changed, Files.readString(session.resolve("session.1.jsonl")));
     assertEquals(0, new Shell(new WorldSimulator()).type("replay", session.toString()).exitCode());
     assertEquals(0, drawn.exitCode());
-    assertTrue(drawn.err().startsWith("its 3 requests were repeated here"), drawn.err());
+    assertTrue(drawn.err().startsWith("replayed 3 requests;"), drawn.err());
   }
 
   @Test
@@ -276,7 +276,7 @@ class SessionCommandsTest {
     assertTrue(
         replayed.err().matches("(?s).*line \\d+: it was changed after it had been written\n.*"),
         replayed.err());
-    assertTrue(replayed.err().contains("what comes before it can be used: --at 3"), replayed.err());
+    assertTrue(replayed.err().contains("before the damage, add --at 3"), replayed.err());
     assertEquals(replayed, late);
     assertTrue(early.out().startsWith("m1 at 0:20.000: up, manager"), early.out());
   }
@@ -333,7 +333,7 @@ class SessionCommandsTest {
 
     assertTrue(answers.get(1).out().contains("Data:\nit's\nhere\n"), answers.get(1).out());
     assertTrue(
-        answers.get(2).err().endsWith("write - instead of pom.xml, and < pom.xml at the end\n"),
+        answers.get(2).err().endsWith("replace pom.xml with - and append < pom.xml\n"),
         answers.get(2).err());
   }
 
@@ -346,7 +346,7 @@ class SessionCommandsTest {
               .type("docker", "--control", "127.0.0.1:" + silent.getLocalPort(), "node", "ls");
 
       assertEquals(130, said.exitCode());
-      assertTrue(said.err().contains("the served swarm does what it was told"), said.err());
+      assertTrue(said.err().contains("the swarm still executes the command"), said.err());
     }
   }
 
@@ -401,7 +401,7 @@ class SessionCommandsTest {
                 .substring("record:".length())
                 .strip());
     assertFalse(Files.exists(place), place.toString());
-    assertEquals("ctrl-C ends it", served.lastLine());
+    assertEquals("press Ctrl-C to stop", served.lastLine());
   }
 
   @Test
@@ -411,7 +411,7 @@ class SessionCommandsTest {
     var said = new Shell(new WorldSimulator()).type("serve", "--record", folder.toString());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("it holds \"thesis.txt\""), said.err());
+    assertTrue(said.err().contains("it contains \"thesis.txt\""), said.err());
   }
 
   @Test
@@ -429,7 +429,9 @@ class SessionCommandsTest {
     var said = new Shell(new WorldSimulator()).type("live", "stop");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("\"stop\" is none of nodes, pause, resume"), said.err());
+    assertTrue(
+        said.err().contains("unknown action \"stop\"; expected one of: nodes, pause, resume"),
+        said.err());
   }
 
   /** Serves a swarm, types the commands at it one after the other, and presses ctrl-C. */

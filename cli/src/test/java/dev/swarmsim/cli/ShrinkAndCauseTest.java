@@ -49,7 +49,7 @@ class ShrinkAndCauseTest {
     assertTrue(said.out().contains("verdict: {fails: \"at TIME: docker service ls"), said.out());
     assertFalse(said.out().contains("slow"), said.out());
     assertTrue(said.err().contains("before  2 faults, 2 commands, 4 nodes"), said.err());
-    assertTrue(said.err().contains("3 of 3 more runs left the same trace"), said.err());
+    assertTrue(said.err().contains("3 of 3 reruns produced the same trace"), said.err());
   }
 
   @Test
@@ -70,7 +70,7 @@ class ShrinkAndCauseTest {
     assertEquals(0, shrink.exitCode());
     assertTrue(shrink.out().contains("holds with seed 42: there is nothing to shrink"));
     assertEquals(0, cause.exitCode());
-    assertTrue(cause.out().contains("holds with seed 7: nothing in it was inevitable"));
+    assertTrue(cause.out().contains("holds with seed 7: there is no failure to analyse"));
   }
 
   @Test
@@ -79,7 +79,8 @@ class ShrinkAndCauseTest {
 
     assertEquals(130, said.exitCode());
     assertTrue(said.out().contains("docker: service ls, shows: no-such-service"), said.out());
-    assertTrue(said.err().contains("interrupted: this is the best so far"), said.err());
+    assertTrue(
+        said.err().contains("interrupted: this is the smallest scenario found so far"), said.err());
   }
 
   @Test
@@ -88,7 +89,7 @@ class ShrinkAndCauseTest {
 
     assertEquals(130, said.exitCode());
     assertTrue(said.out().contains("stopped early"), said.out());
-    assertFalse(said.out().contains("time was up"), said.out());
+    assertFalse(said.err().contains("time limit reached"), said.err());
   }
 
   @Test
@@ -97,7 +98,7 @@ class ShrinkAndCauseTest {
 
     assertEquals(1, said.exitCode());
     assertTrue(said.out().contains("2 of 2"), said.out());
-    assertTrue(said.out().contains("It comes whatever the dice do"), said.out());
+    assertTrue(said.out().contains("the scenario alone causes it"), said.out());
   }
 
   @Test

@@ -24,7 +24,7 @@ class StandardOutputTest {
     String said = errors(writer);
 
     assertEquals(2, writer.waitFor());
-    assertTrue(said.startsWith("error: not all of the output could be written: "), said);
+    assertTrue(said.startsWith("error: cannot write all of the output: "), said);
   }
 
   @Test

@@ -47,7 +47,7 @@ class UsageMistakesTest {
   void aWordThatShouldBeOneOfAFewIsAnsweredWithThem() {
     assertRefused(
         """
-        error: "fault" is none of scenarios, faults, targets, checks, marks, facts
+        error: invalid value "fault"; expected one of: scenarios, faults, targets, checks, marks, facts
           did you mean: faults
           see: swarmsim list --help
         """,
@@ -59,7 +59,7 @@ class UsageMistakesTest {
   void anOptionsWordThatShouldBeOneOfAFewIsAnsweredWithThem() {
     assertRefused(
         """
-        error: --format: "jsno" is none of text, json, junit
+        error: --format: invalid value "jsno"; expected one of: text, json, junit
           did you mean: json
           see: swarmsim run --help
         """,
@@ -73,7 +73,7 @@ class UsageMistakesTest {
   void aWordNearNothingGetsNoSuggestion() {
     assertRefused(
         """
-        error: --color: "purple" is none of auto, always, never
+        error: --color: invalid value "purple"; expected one of: auto, always, never
           see: swarmsim run --help
         """,
         "run",
@@ -86,7 +86,7 @@ class UsageMistakesTest {
   void aSeedThatIsNoNumberIsRefused() {
     assertRefused(
         """
-        error: invalid value for option '--seed': "many" is not a seed; write a whole number, or 0x and up to 16 hexadecimal digits
+        error: invalid value for option '--seed': "many" is not a seed; use an integer, or 0x and up to 16 hexadecimal digits
           see: swarmsim run --help
         """,
         "run",
@@ -99,7 +99,7 @@ class UsageMistakesTest {
   void nothingToRunIsRefused() {
     assertRefused(
         """
-        error: missing required parameter: 'FILE|FOLDER'
+        error: missing required parameter: 'FILE|DIR'
           see: swarmsim run --help
         """,
         "run");

@@ -78,7 +78,7 @@ class WalCommandTest {
 
     assertEquals(2, said.exitCode());
     assertEquals(
-        "error: there is no directory \"%s\"; name the one that the member was started with\n"
+        "error: no such directory \"%s\"; specify the member's data directory\n"
             .formatted(member.resolve("none")),
         said.err());
   }
@@ -88,7 +88,7 @@ class WalCommandTest {
     var said = shell.type("wal", member.toString());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().startsWith("error: \"" + member + "\" holds no log"), said.err());
+    assertTrue(said.err().startsWith("error: no log in \"" + member + "\""), said.err());
   }
 
   private Path segment() {

@@ -7,7 +7,7 @@
       <property name="commit" value="COMMIT"/>
     </properties>
     <testcase name="always log-matching" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="8">
-      <system-out>broke, as the scenario says it must: n1 and n2 &lt;differ&gt; at 4</system-out>
+      <system-out>broken as expected: n1 and n2 &lt;differ&gt; at 4</system-out>
     </testcase>
   </testsuite>
 </testsuites>

@@ -11,9 +11,9 @@
     <testcase name="always log-matching" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="8">
       <failure message="n1 and n2 &lt;differ&gt; at 4">n1 and n2 &lt;differ&gt; at 4
 repeat with: swarmsim run src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42
-  swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html  look at it in a browser
-  swarmsim shrink src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42              leave out what does not matter
-  swarmsim cause src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42               from which moment on it was inevitable</failure>
+  swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html  write an HTML report
+  swarmsim shrink src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42              reduce it to a smaller scenario
+  swarmsim cause src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42               find when the failure became inevitable</failure>
     </testcase>
     <testcase name="within 1m of 3s: leader exists" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="9">
     </testcase>

@@ -9,8 +9,8 @@
     <testcase name="always one-leader-per-term" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="7">
     </testcase>
     <testcase name="verdict" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml">
-      <failure message="the run did not end as the scenario says">repeat with: swarmsim run src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42
-  swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html  look at it in a browser</failure>
+      <failure message="the run did not end with the expected verdict">repeat with: swarmsim run src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42
+  swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html  write an HTML report</failure>
     </testcase>
   </testsuite>
 </testsuites>
