@@ -40,8 +40,8 @@ import picocli.CommandLine.Spec;
       "  swarmsim cause failing.yaml --format json"
     })
 final class CauseCommand extends Command {
-  @Mixin private ChosenRun chosen;
-  @Mixin private CrewOptions crewOptions;
+  @Mixin private RunSelection selection;
+  @Mixin private SearchOptions searchOptions;
 
   @Option(
       names = "--rolls",
@@ -73,11 +73,11 @@ final class CauseCommand extends Command {
   @Spec private CommandSpec spec;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  CauseCommand(Simulator simulator, Surroundings surroundings) {
+  CauseCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
@@ -86,51 +86,51 @@ final class CauseCommand extends Command {
       throw new ParameterException(
           spec.commandLine(), "--rolls must be at least 1 and --points at least 2");
     }
-    html.ifPresent(ReportSink::demandWritable);
-    Scenario scenario = chosen.scenario(simulator, this::printError);
-    NewRun newRun = chosen.newRun();
-    newRun.begins(this::printError);
-    var story = new ArrayList<StoryLine>();
+    html.ifPresent(ReportSink::requireWritable);
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
+    var log = new ArrayList<StoryLine>();
     var camera = new Camera(scenario);
-    RunOptions options = chosen.options();
+    RunOptions options = selection.options();
     RunResult failing =
-        simulator.run(scenario, html.isPresent() ? camera.on(options) : options, story::add);
-    newRun.ended(failing.traceHash(), this::printError);
+        simulator.run(scenario, html.isPresent() ? camera.on(options) : options, log::add);
+    notice.printComparison(failing.traceHash(), this::printError);
     if (failing.failure().isEmpty()) {
       print(
           "%s holds with seed %s: there is no failure to analyse"
-              .formatted(chosen.named(), Seeds.format(scenario.seed())));
+              .formatted(selection.named(), Seeds.format(scenario.seed())));
       return ExitCode.HELD;
     }
-    try (var crew = crewOptions.gather(surroundings)) {
+    try (var pool = searchOptions.startPool(context)) {
       var causes =
           new Causes(
-              rerolled(scenario, options), failing.failure().get(), crew.workers(), rolls, points);
+              reseeded(scenario, options), failing.failure().get(), pool.workers(), rolls, points);
       Cause cause = causes.find();
-      report(scenario, cause, story);
+      report(scenario, cause, log);
       html.ifPresent(page -> write(page, scenario, failing, camera, cause));
     }
-    return surroundings.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : ExitCode.CHECK_FAILED;
+    return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : ExitCode.CHECK_FAILED;
   }
 
   private void write(Path page, Scenario scenario, RunResult failing, Camera camera, Cause cause) {
     try (LineFeedWriter out = ReportSink.writer(page)) {
-      new ReportPages(surroundings, chosen.newRun().note(failing.traceHash()))
-          .write(chosen.named(), scenario, failing, camera.film(), Optional.of(cause), out);
+      new HtmlReportWriter(context, selection.notice().note(failing.traceHash()))
+          .write(selection.named(), scenario, failing, camera.film(), Optional.of(cause), out);
     }
   }
 
-  private Rerolled rerolled(Scenario scenario, RunOptions options) {
-    return reroll ->
-        new WorldTrial(simulator::run, options.but().reroll(reroll).build())
+  private Rerolled reseeded(Scenario scenario, RunOptions options) {
+    return reseed ->
+        new WorldTrial(simulator::run, options.but().reroll(reseed).build())
             .run(scenario)
             .failure();
   }
 
-  private void report(Scenario scenario, Cause cause, List<StoryLine> story) {
-    var report = new CauseReport(scenario, cause, story);
+  private void report(Scenario scenario, Cause cause, List<StoryLine> log) {
+    var report = new CauseReport(scenario, cause, log);
     switch (format) {
-      case TEXT -> report.text(paint(surroundings), this::print);
+      case TEXT -> report.text(paint(context), this::print);
       case JSON -> print(report.json(Version.build()));
     }
   }

@@ -15,7 +15,7 @@ final class CertificateWatch {
   private final Optional<TlsFiles> files;
   private final Consumer<String> notes;
   private final Consumer<String> warnings;
-  private String latestTrouble = "";
+  private String lastError = "";
 
   CertificateWatch(
       TcpWiring wiring,
@@ -46,18 +46,18 @@ final class CertificateWatch {
   }
 
   /** Reloads the certificates if their files have changed since the last call. */
-  void look(Instant now) {
+  void poll(Instant now) {
     try {
       if (wiring.renewCertificates()) {
         notes.accept("reloaded the certificates; new connections use them");
         warnAt(now);
       }
-      latestTrouble = "";
+      lastError = "";
     } catch (IllegalArgumentException unusable) {
       // Normal while the files are replaced one by one; the next poll then succeeds.
-      if (!unusable.getMessage().equals(latestTrouble)) {
-        latestTrouble = unusable.getMessage();
-        warnings.accept("warning: still using the previous certificates: " + latestTrouble);
+      if (!unusable.getMessage().equals(lastError)) {
+        lastError = unusable.getMessage();
+        warnings.accept("warning: still using the previous certificates: " + lastError);
       }
     }
   }

@@ -39,7 +39,7 @@ abstract class Command implements Callable<Integer> {
     spec.commandLine().getErr().println(line);
   }
 
-  final Paint paint(Surroundings surroundings) {
-    return surroundings.colours(root.colour()) ? Paint.COLOURED : Paint.PLAIN;
+  final Paint paint(Surroundings context) {
+    return context.colours(root.colour()) ? Paint.COLOURED : Paint.PLAIN;
   }
 }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 
 /** HTTP client for the control port of a served swarm, with the {@code --control} option. */
 final class ControlPort {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final long LOOK_MILLIS = 100;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final long POLL_MILLIS = 100;
 
   @Option(
       names = "--control",
@@ -31,10 +31,10 @@ final class ControlPort {
   private final BooleanSupplier interrupted;
 
   /**
-   * @param surroundings reports Ctrl-C, which ends the wait for a response
+   * @param context reports Ctrl-C, which ends the wait for a response
    */
-  ControlPort(Surroundings surroundings) {
-    this.interrupted = surroundings.interrupted();
+  ControlPort(Surroundings context) {
+    this.interrupted = context.interrupted();
   }
 
   /**
@@ -53,44 +53,43 @@ final class ControlPort {
   }
 
   /** URL-encodes a query value. */
-  static String quoted(String word) {
+  static String urlEncode(String word) {
     return URLEncoder.encode(word, StandardCharsets.UTF_8);
   }
 
   private HttpRequest.Builder request(String path) {
     try {
-      return HttpRequest.newBuilder(URI.create("http://" + control + path)).timeout(PATIENCE);
+      return HttpRequest.newBuilder(URI.create("http://" + control + path)).timeout(TIMEOUT);
     } catch (IllegalArgumentException malformed) {
-      throw mistake("--control must be HOST:PORT, not \"" + control + "\"");
+      throw error("--control must be HOST:PORT, not \"" + control + "\"");
     }
   }
 
   private String send(HttpRequest request) throws InterruptedException {
-    HttpResponse<String> answer;
+    HttpResponse<String> response;
     try (var client = HttpClient.newHttpClient()) {
-      answer = await(client, request);
+      response = await(client, request);
     } catch (HttpTimeoutException late) {
-      throw mistake(
+      throw error(
           "no response from %s for %d minutes; if the swarm is paused, run: swarmsim live resume"
-              .formatted(control, PATIENCE.toMinutes()));
+              .formatted(control, TIMEOUT.toMinutes()));
     } catch (IOException unreachable) {
-      throw mistake(
-          "cannot reach a swarm at %s; start one with: swarmsim serve".formatted(control));
+      throw error("cannot reach a swarm at %s; start one with: swarmsim serve".formatted(control));
     }
-    if (answer.statusCode() != 200) {
+    if (response.statusCode() != 200) {
       // Messages from the scenario reader already start with "error:".
-      throw mistake(answer.body().strip().replaceFirst("^error: ", ""));
+      throw error(response.body().strip().replaceFirst("^error: ", ""));
     }
-    return answer.body().stripTrailing();
+    return response.body().stripTrailing();
   }
 
   private HttpResponse<String> await(HttpClient client, HttpRequest request)
       throws IOException, InterruptedException {
-    CompletableFuture<HttpResponse<String>> answer =
+    CompletableFuture<HttpResponse<String>> response =
         client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     while (true) {
       try {
-        return answer.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        return response.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException notYet) {
         if (interrupted.getAsBoolean()) {
           client.shutdownNow();
@@ -98,12 +97,14 @@ final class ControlPort {
               ExitCode.INTERRUPTED, "interrupted; the swarm still executes the command");
         }
       } catch (ExecutionException failure) {
-        throw failure.getCause() instanceof IOException told ? told : new IOException(failure);
+        throw failure.getCause() instanceof IOException ioError
+            ? ioError
+            : new IOException(failure);
       }
     }
   }
 
-  private static MistakeException mistake(String message) {
+  private static MistakeException error(String message) {
     return new MistakeException(ExitCode.USAGE, message);
   }
 }

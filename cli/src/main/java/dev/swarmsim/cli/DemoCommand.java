@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.lesson.Chronicle;
 import dev.swarmsim.cli.lesson.Lesson;
+import dev.swarmsim.cli.lesson.LessonLog;
 import dev.swarmsim.cli.lesson.LessonPlayer;
 import dev.swarmsim.cli.lesson.Pauses;
 import dev.swarmsim.cli.lesson.Scene;
@@ -46,11 +46,11 @@ final class DemoCommand extends Command {
   private boolean noPause;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  DemoCommand(Simulator simulator, Surroundings surroundings) {
+  DemoCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
@@ -60,22 +60,22 @@ final class DemoCommand extends Command {
       return ExitCode.HELD;
     }
     Lesson lesson = Lesson.named(name.get()).orElseThrow(() -> unknown(name.get()));
-    var chronicle = new Chronicle();
-    WorldStage stage = simulator.stage(lesson.cluster(simulator.reader()), seed, chronicle);
-    var screen = new Screen(paint(surroundings), this::print);
+    var log = new LessonLog();
+    WorldStage stage = simulator.stage(lesson.cluster(simulator.reader()), seed, log);
+    var screen = new Screen(paint(context), this::print);
     screen.introduction(lesson, Seeds.format(seed));
     var player = new LessonPlayer(screen, pauses());
-    if (!player.play(lesson.script().get(), new Scene(stage, chronicle, screen))) {
+    if (!player.play(lesson.script().get(), new Scene(stage, log, screen))) {
       printError("interrupted");
       return ExitCode.INTERRUPTED;
     }
-    screen.tryNext(surroundings.command(), lesson.next());
+    screen.tryNext(context.command(), lesson.next());
     return ExitCode.HELD;
   }
 
   private Pauses pauses() {
-    boolean wanted = !noPause && surroundings.inputIsTerminal() && surroundings.outputIsTerminal();
-    return new Pauses(wanted, surroundings.input(), surroundings.interrupted(), this::print);
+    boolean enabled = !noPause && context.inputIsTerminal() && context.outputIsTerminal();
+    return new Pauses(enabled, context.input(), context.interrupted(), this::print);
   }
 
   private static MistakeException unknown(String name) {

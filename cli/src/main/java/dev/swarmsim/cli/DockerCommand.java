@@ -50,11 +50,11 @@ final class DockerCommand extends Command {
 
   @Mixin private final ControlPort control;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  DockerCommand(Surroundings surroundings) {
-    this.control = new ControlPort(surroundings);
-    this.surroundings = surroundings;
+  DockerCommand(Surroundings context) {
+    this.control = new ControlPort(context);
+    this.context = context;
   }
 
   @Override
@@ -65,21 +65,24 @@ final class DockerCommand extends Command {
 
   @Override
   public Integer call() throws InterruptedException {
-    String on = node.map(name -> "?on=" + ControlPort.quoted(name)).orElse("");
+    String on = node.map(name -> "?on=" + ControlPort.urlEncode(name)).orElse("");
     Map<?, ?> printed = (Map<?, ?>) Json.parse(control.post("/docker" + on, line()));
     printText(printed.get("out").toString());
     String err = printed.get("err").toString();
     err.lines().forEach(this::printError);
-    words.stream().filter(word -> isHere(word, err)).findFirst().ifPresent(this::sayHowFilesCome);
+    words.stream()
+        .filter(word -> isLocalFile(word, err))
+        .findFirst()
+        .ifPresent(this::suggestStandardInput);
     return ((Long) printed.get("exit")).intValue();
   }
 
   /** Returns whether docker failed to open a file that exists locally, outside the simulation. */
-  private static boolean isHere(String word, String err) {
+  private static boolean isLocalFile(String word, String err) {
     return err.contains("open " + word + ":") && Files.exists(Path.of(word));
   }
 
-  private void sayHowFilesCome(String file) {
+  private void suggestStandardInput(String file) {
     printError(
         "the served swarm cannot read local files; replace %1$s with - and append < %1$s"
             .formatted(file));
@@ -87,14 +90,14 @@ final class DockerCommand extends Command {
 
   /** Returns the command line, with standard input appended as a here-string if needed. */
   private String line() {
-    String command = words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
-    boolean reads = !surroundings.inputIsTerminal() && words.stream().anyMatch(READING::contains);
-    return reads ? command + " <<< " + ShellWords.quote(input()) : command;
+    String command = words.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
+    boolean reads = !context.inputIsTerminal() && words.stream().anyMatch(READING::contains);
+    return reads ? command + " <<< " + ShellQuoting.quote(input()) : command;
   }
 
   private String input() {
     var text = new StringWriter();
-    try (Reader input = surroundings.input()) {
+    try (Reader input = context.input()) {
       input.transferTo(text);
     } catch (IOException unreadable) {
       throw new MistakeException(

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.text.Moments;
+import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim explain session1 elections                     from a recorded session"
     })
 final class ExplainCommand extends Command {
-  @Mixin private ChosenRun chosen;
+  @Mixin private RunSelection selection;
 
   @Parameters(
       index = "1..*",
@@ -38,21 +38,21 @@ final class ExplainCommand extends Command {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = DurationConverter.class,
       description = "Stop at this virtual time, such as 1m30s (default: the end).")
   private Optional<Long> at = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  ExplainCommand(Simulator simulator, Surroundings surroundings) {
+  ExplainCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws ScenarioException {
-    Optional<Session> session = chosen.session(simulator, at);
+    Optional<Session> session = selection.session(simulator, at);
     Accounts accounts = session.isPresent() ? ofSession(session.get()) : ofRun();
     for (String subject : subjects) {
       try {
@@ -66,30 +66,30 @@ final class ExplainCommand extends Command {
 
   private Accounts ofRun() throws ScenarioException {
     var chronicle = new Chronicle();
-    Scenario scenario = chosen.scenario(simulator, this::printError);
-    NewRun newRun = chosen.newRun();
-    newRun.begins(this::printError);
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
     RunResult result = simulator.run(scenario, options(chronicle), line -> {});
     if (at.isEmpty()) {
-      newRun.ended(result.traceHash(), this::printError);
+      notice.printComparison(result.traceHash(), this::printError);
     }
     return new Accounts(chronicle);
   }
 
   private Accounts ofSession(Session session) {
     return session
-        .relive(
+        .replay(
             RunOptions.DEFAULT,
             Journal.NONE,
             simulator.reader(),
-            surroundings.interrupted(),
+            context.interrupted(),
             this::printError)
         .stage()
         .accounts();
   }
 
   private RunOptions options(Chronicle chronicle) {
-    RunOptions options = chosen.options().withChronicle(chronicle);
+    RunOptions options = selection.options().withChronicle(chronicle);
     return at.isPresent() ? options.until(at.get()) : options;
   }
 }

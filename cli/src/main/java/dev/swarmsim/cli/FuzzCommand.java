@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.report.Format;
-import dev.swarmsim.cli.text.Moments;
+import dev.swarmsim.cli.report.ReportFormat;
+import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.scenario.SeedRange;
@@ -56,7 +56,7 @@ final class FuzzCommand extends Command {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = DurationConverter.class,
       description =
           "Stop starting runs after this wall-clock time, such as 10m (default: no limit).")
   private Optional<Long> timeNanos = Optional.empty();
@@ -108,11 +108,11 @@ final class FuzzCommand extends Command {
   @Mixin private ReportOptions reporting;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  FuzzCommand(Simulator simulator, Surroundings surroundings) {
+  FuzzCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
@@ -123,7 +123,7 @@ final class FuzzCommand extends Command {
     }
     FuzzOutcome outcome;
     try (var sink = reporting.open(this)) {
-      outcome = merge ? new FuzzMerge(surroundings, sameScenarios).merge(named) : run();
+      outcome = merge ? new FuzzMerge(context, sameScenarios).merge(named) : run();
       Build build = Version.build();
       switch (reporting.format()) {
         case TEXT -> outcome.report().text(build).forEach(sink::line);
@@ -132,16 +132,16 @@ final class FuzzCommand extends Command {
       }
     }
     outcome.problems().forEach(this::printError);
-    if ("true".equals(surroundings.environment().get("GITHUB_ACTIONS"))) {
+    if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
       // GitHub reads both streams, and JSON or XML must be alone on standard output.
       Consumer<String> annotated =
-          reporting.format() == Format.TEXT ? this::print : this::printError;
+          reporting.format() == ReportFormat.TEXT ? this::print : this::printError;
       outcome.report().annotations().forEach(annotated);
     }
-    if (outcome.unkept().isPresent()) {
-      throw outcome.unkept().get();
+    if (outcome.writeError().isPresent()) {
+      throw outcome.writeError().get();
     }
-    return surroundings.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : outcome.exitCode();
+    return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : outcome.exitCode();
   }
 
   private FuzzOutcome run() {
@@ -155,10 +155,10 @@ final class FuzzCommand extends Command {
     List<Path> files =
         named.isEmpty() ? List.of(Path.of(DefaultCampaign.NAME)) : ScenarioShelf.files(named);
     var progress =
-        new FuzzProgress(surroundings.errorsAreTerminal(), this::printError, System::nanoTime);
-    var session =
-        new FuzzSession(
-            new FuzzSession.Plan(
+        new FuzzProgress(context.errorsAreTerminal(), this::printError, System::nanoTime);
+    var runner =
+        new FuzzRunner(
+            new FuzzRunner.Plan(
                 seeds,
                 timeNanos.orElse(Long.MAX_VALUE),
                 failures,
@@ -168,9 +168,9 @@ final class FuzzCommand extends Command {
                 resume,
                 sameScenarios),
             new ScenarioShelf(simulator.reader(), this::printError),
-            surroundings,
+            context,
             progress);
-    return session.run(files);
+    return runner.run(files);
   }
 
   /** Parses a seed range or a commit hash. */

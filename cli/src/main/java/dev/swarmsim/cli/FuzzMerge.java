@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Merges the results of several campaigns; duplicate runs count once. */
 final class FuzzMerge {
-  private final Surroundings surroundings;
+  private final Surroundings context;
   private final boolean sameScenarios;
   private final Tally tally = new Tally();
   private final StoredRuns stored = new StoredRuns();
@@ -25,8 +25,8 @@ final class FuzzMerge {
   /**
    * @param sameScenarios whether to assume that scenarios match if they cannot be compared
    */
-  FuzzMerge(Surroundings surroundings, boolean sameScenarios) {
-    this.surroundings = surroundings;
+  FuzzMerge(Surroundings context, boolean sameScenarios) {
+    this.context = context;
     this.sameScenarios = sameScenarios;
   }
 
@@ -35,15 +35,15 @@ final class FuzzMerge {
    *
    * @throws MistakeException if one contains no results, or those of a different scenario
    */
-  FuzzOutcome merge(List<Path> folders) {
-    for (Path folder : folders) {
-      Path file = Files.isDirectory(folder) ? folder.resolve(ResultLog.FILE) : folder;
+  FuzzOutcome merge(List<Path> directories) {
+    for (Path directory : directories) {
+      Path file = Files.isDirectory(directory) ? directory.resolve(ResultLog.FILE) : directory;
       try {
         ResultLog.read(file, new Lines(file));
       } catch (IOException unreadable) {
         throw new MistakeException(
             ExitCode.USAGE,
-            "cannot merge the results in \"" + file + "\": " + WhyUnusable.of(unreadable));
+            "cannot merge the results in \"" + file + "\": " + IoErrorText.of(unreadable));
       }
     }
     LogHeader header =
@@ -54,10 +54,10 @@ final class FuzzMerge {
                     "--merge needs one or more result directories written by --out"));
     return FuzzOutcome.of(
         tally,
-        new CampaignReport.Session(tally, tally.wallNanos(), Optional.empty()),
+        new CampaignReport.Invocation(tally, tally.wallNanos(), Optional.empty()),
         header.scenarios(),
         stored,
-        surroundings);
+        context);
   }
 
   /** Adds the runs of one file to the totals. */

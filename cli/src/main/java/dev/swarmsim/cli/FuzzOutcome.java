@@ -17,10 +17,13 @@ import java.util.function.Function;
  *
  * @param exitCode the {@link ExitCode} of the most severe verdict
  * @param problems one line for each damaged result file
- * @param unkept the error that stopped results from being saved, if any
+ * @param writeError the error that stopped results from being saved, if any
  */
 record FuzzOutcome(
-    CampaignReport report, int exitCode, List<String> problems, Optional<MistakeException> unkept) {
+    CampaignReport report,
+    int exitCode,
+    List<String> problems,
+    Optional<MistakeException> writeError) {
 
   /**
    * @param tally all runs
@@ -30,10 +33,10 @@ record FuzzOutcome(
    */
   static FuzzOutcome of(
       Tally tally,
-      CampaignReport.Session session,
+      CampaignReport.Invocation session,
       Map<String, LogHeader.Source> sources,
       StoredRuns stored,
-      Surroundings surroundings) {
+      Surroundings context) {
     var sometimes = new TreeSet<String>();
     sources.values().forEach(source -> sometimes.addAll(source.sometimes()));
     Function<RunRecord, String> file = run -> sources.get(run.scenario()).file();
@@ -41,8 +44,8 @@ record FuzzOutcome(
         run ->
             "%s run %s --seed %s"
                 .formatted(
-                    ShellWords.quote(surroundings.command()),
-                    ShellWords.quote(file.apply(run)),
+                    ShellQuoting.quote(context.command()),
+                    ShellQuoting.quote(file.apply(run)),
                     Seeds.format(run.seed()));
     return new FuzzOutcome(
         new CampaignReport(
@@ -53,8 +56,8 @@ record FuzzOutcome(
   }
 
   /** Returns a copy with the write error that ended the campaign. */
-  FuzzOutcome but(Optional<MistakeException> mistake) {
-    return new FuzzOutcome(report, exitCode, problems, mistake);
+  FuzzOutcome withWriteError(Optional<MistakeException> error) {
+    return new FuzzOutcome(report, exitCode, problems, error);
   }
 
   private static int exitCode(Tally tally, StoredRuns stored) {

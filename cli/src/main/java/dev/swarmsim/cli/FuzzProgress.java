@@ -15,7 +15,7 @@ final class FuzzProgress {
   private final Consumer<String> lines;
   private final LongSupplier nanoClock;
   private long beganNanos;
-  private long toldNanos;
+  private long printedNanos;
   private long runs;
   private long endNanos;
 
@@ -36,9 +36,9 @@ final class FuzzProgress {
    * @param all maximum number of runs, including resumed ones
    * @param wallNanos time limit; {@link Long#MAX_VALUE} for none
    */
-  void begins(long all, long wallNanos) {
+  void start(long all, long wallNanos) {
     beganNanos = nanoClock.getAsLong();
-    toldNanos = beganNanos;
+    printedNanos = beganNanos;
     runs = all;
     endNanos = wallNanos;
   }
@@ -51,8 +51,8 @@ final class FuzzProgress {
    */
   void ran(Tally tally, Tally fresh) {
     long now = nanoClock.getAsLong();
-    if (terminal && now - toldNanos >= EVERY_NANOS) {
-      toldNanos = now;
+    if (terminal && now - printedNanos >= EVERY_NANOS) {
+      printedNanos = now;
       lines.accept(line(tally, fresh, now - beganNanos));
     }
   }

@@ -54,7 +54,7 @@ final class HelpLayout {
       UsageMessageSpec usage = command.getCommandSpec().usageMessage();
       usage
           .sectionKeys(COMMAND_SECTIONS)
-          .descriptionHeading("%n")
+          .descriptionHeading(usage.description().length == 0 ? "" : "%n")
           .footerHeading("%nExamples:%n")
           .footer(withProgram(program, usage.footer()))
           .synopsisHeading("%nUsage: ")
@@ -77,7 +77,7 @@ final class HelpLayout {
 
   private static String[] withProgram(String program, String... lines) {
     // picocli treats help text as a format string, so a percent sign in the path must be escaped.
-    String replacement = Matcher.quoteReplacement(ShellWords.quote(program).replace("%", "%%"));
+    String replacement = Matcher.quoteReplacement(ShellQuoting.quote(program).replace("%", "%%"));
     return Arrays.stream(lines)
         .map(line -> PROGRAM.matcher(line).replaceAll(replacement))
         .toArray(String[]::new);

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.text.Moments;
+import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.PageText;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     })
 final class InspectCommand extends Command {
   /** Output format. */
-  enum Shape {
+  enum OutputFormat {
     /** Human-readable text. */
     TEXT,
     /** Machine-readable JSON. */
@@ -47,12 +47,12 @@ final class InspectCommand extends Command {
     }
   }
 
-  @Mixin private ChosenRun chosen;
+  @Mixin private RunSelection selection;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = DurationConverter.class,
       description = "Virtual time to show, such as 1m30s (default: the end).")
   private Optional<Long> at = Optional.empty();
 
@@ -67,19 +67,19 @@ final class InspectCommand extends Command {
       paramLabel = "FORMAT",
       defaultValue = "text",
       description = "Output format: text or json (default: text).")
-  private Shape format;
+  private OutputFormat format;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  InspectCommand(Simulator simulator, Surroundings surroundings) {
+  InspectCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws ScenarioException {
-    Optional<Session> session = chosen.session(simulator, at);
+    Optional<Session> session = selection.session(simulator, at);
     List<NodePage> pages = session.isPresent() ? ofSession(session.get()) : ofRun();
     switch (format) {
       case TEXT -> text(pages);
@@ -90,32 +90,32 @@ final class InspectCommand extends Command {
   }
 
   private List<NodePage> ofRun() throws ScenarioException {
-    Scenario scenario = chosen.scenario(simulator, this::printError);
-    var walk = new Walk(scenario, chosen.options(), line -> {});
-    List<String> wanted = wanted(walk.nodes());
-    NewRun newRun = chosen.newRun();
-    newRun.begins(this::printError);
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    var walk = new Walk(scenario, selection.options(), line -> {});
+    List<String> selectedNodes = selectedNodes(walk.nodes());
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
     walk.toTime(at.orElse(Long.MAX_VALUE));
-    walk.endHash().ifPresent(hash -> newRun.ended(hash, this::printError));
-    return wanted.stream().map(walk::page).toList();
+    walk.endHash().ifPresent(hash -> notice.printComparison(hash, this::printError));
+    return selectedNodes.stream().map(walk::page).toList();
   }
 
   private List<NodePage> ofSession(Session session) {
-    List<String> wanted = wanted(session.scenario().cluster().names());
+    List<String> selectedNodes = selectedNodes(session.scenario().cluster().names());
     StageLook look =
         session
-            .relive(
+            .replay(
                 RunOptions.DEFAULT,
                 Journal.NONE,
                 simulator.reader(),
-                surroundings.interrupted(),
+                context.interrupted(),
                 this::printError)
             .stage()
             .look();
-    return wanted.stream().map(look::page).toList();
+    return selectedNodes.stream().map(look::page).toList();
   }
 
-  private List<String> wanted(List<String> known) {
+  private List<String> selectedNodes(List<String> known) {
     nodes.forEach(node -> requireNode(node, known));
     return nodes.isEmpty() ? known : nodes;
   }

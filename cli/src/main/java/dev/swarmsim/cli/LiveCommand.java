@@ -43,8 +43,8 @@ final class LiveCommand extends Command {
 
   @Mixin private final ControlPort control;
 
-  LiveCommand(Surroundings surroundings) {
-    this.control = new ControlPort(surroundings);
+  LiveCommand(Surroundings context) {
+    this.control = new ControlPort(context);
   }
 
   @Override
@@ -57,11 +57,13 @@ final class LiveCommand extends Command {
           case "step" ->
               control.post(
                   value
-                      .map(time -> "/skip?for=" + ControlPort.quoted(time))
+                      .map(time -> "/skip?for=" + ControlPort.urlEncode(time))
                       .orElse("/skip?to=next"),
                   "");
-          case "speed" -> control.post("/speed?to=" + ControlPort.quoted(wanted("10")), "");
-          case "explain" -> control.get("/explain?what=" + ControlPort.quoted(wanted("web.1")));
+          case "speed" ->
+              control.post("/speed?to=" + ControlPort.urlEncode(requireValue("10")), "");
+          case "explain" ->
+              control.get("/explain?what=" + ControlPort.urlEncode(requireValue("web.1")));
           default ->
               throw new MistakeException(
                   ExitCode.USAGE,
@@ -71,7 +73,7 @@ final class LiveCommand extends Command {
     return ExitCode.HELD;
   }
 
-  private String wanted(String example) {
+  private String requireValue(String example) {
     return value.orElseThrow(
         () ->
             new MistakeException(

@@ -20,20 +20,20 @@ public final class Main {
   public static void main(String[] arguments) {
     // Output is compared and replayed, so number formats must not depend on the locale.
     Locale.setDefault(Locale.ROOT);
-    var interrupt = Interrupt.install();
+    var interrupt = InterruptHandler.install();
     int exitCode = ExitCode.OUR_ERROR;
     try {
-      exitCode = execute(surroundings(interrupt), arguments);
+      exitCode = execute(context(interrupt), arguments);
     } finally {
       interrupt.finished();
     }
     Runtime.getRuntime().exit(exitCode);
   }
 
-  private static int execute(Surroundings surroundings, String... arguments) {
+  private static int execute(Surroundings context, String... arguments) {
     var output = new StandardOutput();
     LineFeedWriter err = writer(new FileOutputStream(FileDescriptor.err));
-    int exitCode = new Swarmsim(simulator(), surroundings).execute(writer(output), err, arguments);
+    int exitCode = new Swarmsim(simulator(), context).execute(writer(output), err, arguments);
     Optional<String> loss = output.loss();
     loss.ifPresent(why -> err.println("error: cannot write all of the output: " + why));
     return loss.isPresent() && exitCode == ExitCode.HELD ? ExitCode.USAGE : exitCode;
@@ -44,7 +44,7 @@ public final class Main {
     return new WorldSimulator();
   }
 
-  private static Surroundings surroundings(Interrupt interrupt) {
+  private static Surroundings context(InterruptHandler interrupt) {
     // The launcher detects which streams are terminals; Java 21 cannot check them separately.
     List<String> terminals = List.of(System.getProperty("swarmsim.terminals", "").split(","));
     return new Surroundings(

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.quorum.Numbers;
+import dev.swarmsim.cli.quorum.QuorumNumbers;
 import dev.swarmsim.cli.quorum.QuorumReport;
-import dev.swarmsim.cli.quorum.Tally;
+import dev.swarmsim.cli.quorum.SubsetResults;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim quorum --simulate 7  simulate all sizes up to seven"
     })
 final class QuorumCommand extends Command {
-  private static final int MOST = 9;
+  private static final int MAX_MANAGERS = 9;
 
   @Parameters(arity = "0..1", paramLabel = "N", description = "Number of managers, 1 to 9.")
   private Optional<Integer> managers = Optional.empty();
@@ -37,20 +37,20 @@ final class QuorumCommand extends Command {
   private int simulate;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  QuorumCommand(Simulator simulator, Surroundings surroundings) {
+  QuorumCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    var report = new QuorumReport(paint(surroundings), this::print);
+    var report = new QuorumReport(paint(context), this::print);
     if (managers.isPresent()) {
       requireRange("N", managers.get(), 1);
-      Tally tally = tally(managers.get());
-      report.detail(Numbers.of(managers.get()), tally);
+      SubsetResults tally = tally(managers.get());
+      report.detail(QuorumNumbers.of(managers.get()), tally);
       return tally.agrees() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
     }
     requireRange("--simulate", simulate, 0);
@@ -60,28 +60,28 @@ final class QuorumCommand extends Command {
   private int table(QuorumReport report) {
     boolean agrees = true;
     report.head();
-    for (int n = 1; n <= MOST; n++) {
-      Optional<Tally> tally = n <= simulate ? Optional.of(tally(n)) : Optional.empty();
-      report.row(Numbers.of(n), tally);
-      agrees &= tally.map(Tally::agrees).orElse(true);
+    for (int n = 1; n <= MAX_MANAGERS; n++) {
+      Optional<SubsetResults> tally = n <= simulate ? Optional.of(tally(n)) : Optional.empty();
+      report.row(QuorumNumbers.of(n), tally);
+      agrees &= tally.map(SubsetResults::agrees).orElse(true);
     }
-    report.lesson(ShellWords.quote(surroundings.command()));
+    report.lesson(ShellQuoting.quote(context.command()));
     return agrees ? ExitCode.HELD : ExitCode.CHECK_FAILED;
   }
 
-  private Tally tally(int n) {
+  private SubsetResults tally(int n) {
     if (n > 6) {
       printError("simulating %d subsets of %d managers ...".formatted(1 << n, n));
     }
-    return Tally.of(n, simulator.quorumExperiment().run(n));
+    return SubsetResults.of(n, simulator.quorumExperiment().run(n));
   }
 
   private static void requireRange(String what, int value, int least) {
-    if (value < least || value > MOST) {
+    if (value < least || value > MAX_MANAGERS) {
       throw new MistakeException(
           ExitCode.USAGE,
           "%s must be a number of managers from %d to %d, not %d"
-              .formatted(what, least, MOST, value));
+              .formatted(what, least, MAX_MANAGERS, value));
     }
   }
 }

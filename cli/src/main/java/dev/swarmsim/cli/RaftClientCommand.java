@@ -51,7 +51,7 @@ final class RaftClientCommand extends Command {
       description = "Seconds to keep retrying, at least 1 (default: 10).")
   private int timeoutSeconds;
 
-  @Mixin private MemberTls tls;
+  @Mixin private RaftTlsOptions tls;
 
   @Parameters(
       arity = "1..*",
@@ -62,23 +62,23 @@ final class RaftClientCommand extends Command {
   @Override
   public Integer call() {
     if (timeoutSeconds < 1) {
-      throw mistake("--timeout-seconds must be at least 1, not " + timeoutSeconds);
+      throw error("--timeout-seconds must be at least 1, not " + timeoutSeconds);
     }
     try {
       nodes.forEach(HostPort::parse);
     } catch (IllegalArgumentException e) {
-      throw mistake(e.getMessage());
+      throw error(e.getMessage());
     }
     SocketFactory sockets = sockets();
     if (words.equals(List.of("status"))) {
       return status(sockets);
     }
     try (var client = new KeyValueClient(nodes, Duration.ofSeconds(timeoutSeconds), sockets)) {
-      return ask(client);
+      return execute(client);
     } catch (UnavailableException | OutcomeUnknownException e) {
       throw new MistakeException(ExitCode.CHECK_FAILED, e.getMessage());
     } catch (IllegalArgumentException e) {
-      throw mistake(e.getMessage());
+      throw error(e.getMessage());
     }
   }
 
@@ -86,20 +86,20 @@ final class RaftClientCommand extends Command {
     try {
       return tls.files().map(TlsFiles::sockets).orElseGet(SocketFactory::getDefault);
     } catch (IllegalArgumentException e) {
-      throw mistake(e.getMessage());
+      throw error(e.getMessage());
     }
   }
 
-  private int ask(KeyValueClient client) {
+  private int execute(KeyValueClient client) {
     return switch (words.getFirst() + " " + (words.size() - 1)) {
-      case "get 1" -> client.get(words.get(1)).map(this::say).orElse(ExitCode.CHECK_FAILED);
+      case "get 1" -> client.get(words.get(1)).map(this::succeed).orElse(ExitCode.CHECK_FAILED);
       case "put 2" -> {
         client.put(words.get(1), words.get(2));
-        yield say("ok");
+        yield succeed("ok");
       }
       case "append 2" -> {
         client.append(words.get(1), words.get(2));
-        yield say("ok");
+        yield succeed("ok");
       }
       case "delete 1" -> done(client.delete(words.get(1)), "none");
       case "cas 3" ->
@@ -110,14 +110,14 @@ final class RaftClientCommand extends Command {
           done(client.compareAndSet(words.get(1), Optional.empty(), words.get(2)), "differs");
       case "add 1" -> {
         client.addMember(words.get(1));
-        yield say("ok");
+        yield succeed("ok");
       }
       case "remove 1" -> {
         client.removeMember(words.get(1));
-        yield say("ok");
+        yield succeed("ok");
       }
       default ->
-          throw mistake(
+          throw error(
               "unknown operation or wrong number of arguments: \"%s\"; see raft-client --help"
                   .formatted(String.join(" ", words)));
     };
@@ -139,12 +139,12 @@ final class RaftClientCommand extends Command {
     return done ? ExitCode.HELD : ExitCode.CHECK_FAILED;
   }
 
-  private int say(String line) {
+  private int succeed(String line) {
     print(line);
     return ExitCode.HELD;
   }
 
-  private static MistakeException mistake(String what) {
+  private static MistakeException error(String what) {
     return new MistakeException(ExitCode.USAGE, what);
   }
 }

@@ -44,8 +44,8 @@ import picocli.CommandLine.Option;
     })
 final class RaftNodeCommand extends Command {
   private static final String CLUSTER = "swarmsim-raft-node";
-  private static final int LOOK_MILLIS = 100;
-  private static final int LOOKS_BETWEEN_CERTIFICATES = 20;
+  private static final int POLL_MILLIS = 100;
+  private static final int POLLS_PER_CERTIFICATE_CHECK = 20;
 
   @Option(
       names = "--id",
@@ -89,12 +89,12 @@ final class RaftNodeCommand extends Command {
               + " is needed.")
   private boolean join;
 
-  @Mixin private MemberTls tls;
+  @Mixin private RaftTlsOptions tls;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  RaftNodeCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  RaftNodeCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
@@ -106,16 +106,16 @@ final class RaftNodeCommand extends Command {
             wiring, files, note -> print("node %d: %s".formatted(id, note)), this::printError);
     try (var node = start(wiring)) {
       certificates.warnAt(Instant.now());
-      for (int look = 1; !surroundings.interrupted().getAsBoolean(); look++) {
-        if (look % LOOKS_BETWEEN_CERTIFICATES == 0) {
-          certificates.look(Instant.now());
+      for (int poll = 1; !context.interrupted().getAsBoolean(); poll++) {
+        if (poll % POLLS_PER_CERTIFICATE_CHECK == 0) {
+          certificates.poll(Instant.now());
         }
         Optional<Throwable> failure = node.status().failure();
         if (failure.isPresent()) {
           printError("error: the node failed: " + failure.get().getMessage());
           return ExitCode.CHECK_FAILED;
         }
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
     }
     print("node %d has stopped".formatted(id));
@@ -142,9 +142,9 @@ final class RaftNodeCommand extends Command {
 
   private KeyValueNode started(TcpWiring wiring) {
     try {
-      Configuration founders = KeyValueMembers.parse(members);
+      Configuration initialMembers = KeyValueMembers.parse(members);
       Member self =
-          founders
+          initialMembers
               .member(new MemberId(id))
               .orElseThrow(
                   () ->
@@ -158,8 +158,8 @@ final class RaftNodeCommand extends Command {
       var settings =
           join
               ? RaftSettings.joiner(self, CLUSTER, storage())
-              : RaftSettings.founder(self.id(), CLUSTER, founders, storage());
-      var node = KeyValueNode.start(settings.withMetrics(new Told()), self.name(), wiring);
+              : RaftSettings.founder(self.id(), CLUSTER, initialMembers, storage());
+      var node = KeyValueNode.start(settings.withMetrics(new RolePrinter()), self.name(), wiring);
       print("node %d listens for clients on %s".formatted(id, self.name()));
       return node;
     } catch (IllegalArgumentException | CannotListenException e) {
@@ -176,7 +176,7 @@ final class RaftNodeCommand extends Command {
   }
 
   /** Prints each change of the node's role. */
-  private final class Told implements RaftMetrics {
+  private final class RolePrinter implements RaftMetrics {
     @Override
     public void roleChanged(Effect.Role role, long term, Optional<MemberId> leader) {
       print(

@@ -42,19 +42,19 @@ record RecordedRun(
     if (ScenarioShelf.isDefaultCampaign(named)) {
       return new RecordedRun(named, Optional.empty(), Optional.empty(), false);
     }
-    if (SessionFolder.isOne(named)) {
+    if (SessionDirectory.isSession(named)) {
       throw new MistakeException(
           ExitCode.INVALID_SCENARIO,
           ("\"%s\" is a session of a served swarm, not a scenario run; use it with replay, report,"
-               + " inspect, explain or serve --resume")
+                  + " inspect, explain or serve --resume")
               .formatted(named));
     }
-    Path file = Files.isDirectory(named) ? named.resolve(RecordFolder.LOCK) : named;
+    Path file = Files.isDirectory(named) ? named.resolve(RunDirectory.LOCK) : named;
     if (Files.isDirectory(named) && !Files.exists(file)) {
       throw new MistakeException(
           ExitCode.INVALID_SCENARIO,
           "directory \"%s\" contains no %s; name a scenario file, or record a run with: swarmsim run FILE --record DIR"
-              .formatted(named, RecordFolder.LOCK));
+              .formatted(named, RunDirectory.LOCK));
     }
     if (!Files.exists(file)) {
       throw ScenarioShelf.missing(named);
@@ -66,21 +66,21 @@ record RecordedRun(
       return new RecordedRun(file, header, header.flatMap(known -> trace(file)), changed);
     } catch (IOException unreadable) {
       throw new MistakeException(
-          ExitCode.INVALID_SCENARIO, "cannot read \"" + file + "\": " + WhyUnusable.of(unreadable));
+          ExitCode.INVALID_SCENARIO, "cannot read \"" + file + "\": " + IoErrorText.of(unreadable));
     }
   }
 
   private static Optional<Path> trace(Path lock) {
-    return List.of(RecordFolder.TRACE, RecordFolder.PACKED_TRACE).stream()
+    return List.of(RunDirectory.TRACE, RunDirectory.COMPRESSED_TRACE).stream()
         .map(lock::resolveSibling)
         .filter(Files::exists)
         .findFirst();
   }
 
   /** Returns the options with the recorded end time applied. */
-  RunOptions options(RunOptions others) {
+  RunOptions options(RunOptions base) {
     OptionalLong until = header.map(LockHeader::untilNanos).orElse(OptionalLong.empty());
-    return until.isPresent() ? others.until(until.getAsLong()) : others;
+    return until.isPresent() ? base.until(until.getAsLong()) : base;
   }
 
   /** Returns a notice if another build or JDK recorded the run. */

@@ -13,27 +13,27 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Records every run in a directory for replay. */
-final class RecordingSimulator extends WrappedSimulator {
-  private final RecordFolders folders;
+final class RecordingSimulator extends ForwardingSimulator {
+  private final RunDirectories directories;
   private final TraceLevel level;
-  private final Surroundings surroundings;
+  private final Surroundings context;
   private final Consumer<String> progress;
   private Optional<Path> kept = Optional.empty();
 
   /**
-   * @param folders supplies the directory for each run
+   * @param directories supplies the directory for each run
    * @param progress receives a line with the location of each recording
    */
   RecordingSimulator(
-      Simulator inside,
-      RecordFolders folders,
+      Simulator delegate,
+      RunDirectories directories,
       TraceLevel level,
-      Surroundings surroundings,
+      Surroundings context,
       Consumer<String> progress) {
-    super(inside);
-    this.folders = folders;
+    super(delegate);
+    this.directories = directories;
     this.level = level;
-    this.surroundings = surroundings;
+    this.context = context;
     this.progress = progress;
   }
 
@@ -43,20 +43,20 @@ final class RecordingSimulator extends WrappedSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
-    RecordFolder folder = folders.next(scenario.name());
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    RunDirectory directory = directories.next(scenario.name());
     var recorder = new Recorder(scenario, options, level);
-    List<StoryLine> told = new ArrayList<>();
-    RunResult result = super.run(scenario, recorder.watching(), story.andThen(told::add));
-    folder.write(recorder.recording(result), told);
-    kept = Optional.of(folder.path());
+    List<StoryLine> lines = new ArrayList<>();
+    RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
+    directory.write(recorder.recording(result), lines);
+    kept = Optional.of(directory.path());
     progress.accept(
         "recorded in "
-            + folder.path()
+            + directory.path()
             + "; replay it with: "
-            + ShellWords.quote(surroundings.command())
+            + ShellQuoting.quote(context.command())
             + " replay "
-            + ShellWords.quote(folder.path().toString()));
+            + ShellQuoting.quote(directory.path().toString()));
     return result;
   }
 }

@@ -53,23 +53,23 @@ final class ReplayCommand extends Command {
   private Optional<String> hash = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  ReplayCommand(Simulator simulator, Surroundings surroundings) {
+  ReplayCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws ScenarioException {
-    if (SessionFolder.isOne(named)) {
+    if (SessionDirectory.isSession(named)) {
       return session();
     }
     RecordedRun recorded = RecordedRun.find(named);
     if (recorded.changed() && hash.isEmpty()) {
       throw changed(recorded.scenario());
     }
-    String wanted = wanted(recorded);
+    String expectedHash = expectedHash(recorded);
     if (recorded.header().isPresent() && seed.isPresent() && hash.isEmpty()) {
       throw new MistakeException(
           ExitCode.USAGE,
@@ -79,10 +79,10 @@ final class ReplayCommand extends Command {
     Scenario scenario =
         new ScenarioShelf(simulator.reader(), this::printError).read(recorded.scenario());
     recorded.otherProgram().ifPresent(this::print);
-    Tape tape = Tape.whole();
-    RunResult result = simulator.run(scenario, options(recorded, tape), line -> {});
-    if (result.traceHash().equals(wanted)) {
-      same(result, tape);
+    Tape events = Tape.whole();
+    RunResult result = simulator.run(scenario, options(recorded, events), line -> {});
+    if (result.traceHash().equals(expectedHash)) {
+      same(result, events);
       recorded
           .damagedTrace()
           .ifPresent(
@@ -91,7 +91,7 @@ final class ReplayCommand extends Command {
                       "warning: " + damage + "; the replay still matches the recorded hash"));
       return ExitCode.HELD;
     }
-    differs(result, tape, wanted, recorded);
+    differs(result, events, expectedHash, recorded);
     return ExitCode.REPLAY_DIFFERED;
   }
 
@@ -102,15 +102,15 @@ final class ReplayCommand extends Command {
           "--seed and --hash cannot be used with a recorded session, which has its own");
     }
     var replaying =
-        new SessionReplaying(SessionFolder.of(named), simulator, surroundings, paint(surroundings));
+        new SessionReplayReport(SessionDirectory.of(named), simulator, context, paint(context));
     int exitCode = replaying.run();
     replaying.lines().forEach(this::print);
     return exitCode;
   }
 
   private MistakeException changed(Path lock) {
-    String command = ShellWords.quote(surroundings.command());
-    String file = ShellWords.quote(lock.toString());
+    String command = ShellQuoting.quote(context.command());
+    String file = ShellQuoting.quote(lock.toString());
     return new MistakeException(
         ExitCode.INVALID_SCENARIO,
         """
@@ -121,8 +121,8 @@ final class ReplayCommand extends Command {
             .formatted(lock, command, file, command, file));
   }
 
-  private String wanted(RecordedRun recorded) {
-    String wanted =
+  private String expectedHash(RecordedRun recorded) {
+    String expectedHash =
         hash.or(() -> recorded.header().map(header -> header.hash()))
             .orElseThrow(
                 () ->
@@ -131,37 +131,40 @@ final class ReplayCommand extends Command {
                         ("\"%s\" is not a lock file and has no trace hash; add --hash, or record"
                                 + " the run first with: swarmsim run FILE --record DIR")
                             .formatted(named)));
-    if (!wanted.toLowerCase(Locale.ROOT).matches("[0-9a-f]{16}")) {
+    if (!expectedHash.toLowerCase(Locale.ROOT).matches("[0-9a-f]{16}")) {
       throw new MistakeException(
           ExitCode.USAGE,
-          "\"%s\" is not a trace hash; expected 16 hexadecimal digits".formatted(wanted));
+          "\"%s\" is not a trace hash; expected 16 hexadecimal digits".formatted(expectedHash));
     }
-    return wanted.toLowerCase(Locale.ROOT);
+    return expectedHash.toLowerCase(Locale.ROOT);
   }
 
-  private RunOptions options(RecordedRun recorded, Tape tape) {
-    RunOptions options = RunOptions.DEFAULT.watchedBy(tape);
+  private RunOptions options(RecordedRun recorded, Tape events) {
+    RunOptions options = RunOptions.DEFAULT.watchedBy(events);
     return recorded.options(seed.isPresent() ? options.withSeed(seed.get()) : options);
   }
 
-  private void same(RunResult result, Tape tape) {
+  private void same(RunResult result, Tape events) {
     print(
         String.format(
             Locale.ROOT,
             "%s  %s: all %,d traced events are identical, trace %s, %s virtual; verdict: %s",
-            paint(surroundings).good("replayed"),
+            paint(context).good("replayed"),
             result.scenario(),
-            tape.length(),
+            events.length(),
             result.traceHash(),
             Times.clock(result.virtualNanos()),
             result.held() ? "held" : "broken"));
   }
 
-  private void differs(RunResult result, Tape tape, String wanted, RecordedRun recorded) {
+  private void differs(RunResult result, Tape events, String expectedHash, RecordedRun recorded) {
     print(
         "%s   %s: trace %s instead of %s"
             .formatted(
-                paint(surroundings).bad("differs"), result.scenario(), result.traceHash(), wanted));
-    recorded.difference(tape).forEach(line -> print("  " + line));
+                paint(context).bad("differs"),
+                result.scenario(),
+                result.traceHash(),
+                expectedHash));
+    recorded.difference(events).forEach(line -> print("  " + line));
   }
 }

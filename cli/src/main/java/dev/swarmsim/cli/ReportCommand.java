@@ -1,9 +1,9 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.report.GoingOn;
+import dev.swarmsim.cli.report.FollowUpCommands;
 import dev.swarmsim.cli.report.Outcome;
+import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.cli.text.LineFeedWriter;
-import dev.swarmsim.cli.text.Moments;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.RequestReel;
 import dev.swarmsim.server.session.SessionWorld;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "  swarmsim report session1 -o session.html                           a recorded session"
     })
 final class ReportCommand extends Command {
-  @Mixin private ChosenRun chosen;
+  @Mixin private RunSelection selection;
 
   @Option(
       names = {"-o", "--output"},
@@ -45,46 +45,47 @@ final class ReportCommand extends Command {
   @Option(
       names = "--frame",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = DurationConverter.class,
       description = "Write an SVG picture of the swarm at this virtual time, such as 1m30s.")
   private Optional<Long> frame = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  ReportCommand(Simulator simulator, Surroundings surroundings) {
+  ReportCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws ScenarioException {
-    Optional<Session> session = chosen.session(simulator, frame);
+    Optional<Session> session = selection.session(simulator, frame);
     return session.isPresent()
         ? ofSession(session.get())
-        : ofRun(chosen.scenario(simulator, this::printError));
+        : ofRun(selection.scenario(simulator, this::printError));
   }
 
   private int ofRun(Scenario scenario) {
-    frame.ifPresent(time -> inside(time, scenario));
-    NewRun newRun = chosen.newRun();
-    newRun.begins(this::printError);
+    frame.ifPresent(time -> requireWithinRun(time, scenario));
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
     var camera = new Camera(scenario);
-    RunOptions options = frame.map(chosen.options()::until).orElseGet(chosen::options);
+    RunOptions options = frame.map(selection.options()::until).orElseGet(selection::options);
     RunResult result;
     try (LineFeedWriter out = ReportSink.writer(output)) {
       result = simulator.run(scenario, camera.on(options), line -> {});
       if (frame.isPresent()) {
-        return still(scenario, camera, out);
+        return writeFrame(scenario, camera, out);
       }
-      new ReportPages(surroundings, newRun.note(result.traceHash()))
-          .write(chosen.named(), scenario, result, camera.film(), out);
+      new HtmlReportWriter(context, notice.note(result.traceHash()))
+          .write(selection.named(), scenario, result, camera.film(), out);
     }
-    newRun.ended(result.traceHash(), this::printError);
-    var outcome = new Outcome.Ran(chosen.named().toString(), result, List.of(), goingOn(result));
-    tell(result, outcome.verdict());
+    notice.printComparison(result.traceHash(), this::printError);
+    var outcome =
+        new Outcome.Ran(selection.named().toString(), result, List.of(), followUp(result));
+    printSummary(result, outcome.verdict());
     if (result.failure().isPresent()) {
-      print(outcome.goingOn().brief());
+      print(outcome.followUp().brief());
     }
     return switch (outcome.verdict()) {
       case "held" -> ExitCode.HELD;
@@ -96,35 +97,35 @@ final class ReportCommand extends Command {
   private int ofSession(Session session) {
     var camera = new Camera(session.scenario(), session.header().beginsNanos());
     var requests = new RequestReel(camera);
-    ReportSink.demandWritable(output);
+    ReportSink.requireWritable(output);
     SessionWorld world =
-        session.relive(
+        session.replay(
             camera.on(RunOptions.DEFAULT),
             requests,
             simulator.reader(),
-            surroundings.interrupted(),
+            context.interrupted(),
             this::printError);
     requests.end();
     RunResult result = session.result(world);
     try (LineFeedWriter out = ReportSink.writer(output)) {
       if (frame.isPresent()) {
-        return still(session.scenario(), camera, out);
+        return writeFrame(session.scenario(), camera, out);
       }
-      new ReportPages(surroundings)
-          .writeSession(chosen.named(), session.scenario(), result, camera.film(), out);
+      new HtmlReportWriter(context)
+          .writeSession(selection.named(), session.scenario(), result, camera.film(), out);
     }
-    tell(result, result.held() ? "held" : "broken");
+    printSummary(result, result.held() ? "held" : "broken");
     return result.held() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
   }
 
-  private int still(Scenario scenario, Camera camera, LineFeedWriter out) {
+  private int writeFrame(Scenario scenario, Camera camera, LineFeedWriter out) {
     long time = frame.orElseThrow();
     out.write(RingDrawing.svg(camera.film(), time));
     print(output + ": " + scenario.name() + " at " + Times.clock(time));
     return ExitCode.HELD;
   }
 
-  private void tell(RunResult result, String verdict) {
+  private void printSummary(RunResult result, String verdict) {
     print(
         "%s: %s %s, seed %s, trace %s"
             .formatted(
@@ -135,16 +136,16 @@ final class ReportCommand extends Command {
                 result.traceHash()));
   }
 
-  private GoingOn goingOn(RunResult result) {
-    return new GoingOn(
-        ShellWords.quote(surroundings.command()),
-        ShellWords.quote(chosen.named().toString()),
+  private FollowUpCommands followUp(RunResult result) {
+    return new FollowUpCommands(
+        ShellQuoting.quote(context.command()),
+        ShellQuoting.quote(selection.named().toString()),
         Seeds.format(result.seed()),
         result.failure().isPresent(),
         Optional.empty());
   }
 
-  private static void inside(long time, Scenario scenario) {
+  private static void requireWithinRun(long time, Scenario scenario) {
     if (time > scenario.endsNanos()) {
       throw new MistakeException(
           ExitCode.USAGE,

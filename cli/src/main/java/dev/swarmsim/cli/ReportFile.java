@@ -41,7 +41,7 @@ final class ReportFile extends LineFeedWriter {
   public void close() {
     super.close();
     if (target.failure.isPresent()) {
-      throw ReportSink.mistake(path, target.failure.get().getMessage());
+      throw ReportSink.error(path, target.failure.get().getMessage());
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.report.Format;
+import dev.swarmsim.cli.report.ReportFormat;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -12,7 +12,7 @@ final class ReportOptions {
       paramLabel = "FORMAT",
       defaultValue = "text",
       description = "Output format: text, json or junit (default: text).")
-  private Format format;
+  private ReportFormat format;
 
   @Option(
       names = {"-o", "--output"},
@@ -20,7 +20,7 @@ final class ReportOptions {
       description = "Write the report to FILE instead of standard output.")
   private Optional<Path> output = Optional.empty();
 
-  Format format() {
+  ReportFormat format() {
     return format;
   }
 

@@ -36,8 +36,8 @@ final class ReportSink implements AutoCloseable {
   }
 
   /** Returns the colours to use; a file is coloured only with {@code --color always}. */
-  Paint paint(Surroundings surroundings) {
-    return file.isPresent() ? command.paint(Surroundings.none()) : command.paint(surroundings);
+  Paint paint(Surroundings context) {
+    return file.isPresent() ? command.paint(Surroundings.none()) : command.paint(context);
   }
 
   @Override
@@ -55,10 +55,9 @@ final class ReportSink implements AutoCloseable {
     try {
       return ReportFile.open(path);
     } catch (NoSuchFileException missing) {
-      throw mistake(path, "the directory does not exist");
+      throw error(path, "the directory does not exist");
     } catch (IOException unwritable) {
-      throw mistake(
-          path, Files.isDirectory(path) ? "it is a directory" : WhyUnusable.of(unwritable));
+      throw error(path, Files.isDirectory(path) ? "it is a directory" : IoErrorText.of(unwritable));
     }
   }
 
@@ -67,19 +66,19 @@ final class ReportSink implements AutoCloseable {
    *
    * @throws MistakeException if it cannot
    */
-  static void demandWritable(Path path) {
+  static void requireWritable(Path path) {
     boolean there = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     writer(path).close();
     if (!there) {
       try {
         Files.delete(path);
       } catch (IOException kept) {
-        throw mistake(path, WhyUnusable.of(kept));
+        throw error(path, IoErrorText.of(kept));
       }
     }
   }
 
-  static MistakeException mistake(Path path, String reason) {
+  static MistakeException error(Path path, String reason) {
     return new MistakeException(ExitCode.USAGE, "cannot write report \"" + path + "\": " + reason);
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.report.Format;
 import dev.swarmsim.cli.report.Outcome;
+import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.RunOptions;
 import java.nio.file.Path;
@@ -68,14 +68,14 @@ final class RunCommand extends Command {
       description = "Also write the client history as self-contained HTML (one scenario only).")
   private Optional<Path> history = Optional.empty();
 
-  @Mixin private RunKeeping keeping;
+  @Mixin private RunRecordingOptions recording;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  RunCommand(Simulator simulator, Surroundings surroundings) {
+  RunCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
@@ -85,40 +85,40 @@ final class RunCommand extends Command {
       throw new MistakeException(
           ExitCode.USAGE, "--columns, --html and --history need a single scenario file");
     }
-    if (columns && reporting.format() != Format.TEXT) {
+    if (columns && reporting.format() != ReportFormat.TEXT) {
       throw new MistakeException(ExitCode.USAGE, "--columns works only with --format text");
     }
-    keeping.check();
+    recording.check();
     RunOptions options =
-        keeping.options(seed.map(RunOptions.DEFAULT::withSeed).orElse(RunOptions.DEFAULT));
+        recording.options(seed.map(RunOptions.DEFAULT::withSeed).orElse(RunOptions.DEFAULT));
     try (var sink = reporting.open(this)) {
-      var session =
-          new RunSession(
-              keeping.wrap(simulator, files.size() == 1, surroundings, this::printError),
+      var batch =
+          new ScenarioBatch(
+              recording.wrap(simulator, files.size() == 1, context, this::printError),
               options,
               verbose,
-              surroundings,
-              sink.paint(surroundings),
-              new RunPictures(surroundings, html, history, columns),
-              keeping::kept,
+              context,
+              sink.paint(context),
+              new RunViews(context, html, history, columns),
+              recording::kept,
               this::printError);
       List<Outcome> outcomes =
           switch (reporting.format()) {
-            case TEXT -> session.tell(files, sink::line);
-            case JSON, JUNIT -> session.report(files, reporting.format(), sink::line);
+            case TEXT -> batch.printText(files, sink::line);
+            case JSON, JUNIT -> batch.report(files, reporting.format(), sink::line);
           };
       return exitCode(outcomes);
     }
   }
 
   private int exitCode(List<Outcome> outcomes) {
-    if (surroundings.interrupted().getAsBoolean()) {
+    if (context.interrupted().getAsBoolean()) {
       return ExitCode.INTERRUPTED;
     }
     if (outcomes.stream().anyMatch(Outcome.Invalid.class::isInstance)) {
       return ExitCode.INVALID_SCENARIO;
     }
-    if (keeping.differed()) {
+    if (recording.differed()) {
       return ExitCode.REPLAY_DIFFERED;
     }
     if (outcomes.stream().anyMatch(outcome -> outcome.verdict().equals("broken"))) {

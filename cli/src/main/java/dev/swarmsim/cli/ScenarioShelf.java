@@ -43,7 +43,7 @@ final class ScenarioShelf {
     var files = new ArrayList<Path>();
     for (Path path : named) {
       if (Files.isDirectory(path)) {
-        files.addAll(inFolder(path));
+        files.addAll(inDirectory(path));
       } else if (Files.exists(path) || isDefaultCampaign(path)) {
         files.add(path);
       } else {
@@ -56,8 +56,8 @@ final class ScenarioShelf {
   /** Returns the error for a missing path, with a suggestion if a similar one exists. */
   static MistakeException missing(Path path) {
     var near = new ArrayList<>(List.of(DefaultCampaign.NAME));
-    Path folder = path.getParent() == null ? Path.of("") : path.getParent();
-    try (var found = Files.list(folder)) {
+    Path directory = path.getParent() == null ? Path.of("") : path.getParent();
+    try (var found = Files.list(directory)) {
       found.map(other -> path.resolveSibling(other.getFileName()).toString()).forEach(near::add);
     } catch (IOException nothingThere) {
       // The directory itself is missing or unreadable, so it offers no suggestions.
@@ -67,7 +67,7 @@ final class ScenarioShelf {
         Suggestions.nearest(path.toString(), near)
             .map(meant -> "\n  did you mean: " + meant)
             .orElse("");
-    return mistake("no such file or directory \"" + path + "\"" + hint);
+    return error("no such file or directory \"" + path + "\"" + hint);
   }
 
   /**
@@ -86,13 +86,13 @@ final class ScenarioShelf {
       if (seal == Checksum.Seal.BROKEN) {
         warnings.accept(
             ("warning: lock file \"%s\" was edited or damaged after it was recorded; using its"
-                 + " current content")
+                    + " current content")
                 .formatted(file));
       }
       boolean lock = seal != Checksum.Seal.NONE || LockHeader.of(bytes).isPresent();
       return (lock ? reader.ofChoicesMade() : reader).read(file);
     } catch (IOException unreadable) {
-      throw mistake("cannot read \"" + file + "\": " + WhyUnusable.of(unreadable));
+      throw error("cannot read \"" + file + "\": " + IoErrorText.of(unreadable));
     }
   }
 
@@ -101,14 +101,14 @@ final class ScenarioShelf {
    *
    * @param command the command that starts swarmsim
    */
-  List<Entry> entries(Path folder, String command) {
+  List<Entry> entries(Path directory, String command) {
     var entries = new ArrayList<Entry>();
-    for (Path file : files(List.of(folder))) {
+    for (Path file : files(List.of(directory))) {
       String about;
       try {
         about = firstSentence(read(file).about());
       } catch (ScenarioException invalid) {
-        about = "(not valid; see: %s validate %s)".formatted(ShellWords.quote(command), file);
+        about = "(not valid; see: %s validate %s)".formatted(ShellQuoting.quote(command), file);
       }
       entries.add(new Entry(file.toString(), about));
     }
@@ -120,8 +120,8 @@ final class ScenarioShelf {
     return path.toString().equals(DefaultCampaign.NAME) && !Files.exists(path);
   }
 
-  private static List<Path> inFolder(Path folder) {
-    try (Stream<Path> content = Files.list(folder)) {
+  private static List<Path> inDirectory(Path directory) {
+    try (Stream<Path> content = Files.list(directory)) {
       List<Path> found =
           content
               .filter(ScenarioShelf::isYaml)
@@ -129,11 +129,11 @@ final class ScenarioShelf {
               .sorted((left, right) -> left.toString().compareTo(right.toString()))
               .toList();
       if (found.isEmpty()) {
-        throw mistake("no scenario files (*.yaml, *.yml) in \"" + folder + "\"");
+        throw error("no scenario files (*.yaml, *.yml) in \"" + directory + "\"");
       }
       return found;
     } catch (IOException unreadable) {
-      throw mistake("cannot list \"" + folder + "\": " + WhyUnusable.of(unreadable));
+      throw error("cannot list \"" + directory + "\": " + IoErrorText.of(unreadable));
     }
   }
 
@@ -147,7 +147,7 @@ final class ScenarioShelf {
     return end < 0 ? about : about.substring(0, end + 1);
   }
 
-  private static MistakeException mistake(String message) {
+  private static MistakeException error(String message) {
     return new MistakeException(ExitCode.INVALID_SCENARIO, message);
   }
 }

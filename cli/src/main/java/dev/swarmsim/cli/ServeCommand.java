@@ -53,12 +53,12 @@ import picocli.CommandLine.Option;
       "  swarmsim serve --resume DIR --at 5m       continue from an earlier time"
     })
 final class ServeCommand extends Command {
-  private static final long LOOK_MILLIS = 100;
-  private static final long LAST_WORDS_SECONDS = 10;
+  private static final long POLL_MILLIS = 100;
+  private static final long SHUTDOWN_SECONDS = 10;
 
   @Mixin private WorldOptions fresh;
 
-  @Mixin private DoorOptions doors;
+  @Mixin private ListenerOptions listeners;
 
   @Mixin private SessionOptions recording;
 
@@ -68,37 +68,37 @@ final class ServeCommand extends Command {
   private boolean stopOnBreach;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  ServeCommand(Simulator simulator, Surroundings surroundings) {
+  ServeCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws InterruptedException, ScenarioException {
-    DoorPlan plan = doors.plan(command(), this::printError);
+    DoorPlan plan = listeners.plan(command(), this::printError);
     Optional<Session> resumed = recording.resumed(simulator.reader());
     if (resumed.isPresent() && fresh.areGiven()) {
-      throw mistake(
+      throw error(
           "--resume uses the recorded swarm and speed; omit the options that describe a new swarm");
     }
     Session session = resumed.isPresent() ? resumed.get() : fresh.begin(simulator.reader());
     long begunNanos = System.nanoTime();
-    var keeping = SessionKeeping.begin(recording.folder(), session.header());
+    var recorder = SessionRecording.begin(recording.directory(), session.header());
     try {
       var notes = new ArrayList<String>();
       SessionWorld world =
-          session.relive(
-              keeping.watching(RunOptions.DEFAULT),
-              keeping.journal(),
+          session.replay(
+              recorder.watching(RunOptions.DEFAULT),
+              recorder.journal(),
               simulator.reader(),
-              surroundings.interrupted(),
+              context.interrupted(),
               notes::add);
       long sinceNanos = resumed.isPresent() ? System.nanoTime() : begunNanos;
-      return serve(world, session, sinceNanos, plan, keeping, notes);
+      return serve(world, session, sinceNanos, plan, recorder, notes);
     } finally {
-      keeping.close(surroundings.command()).forEach(this::print);
+      recorder.close(context.command()).forEach(this::print);
     }
   }
 
@@ -107,19 +107,19 @@ final class ServeCommand extends Command {
       Session session,
       long sinceNanos,
       DoorPlan plan,
-      SessionKeeping keeping,
+      SessionRecording recorder,
       List<String> notes)
       throws InterruptedException {
     ClusterPlan cluster = session.scenario().cluster();
     try (LiveWorld live = world.live();
-        EngineHouse house = EngineHouse.open(world, cluster.names(), plan)) {
+        EngineHouse server = EngineHouse.open(world, cluster.names(), plan)) {
       if (stopOnBreach) {
         live.stopAtBreach();
       }
-      Optional<Path> replaced = keeping.settle(!notes.isEmpty());
+      Optional<Path> replaced = recorder.settle(!notes.isEmpty());
       live.start(System::nanoTime, sinceNanos);
-      tell(cluster, house);
-      keeping.place().ifPresent(place -> print("record:  " + place));
+      printAddresses(cluster, server);
+      recorder.place().ifPresent(place -> print("record:  " + place));
       session.reached().ifPresent(reached -> print("resumed: " + reached));
       notes.forEach(this::printError);
       replaced.ifPresent(old -> printError("the earlier recording is kept: " + old));
@@ -127,61 +127,61 @@ final class ServeCommand extends Command {
         print("the swarm is paused; continue with: %s live resume".formatted(command()));
       }
       print("press Ctrl-C to stop");
-      return untilInterrupted(live, world.stage(), keeping);
+      return untilInterrupted(live, world.stage(), recorder);
     } catch (IOException taken) {
-      throw mistake(taken.getMessage() + "; choose another --port or --control-port");
+      throw error(taken.getMessage() + "; choose another --port or --control-port");
     } catch (IllegalArgumentException unusable) {
-      throw mistake(unusable.getMessage());
+      throw error(unusable.getMessage());
     }
   }
 
-  private int untilInterrupted(LiveWorld world, WorldStage stage, SessionKeeping keeping)
+  private int untilInterrupted(LiveWorld world, WorldStage stage, SessionRecording recorder)
       throws InterruptedException {
-    var warnings = new ServeWarnings(world, stage.beganNanos(), keeping, this::printError);
-    while (!surroundings.interrupted().getAsBoolean()) {
-      warnings.look();
+    var warnings = new ServeWarnings(world, stage.beganNanos(), recorder, this::printError);
+    while (!context.interrupted().getAsBoolean()) {
+      warnings.poll();
       Throwable failure = world.failure();
       if (failure instanceof BrokenInvariantException breach) {
-        keeping.failed(stage, breach);
+        recorder.failed(stage, breach);
         printError(breach.getMessage());
         return ExitCode.CHECK_FAILED;
       }
       if (failure != null) {
-        keeping.failed(stage, failure);
+        recorder.failed(stage, failure);
         throw new IllegalStateException("the simulated world failed", failure);
       }
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
     }
     CompletableFuture<?> ended =
         world.ask(
             now -> {
-              keeping.end(now);
+              recorder.end(now);
               // Stop serving now: later requests would be missing from the recording.
               world.close();
               return null;
             });
     try {
-      ended.get(LAST_WORDS_SECONDS, TimeUnit.SECONDS);
+      ended.get(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException late) {
       printError("warning: cannot finish the recording: " + late.getMessage());
     }
     return ExitCode.INTERRUPTED;
   }
 
-  private void tell(ClusterPlan cluster, EngineHouse house) {
-    Map<String, InetSocketAddress> addresses = house.addresses();
-    cluster.nodes().forEach(node -> print(line(node, house)));
+  private void printAddresses(ClusterPlan cluster, EngineHouse server) {
+    Map<String, InetSocketAddress> addresses = server.addresses();
+    cluster.nodes().forEach(node -> print(line(node, server)));
     print("");
     print("export DOCKER_HOST=tcp://" + text(addresses.get(cluster.names().getFirst())));
     print("faults:  %s fault crash %s".formatted(command(), cluster.names().getLast()));
-    if (house.control().getPort() != DoorOptions.CONTROL_PORT) {
-      print("         with --control %s".formatted(text(house.control())));
+    if (server.control().getPort() != ListenerOptions.CONTROL_PORT) {
+      print("         with --control %s".formatted(text(server.control())));
     }
-    print("page:    http://%s/".formatted(text(house.control())));
-    print("metrics: http://%s/metrics".formatted(text(house.control())));
+    print("page:    http://%s/".formatted(text(server.control())));
+    print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 
-  private static String line(NodePlan node, EngineHouse house) {
+  private static String line(NodePlan node, EngineHouse server) {
     String part =
         switch (node.part()) {
           case MANAGER -> "manager";
@@ -189,16 +189,16 @@ final class ServeCommand extends Command {
           case SPARE -> "no swarm";
         };
     String socket =
-        Optional.ofNullable(house.sockets().get(node.name()))
+        Optional.ofNullable(server.sockets().get(node.name()))
             .map(path -> "  unix://" + path.toAbsolutePath())
             .orElse("");
     String published =
-        house
+        server
             .publishedAt(node.name())
             .map(address -> "  published ports at " + address.getHostAddress())
             .orElse("");
     return "%-5s %-8s tcp://%s%s%s"
-        .formatted(node.name(), part, text(house.addresses().get(node.name())), socket, published);
+        .formatted(node.name(), part, text(server.addresses().get(node.name())), socket, published);
   }
 
   private static String text(InetSocketAddress address) {
@@ -207,10 +207,10 @@ final class ServeCommand extends Command {
 
   /** Returns the shell-quoted command that starts swarmsim. */
   private String command() {
-    return ShellWords.quote(surroundings.command());
+    return ShellQuoting.quote(context.command());
   }
 
-  private static MistakeException mistake(String message) {
+  private static MistakeException error(String message) {
     return new MistakeException(ExitCode.USAGE, message);
   }
 }

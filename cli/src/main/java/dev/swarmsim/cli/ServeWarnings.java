@@ -10,15 +10,16 @@ import java.util.function.Consumer;
 final class ServeWarnings {
   private final LiveWorld world;
   private final long beganNanos;
-  private final SessionKeeping session;
+  private final SessionRecording session;
   private final Consumer<String> errors;
-  private int told;
-  private boolean recordingTold;
+  private int reported;
+  private boolean stopReported;
 
   /**
    * @param beganNanos virtual time that printed times are relative to
    */
-  ServeWarnings(LiveWorld world, long beganNanos, SessionKeeping session, Consumer<String> errors) {
+  ServeWarnings(
+      LiveWorld world, long beganNanos, SessionRecording session, Consumer<String> errors) {
     this.world = world;
     this.beganNanos = beganNanos;
     this.session = session;
@@ -26,17 +27,17 @@ final class ServeWarnings {
   }
 
   /** Prints the warnings that are new since the last call. */
-  void look() {
+  void poll() {
     List<Violation> breaches = world.breaches().first();
-    for (Violation breach : breaches.subList(told, breaches.size())) {
+    for (Violation breach : breaches.subList(reported, breaches.size())) {
       errors.accept(
           "check broken at %s: %s: %s"
               .formatted(
                   Times.clock(breach.timeNanos() - beganNanos), breach.check(), breach.text()));
     }
-    told = breaches.size();
-    if (!recordingTold && session.stopped().isPresent()) {
-      recordingTold = true;
+    reported = breaches.size();
+    if (!stopReported && session.stopped().isPresent()) {
+      stopReported = true;
       errors.accept("the session is no longer recorded: " + session.stopped().get());
     }
   }

@@ -50,8 +50,8 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
    *
    * @throws MistakeException if it is missing or a line was changed
    */
-  static Session read(SessionFolder folder, ScenarioReader reader) {
-    return read(folder, Optional.empty(), reader);
+  static Session read(SessionDirectory directory, ScenarioReader reader) {
+    return read(directory, Optional.empty(), reader);
   }
 
   /**
@@ -61,33 +61,33 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
    * @throws MistakeException if there is none, it ends before that, or a line up to there was
    *     changed
    */
-  static Session read(SessionFolder folder, Optional<Long> at, ScenarioReader reader) {
-    Session session = readSoundPart(folder, reader);
+  static Session read(SessionDirectory directory, Optional<Long> at, ScenarioReader reader) {
+    Session session = readIntactPart(directory, reader);
     Optional<SessionException> damage = session.past().damage();
     long sound = session.untilNanos() - session.past().header().beginsNanos();
     if (damage.isPresent() && at.filter(nanos -> nanos <= sound).isEmpty()) {
-      throw mistake(
+      throw error(
           ("cannot use \"%s\": %s\n"
                   + "  to use the part before the damage, add --at %s (for report: --frame %3$s)")
               .formatted(
-                  folder.journal(),
+                  directory.journal(),
                   damage.get().getMessage(),
                   Durations.format(sound - sound % MILLISECOND)));
     }
     return at.map(session::until).orElse(session);
   }
 
-  private static Session readSoundPart(SessionFolder folder, ScenarioReader reader) {
+  private static Session readIntactPart(SessionDirectory directory, ScenarioReader reader) {
     try {
-      SessionFile past = SessionFile.readSoundPart(folder.journal());
+      SessionFile past = SessionFile.readSoundPart(directory.journal());
       String text = past.header().scenario();
-      return new Session(past, reader.read(folder.journal().toString(), text), past.endNanos());
+      return new Session(past, reader.read(directory.journal().toString(), text), past.endNanos());
     } catch (IOException unreadable) {
-      throw mistake("cannot read \"%s\": %s".formatted(folder.journal(), unreadable.getMessage()));
+      throw error("cannot read \"%s\": %s".formatted(directory.journal(), unreadable.getMessage()));
     } catch (SessionException none) {
-      throw mistake("cannot use \"%s\": %s".formatted(folder.journal(), none.getMessage()));
-    } catch (ScenarioException mistakes) {
-      throw mistake(mistakes.getMessage().strip());
+      throw error("cannot use \"%s\": %s".formatted(directory.journal(), none.getMessage()));
+    } catch (ScenarioException errors) {
+      throw error(errors.getMessage().strip());
     }
   }
 
@@ -121,7 +121,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
    * @param notes receives lines about what differs, if another build recorded it
    * @throws MistakeException if the simulation fails during the replay, or on Ctrl-C
    */
-  SessionWorld relive(
+  SessionWorld replay(
       RunOptions options,
       Journal journal,
       ScenarioReader reader,
@@ -132,7 +132,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
             header(), scenario, options, EngineHouse.doors(scenario.cluster(), reader), journal);
     try {
       Relived relived = world.relive(past, untilNanos, interrupted);
-      new OtherBuild(past.header()).notes(relived).forEach(notes);
+      new SessionBuildNotice(past.header()).notes(relived).forEach(notes);
     } catch (CancellationException enough) {
       throw interrupted();
     } catch (RuntimeException | AssertionError failure) {
@@ -197,7 +197,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
     return new MistakeException(ExitCode.INTERRUPTED, "interrupted; the recording is unchanged");
   }
 
-  private static MistakeException mistake(String message) {
+  private static MistakeException error(String message) {
     return new MistakeException(ExitCode.INVALID_SCENARIO, message);
   }
 }

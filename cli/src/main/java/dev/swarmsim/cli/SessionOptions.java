@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.text.Moments;
+import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ final class SessionOptions {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = DurationConverter.class,
       description =
           "With --resume: continue from this virtual time, such as 1m30s, and ignore later"
               + " requests.")
@@ -52,13 +52,13 @@ final class SessionOptions {
     if (!Files.exists(resumed.get())) {
       throw ScenarioShelf.missing(resumed.get());
     }
-    if (!SessionFolder.isOne(resumed.get())) {
+    if (!SessionDirectory.isSession(resumed.get())) {
       throw new MistakeException(
           ExitCode.INVALID_SCENARIO,
           "\"%s\" is not a recorded session; record one with: swarmsim serve --record DIR"
               .formatted(resumed.get()));
     }
-    return Optional.of(Session.read(SessionFolder.of(resumed.get()), at, reader));
+    return Optional.of(Session.read(SessionDirectory.of(resumed.get()), at, reader));
   }
 
   /**
@@ -66,21 +66,23 @@ final class SessionOptions {
    *
    * @throws MistakeException if the options conflict or the directory is unusable
    */
-  Optional<SessionFolder> folder() {
+  Optional<SessionDirectory> directory() {
     if (noRecord && record.isPresent()) {
       throw usage("use either --record DIR or --no-record, not both");
     }
     if (noRecord) {
       return Optional.empty();
     }
-    boolean replaced = resumed.map(SessionFolder::of).filter(old -> old.number() > 0).isPresent();
+    boolean replaced =
+        resumed.map(SessionDirectory::of).filter(old -> old.number() > 0).isPresent();
     if (resumed.isPresent()
         && !replaced
         && at.isEmpty()
         && record.orElse(resumed.get()).equals(resumed.get())) {
-      return Optional.of(SessionFolder.goOn(resumed.get()));
+      return Optional.of(SessionDirectory.resume(resumed.get()));
     }
-    return Optional.of(record.map(SessionFolder::prepare).orElseGet(SessionFolder::temporary));
+    return Optional.of(
+        record.map(SessionDirectory::prepare).orElseGet(SessionDirectory::temporary));
   }
 
   private static MistakeException usage(String message) {

@@ -25,13 +25,13 @@ import picocli.CommandLine.Option;
       "Exit code: 0 if the scenario does not fail, 1 if it does, 5 if identical runs differ."
     },
     footer = {
-      "  swarmsim shrink failing.yaml  search for up to a minute and print the result",
+      "  swarmsim shrink failing.yaml                         search for up to a minute",
       "  swarmsim shrink failing.yaml --seed 7 -o small.yaml",
       "  swarmsim shrink failing.yaml --wall 10m --jobs 1"
     })
 final class ShrinkCommand extends Command {
-  @Mixin private ChosenRun chosen;
-  @Mixin private CrewOptions crewOptions;
+  @Mixin private RunSelection selection;
+  @Mixin private SearchOptions searchOptions;
 
   @Option(
       names = {"-o", "--output"},
@@ -40,52 +40,53 @@ final class ShrinkCommand extends Command {
   private Optional<Path> output = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  ShrinkCommand(Simulator simulator, Surroundings surroundings) {
+  ShrinkCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws ScenarioException {
-    Scenario scenario = chosen.scenario(simulator, this::printError);
-    RunOptions options = chosen.options();
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    RunOptions options = selection.options();
     compare(scenario, options);
-    try (var crew = crewOptions.gather(surroundings)) {
+    try (var pool = searchOptions.startPool(context)) {
       var shrinker =
           new Shrinker(
               new WorldTrial(simulator::run, options),
               from -> Concrete.of(from, simulator::run, options),
               simulator.reader(),
-              crew.workers(),
+              pool.workers(),
               progress ->
                   printError(
                       String.format(
                           Locale.ROOT,
                           "%6.1fs  %-18s  %s",
-                          crew.seconds(),
+                          pool.seconds(),
                           progress.what(),
                           progress.after())));
       Optional<Shrunk> shrunk = shrinker.shrink(scenario);
       if (shrunk.isEmpty()) {
         print(
             "%s holds with seed %s: there is nothing to shrink"
-                .formatted(chosen.named(), Seeds.format(scenario.seed())));
+                .formatted(selection.named(), Seeds.format(scenario.seed())));
         return ExitCode.HELD;
       }
       write(ScenarioWriter.write(shrunk.get().scenario()).stripTrailing());
-      tell(shrunk.get(), crew.seconds());
+      printSummary(shrunk.get(), pool.seconds());
       return exitCode(shrunk.get());
     }
   }
 
   /** Reruns a recording from another build to report whether its trace still matches. */
   private void compare(Scenario scenario, RunOptions options) {
-    NewRun newRun = chosen.newRun();
-    if (newRun.isOne()) {
-      newRun.begins(this::printError);
-      newRun.ended(simulator.run(scenario, options, line -> {}).traceHash(), this::printError);
+    RerunNotice notice = selection.notice();
+    if (notice.isNeeded()) {
+      notice.printOrigin(this::printError);
+      notice.printComparison(
+          simulator.run(scenario, options, line -> {}).traceHash(), this::printError);
     }
   }
 
@@ -99,7 +100,7 @@ final class ShrinkCommand extends Command {
     }
   }
 
-  private void tell(Shrunk shrunk, double seconds) {
+  private void printSummary(Shrunk shrunk, double seconds) {
     printError("");
     printError("before  " + shrunk.before());
     printError("after   " + shrunk.after());
@@ -110,7 +111,7 @@ final class ShrinkCommand extends Command {
             seconds,
             shrunk.runs(),
             shrunk.repeats()));
-    if (surroundings.interrupted().getAsBoolean()) {
+    if (context.interrupted().getAsBoolean()) {
       printError("interrupted: this is the smallest scenario found so far");
     } else if (!shrunk.finished()) {
       printError("time limit reached: a longer --wall may shrink it further");
@@ -124,13 +125,13 @@ final class ShrinkCommand extends Command {
     printError(
         "replay: %s run %s%s"
             .formatted(
-                ShellWords.quote(surroundings.command()),
-                ShellWords.quote(replayed),
+                ShellQuoting.quote(context.command()),
+                ShellQuoting.quote(replayed),
                 output.isPresent() ? "" : "     (save the scenario above as SCENARIO first)"));
   }
 
   private int exitCode(Shrunk shrunk) {
-    if (surroundings.interrupted().getAsBoolean()) {
+    if (context.interrupted().getAsBoolean()) {
       return ExitCode.INTERRUPTED;
     }
     return shrunk.steady() ? ExitCode.CHECK_FAILED : ExitCode.REPLAY_DIFFERED;

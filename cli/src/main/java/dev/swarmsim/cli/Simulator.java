@@ -22,17 +22,17 @@ public interface Simulator {
   /**
    * Runs a scenario to its verdict.
    *
-   * @param story receives the log lines in order of virtual time
+   * @param log receives the log lines in order of virtual time
    */
-  RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story);
+  RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log);
 
   /**
    * Sets up a scenario's swarm for the caller to drive, without running its steps.
    *
    * @param seed the seed of all random streams
-   * @param story receives the log lines in order of virtual time
+   * @param log receives the log lines in order of virtual time
    */
-  WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> story);
+  WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log);
 
   /** Returns the experiment that crashes subsets of managers and attempts a write. */
   QuorumExperiment quorumExperiment();

@@ -46,11 +46,11 @@ final class StandardOutput extends OutputStream {
    * Returns why output was lost; empty if none was, or if a reader such as head closed the pipe.
    */
   Optional<String> loss() {
-    return failure.isEmpty() || isRead() ? Optional.empty() : failure.map(IOException::getMessage);
+    return failure.isEmpty() || isPipe() ? Optional.empty() : failure.map(IOException::getMessage);
   }
 
   /** Returns whether the output is a pipe or socket; true if unknown, as on Windows. */
-  private static boolean isRead() {
+  private static boolean isPipe() {
     try {
       int kind = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & KIND;
       return kind == PIPE || kind == SOCKET;

@@ -13,29 +13,29 @@ import picocli.CommandLine.Mixin;
     description = {"Reads one command per line from standard input:", StepShell.HELP},
     footer = {
       "  swarmsim step scenarios/leader-crash.yaml",
-      "  swarmsim step run1  step through a recorded run",
+      "  swarmsim step run1                         a recorded run",
       "  printf 'to 60s\\nfind election\\nshow m2\\n' | swarmsim step scenarios/leader-crash.yaml"
     })
 final class StepCommand extends Command {
-  @Mixin private ChosenRun chosen;
+  @Mixin private RunSelection selection;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  StepCommand(Simulator simulator, Surroundings surroundings) {
+  StepCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() throws ScenarioException {
-    Scenario scenario = chosen.scenario(simulator, this::printError);
-    NewRun newRun = chosen.newRun();
-    newRun.begins(this::printError);
-    var shell = new StepShell(scenario, chosen.options(), this::print, System::nanoTime);
-    try (var input = new BufferedReader(surroundings.input())) {
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
+    var shell = new StepShell(scenario, selection.options(), this::print, System::nanoTime);
+    try (var input = new BufferedReader(context.input())) {
       while (shell.open()) {
-        if (surroundings.inputIsTerminal()) {
+        if (context.inputIsTerminal()) {
           printText(shell.prompt());
         }
         String line = input.readLine();
@@ -48,7 +48,7 @@ final class StepCommand extends Command {
       throw new MistakeException(
           ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
     }
-    shell.endHash().ifPresent(hash -> newRun.ended(hash, this::printError));
-    return shell.mistaken() ? ExitCode.USAGE : ExitCode.HELD;
+    shell.endHash().ifPresent(hash -> notice.printComparison(hash, this::printError));
+    return shell.hadError() ? ExitCode.USAGE : ExitCode.HELD;
   }
 }

@@ -7,15 +7,15 @@ import picocli.CommandLine;
 /** Parses a command line and executes the matching command from {@link CommandTable}. */
 public final class Swarmsim {
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   /**
    * @param simulator runs the scenarios
-   * @param surroundings the terminal and environment of the process
+   * @param context the terminal and environment of the process
    */
-  public Swarmsim(Simulator simulator, Surroundings surroundings) {
+  public Swarmsim(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   /**
@@ -34,7 +34,7 @@ public final class Swarmsim {
       exitCode = line.execute(arguments);
     } catch (Error failure) {
       // picocli handles only exceptions. An uncaught Error would exit with 1, "check failed".
-      exitCode = Failures.ours(failure, err, List.of(arguments));
+      exitCode = ExecutionErrorHandler.internalError(failure, err, List.of(arguments));
     }
     out.flush();
     err.flush();
@@ -44,16 +44,16 @@ public final class Swarmsim {
   private CommandLine commandLine(String... arguments) {
     var line = new CommandLine(new RootCommand());
     for (CommandTable.Row row : CommandTable.neededFor(arguments)) {
-      Command command = row.factory().apply(simulator, surroundings);
+      Command command = row.factory().apply(simulator, context);
       var parser = new CommandLine(command);
       command.configure(parser);
       line.addSubcommand(row.name(), parser);
     }
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setAbbreviatedOptionsAllowed(false);
-    line.setParameterExceptionHandler(new UsageMistakes(surroundings.command()));
-    line.setExecutionExceptionHandler(new Failures());
-    HelpLayout.apply(line, surroundings.command());
+    line.setParameterExceptionHandler(new UsageErrorHandler(context.command()));
+    line.setExecutionExceptionHandler(new ExecutionErrorHandler());
+    HelpLayout.apply(line, context.command());
     return line;
   }
 }

@@ -18,27 +18,27 @@ final class ValidateCommand extends Command {
   private List<Path> named;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  ValidateCommand(Simulator simulator, Surroundings surroundings) {
+  ValidateCommand(Simulator simulator, Surroundings context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    Paint paint = paint(surroundings);
-    var shelf = new ScenarioShelf(simulator.reader(), this::printError);
+    Paint paint = paint(context);
+    var loader = new ScenarioShelf(simulator.reader(), this::printError);
     List<Path> files = ScenarioShelf.files(named);
     int invalid = 0;
     for (Path file : files) {
       try {
-        shelf.read(file);
+        loader.read(file);
         print(paint.good("valid") + "    " + file);
-      } catch (ScenarioException mistakes) {
+      } catch (ScenarioException errors) {
         invalid++;
         print(paint.bad("invalid") + "  " + file);
-        printError(mistakes.getMessage().stripTrailing());
+        printError(errors.getMessage().stripTrailing());
       }
     }
     if (files.size() > 1) {

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.text.Json;
+import dev.swarmsim.cli.text.JsonOutput;
 import picocli.CommandLine.Option;
 
 /** Shows the swarmsim version, JDK and platform. */
@@ -15,8 +15,8 @@ final class VersionCommand extends Command {
   public Integer call() {
     if (json) {
       print(
-          Json.text(
-              Json.by(Version.build())
+          JsonOutput.text(
+              JsonOutput.by(Version.build())
                   .put("java", Version.ofJava())
                   .put("system", Version.ofSystem())));
     } else {

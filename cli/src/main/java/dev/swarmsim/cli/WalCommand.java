@@ -24,15 +24,15 @@ import picocli.CommandLine.Parameters;
       "  swarmsim wal /var/lib/member1/raft  or the log directory inside it"
     })
 final class WalCommand extends Command {
-  private static final String LOG_FOLDER = "raft";
+  private static final String LOG_DIRECTORY = "raft";
 
   @Parameters(paramLabel = "DIR", description = "Data directory or log directory of a member.")
   private Path directory;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  WalCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  WalCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
@@ -43,8 +43,8 @@ final class WalCommand extends Command {
           "no such directory \"%s\"; specify the member's data directory".formatted(directory));
     }
     try {
-      boolean member = Files.isDirectory(directory.resolve(LOG_FOLDER));
-      return show(new ReadingDisk(directory), member ? LOG_FOLDER : ".");
+      boolean member = Files.isDirectory(directory.resolve(LOG_DIRECTORY));
+      return show(new ReadingDisk(directory), member ? LOG_DIRECTORY : ".");
     } catch (DiskException unreadable) {
       throw new MistakeException(
           ExitCode.USAGE,
@@ -54,30 +54,30 @@ final class WalCommand extends Command {
     }
   }
 
-  private int show(ReadingDisk disk, String folder) {
-    Paint paint = paint(surroundings);
-    Verdict verdict = Verdict.of(disk, folder);
+  private int show(ReadingDisk disk, String logPath) {
+    Paint paint = paint(context);
+    Verdict verdict = Verdict.of(disk, logPath);
     return switch (verdict) {
       case Verdict.Absent absent ->
           throw new MistakeException(
               ExitCode.USAGE,
               ("no log in \"%s\" (no log-*.wal there or in its subdirectory \"%s\");"
                       + " specify the member's data directory")
-                  .formatted(directory, LOG_FOLDER));
+                  .formatted(directory, LOG_DIRECTORY));
       case Verdict.Accepted accepted -> {
-        printLog(disk, folder);
+        printLog(disk, logPath);
         print(paint.good(accepted.text()));
         yield ExitCode.HELD;
       }
-      case Verdict.Refused refused -> {
-        printLog(disk, folder);
-        print(paint.bad(refused.text()));
+      case Verdict.Refused rejected -> {
+        printLog(disk, logPath);
+        print(paint.bad(rejected.text()));
         yield ExitCode.CHECK_FAILED;
       }
     };
   }
 
-  private void printLog(ReadingDisk disk, String folder) {
-    LogDump.render(disk, folder).lines().forEach(this::print);
+  private void printLog(ReadingDisk disk, String logPath) {
+    LogDump.render(disk, logPath).lines().forEach(this::print);
   }
 }

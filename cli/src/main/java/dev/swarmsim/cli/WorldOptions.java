@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** Options of {@code serve} that describe a new swarm. */
 final class WorldOptions {
-  private static final int MOST_NODES = 2_000;
+  private static final int MAX_NODES = 2_000;
 
   @Parameters(
       arity = "0..1",
@@ -82,7 +82,7 @@ final class WorldOptions {
   Session begin(ScenarioReader reader) throws ScenarioException {
     double pace = speed.orElse(1.0);
     if (!(pace >= 0 && pace <= 10_000)) {
-      throw mistake("--speed must be from 0 to 10000");
+      throw error("--speed must be from 0 to 10000");
     }
     Scenario scenario = scenario(reader);
     return Session.fresh(
@@ -98,11 +98,11 @@ final class WorldOptions {
 
   private Scenario scenario(ScenarioReader reader) throws ScenarioException {
     if (steps && file.isEmpty()) {
-      throw mistake("--steps needs a scenario file");
+      throw error("--steps needs a scenario file");
     }
     if (file.isPresent()) {
       if (isSized()) {
-        throw mistake("the scenario defines its nodes; omit --managers, --workers and --nodes");
+        throw error("the scenario defines its nodes; omit --managers, --workers and --nodes");
       }
       return new ScenarioShelf(reader).read(file.get());
     }
@@ -127,12 +127,12 @@ final class WorldOptions {
   }
 
   private static void check(int count, int least, String what) {
-    if (count < least || count > MOST_NODES) {
-      throw mistake("%s must be from %d to %d".formatted(what, least, MOST_NODES));
+    if (count < least || count > MAX_NODES) {
+      throw error("%s must be from %d to %d".formatted(what, least, MAX_NODES));
     }
   }
 
-  private static MistakeException mistake(String message) {
+  private static MistakeException error(String message) {
     return new MistakeException(ExitCode.USAGE, message);
   }
 }

@@ -29,13 +29,13 @@ final class WorldSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
-    return ScenarioRunner.run(scenario, options, story);
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    return ScenarioRunner.run(scenario, options, log);
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> story) {
-    return WorldStage.open(scenario, seed, story);
+  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log) {
+    return WorldStage.open(scenario, seed, log);
   }
 
   @Override

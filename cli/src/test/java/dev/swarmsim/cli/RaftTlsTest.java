@@ -113,16 +113,16 @@ class RaftTlsTest {
       watch.warnAt(NOW);
       assertTrue(said.removeFirst().contains(" expired at 2029-12-31T"), said.toString());
 
-      watch.look(NOW);
+      watch.poll(NOW);
       assertEquals(List.of(), said, "nothing new");
       files("node", issued(authority, NOW.plus(Duration.ofDays(90))), authority);
       Files.setLastModifiedTime(files.privateKey(), FileTime.fromMillis(1));
-      watch.look(NOW);
+      watch.poll(NOW);
       assertEquals(List.of("reloaded the certificates; new connections use them"), said);
 
       Files.writeString(files.privateKey(), "half");
-      watch.look(NOW);
-      watch.look(NOW);
+      watch.poll(NOW);
+      watch.poll(NOW);
       assertEquals(2, said.size(), said.toString());
       assertTrue(
           said.getLast().startsWith("warning: still using the previous certificates: TLS: "),

@@ -212,7 +212,7 @@ class RecordAndReplayTest {
   }
 
   /** The second run has another seed than it was told. */
-  private static final class FickleSimulator extends WrappedSimulator {
+  private static final class FickleSimulator extends ForwardingSimulator {
     private int runs;
 
     FickleSimulator() {

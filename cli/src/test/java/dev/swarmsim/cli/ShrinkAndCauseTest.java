@@ -89,7 +89,7 @@ class ShrinkAndCauseTest {
 
     assertEquals(130, said.exitCode());
     assertTrue(said.out().contains("stopped early"), said.out());
-    assertFalse(said.err().contains("time limit reached"), said.err());
+    assertFalse(said.out().contains("time limit"), said.out());
   }
 
   @Test

@@ -40,11 +40,11 @@ final class ForceNewCluster {
             .map(NodeView::name)
             .filter(name -> !name.equals(survivor))
             .toList();
-    scene.letPass(10);
+    scene.advance(10);
     scene.say("Three managers, and a service on the workers:");
     scene.docker(
         survivor, "service create --name web --replicas 6 --constraint node.role==worker nginx");
-    scene.passOver();
+    scene.skipLog();
     scene.say(
         "Then "
             + String.join(" and ", lost)
@@ -53,8 +53,8 @@ final class ForceNewCluster {
             + " hears no majority any more and gives up its office.");
     scene.stage().crash(lost);
     scene.waitUntil(() -> scene.facts().leader().isEmpty());
-    scene.letPass(20);
-    scene.happened();
+    scene.advance(20);
+    scene.printLog();
     scene.picture();
     scene.docker(survivor, "service scale web=8");
     scene.arithmetic();
@@ -74,7 +74,7 @@ final class ForceNewCluster {
             scene.workers().stream()
                 .allMatch(node -> scene.facts().node(node.name()) == NodeState.READY));
     scene.waitUntil(() -> scene.running(SERVICE) == REPLICAS);
-    scene.passOver();
+    scene.skipLog();
     scene.say(
         "The workers find it within a minute; services, secrets and tokens are as they were.");
     scene.docker(survivor, "node ls");
@@ -87,17 +87,17 @@ final class ForceNewCluster {
   }
 
   private void promote(Scene scene) {
-    List<String> chosen = scene.workers().stream().map(NodeView::name).limit(2).toList();
+    List<String> selection = scene.workers().stream().map(NodeView::name).limit(2).toList();
     scene.say(
         "One manager is no place to stay: its loss would be the end. The lost ones are struck off,"
             + " and two workers become managers.");
     scene.waitUntil(
         () -> lost.stream().allMatch(name -> scene.facts().node(name) == NodeState.DOWN));
     scene.docker(survivor, "node rm " + String.join(" ", lost));
-    scene.docker(survivor, "node promote " + String.join(" ", chosen));
+    scene.docker(survivor, "node promote " + String.join(" ", selection));
     scene.waitUntil(
         () -> scene.workers().stream().mapToInt(node -> node.running().size()).sum() == REPLICAS);
-    scene.passOver();
+    scene.skipLog();
     scene.docker(survivor, "node ls");
     scene.picture();
     scene.arithmetic();
@@ -106,22 +106,22 @@ final class ForceNewCluster {
 
   private void turnUp(Scene scene) {
     String found = lost.getFirst();
-    scene.letPass(5);
-    scene.passOver();
+    scene.advance(5);
+    scene.skipLog();
     scene.say(
         found
             + " turns up, disk and all, and somebody starts it. It still believes in the old swarm"
             + " of three and asks for votes that nobody gives.");
     scene.stage().restart(List.of(found));
-    scene.letPass(30);
-    scene.happened();
+    scene.advance(30);
+    scene.printLog();
     scene.docker(found, "node ls");
     scene.say("It has to forget the old swarm, and joins the new one as a new node:");
     scene.docker(found, "swarm leave --force");
     String token = scene.docker(survivor, "swarm join-token -q worker").stdout().strip();
     scene.docker(found, "swarm join --token " + token + " " + survivor + ":2377");
-    scene.letPass(2);
-    scene.passOver();
+    scene.advance(2);
+    scene.skipLog();
     scene.docker(survivor, "node ls");
   }
 

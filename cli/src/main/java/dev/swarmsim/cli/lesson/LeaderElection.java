@@ -34,8 +34,8 @@ final class LeaderElection {
 
   private void healthy(Scene scene) {
     first = scene.leader();
-    scene.letPass(10);
-    scene.passOver();
+    scene.advance(10);
+    scene.skipLog();
     scene.say(
         first
             + " leads these managers. Every second it sends the others a heartbeat. A manager that"
@@ -53,7 +53,7 @@ final class LeaderElection {
     scene.stage().crash(List.of(first));
     double seconds = scene.waitUntil(() -> leadsInsteadOf(first, scene));
     second = scene.leader();
-    scene.happened();
+    scene.printLog();
     scene.say(
         String.format(
             Locale.ROOT,
@@ -75,8 +75,8 @@ final class LeaderElection {
             + " heartbeat tells it that there is a newer one, and it follows.");
     scene.stage().restart(List.of(first));
     scene.waitUntil(() -> scene.node(first).term() == scene.node(second).term());
-    scene.letPass(1);
-    scene.happened();
+    scene.advance(1);
+    scene.printLog();
     scene.picture();
   }
 
@@ -89,7 +89,7 @@ final class LeaderElection {
     scene.stage().faults().pause(List.of(second));
     scene.waitUntil(() -> leadsInsteadOf(second, scene));
     String third = scene.leader();
-    scene.happened();
+    scene.printLog();
     scene.say(
         "Now " + second + " goes on. At this moment two managers hold themselves for leader:");
     scene.stage().faults().resume(List.of(second));
@@ -101,8 +101,8 @@ final class LeaderElection {
             + " new one. A second later only "
             + third
             + " leads:");
-    scene.letPass(1);
-    scene.happened();
+    scene.advance(1);
+    scene.printLog();
     scene.picture();
   }
 

@@ -28,7 +28,7 @@ public final class LessonPlayer {
       step.act().accept(scene);
       screen.blank();
       boolean last = i + 1 == steps.size();
-      if (!last && !pauses.goOn()) {
+      if (!last && !pauses.await()) {
         return false;
       }
     }

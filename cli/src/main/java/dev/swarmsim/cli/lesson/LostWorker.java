@@ -30,7 +30,7 @@ final class LostWorker {
 
   List<LessonStep> steps() {
     return List.of(
-        new LessonStep("A wish becomes tasks", this::wish),
+        new LessonStep("A wish becomes tasks", this::createService),
         new LessonStep("A worker is lost", this::loss),
         new LessonStep("It returns, and gets nothing", this::comeback),
         new LessonStep("Spread again", this::spread),
@@ -38,8 +38,8 @@ final class LostWorker {
         new LessonStep("What to remember", LostWorker::lesson));
   }
 
-  private void wish(Scene scene) {
-    scene.letPass(10);
+  private void createService(Scene scene) {
+    scene.advance(10);
     scene.say(
         "A service is a wish: "
             + REPLICAS
@@ -50,7 +50,7 @@ final class LostWorker {
         "service create --name web --replicas "
             + REPLICAS
             + " --constraint node.role==worker nginx");
-    scene.passOver();
+    scene.skipLog();
     scene.picture();
   }
 
@@ -67,8 +67,8 @@ final class LostWorker {
     double seconds = scene.waitUntil(() -> scene.facts().node(lost) == NodeState.DOWN);
     double more = scene.waitUntil(() -> scene.running(SERVICE) == REPLICAS);
     // The status reports of the new containers take a little time to reach the leader.
-    scene.letPass(1);
-    scene.happened();
+    scene.advance(1);
+    scene.printLog();
     scene.say(
         String.format(
             Locale.ROOT,
@@ -94,8 +94,8 @@ final class LostWorker {
             + " run, and Swarm does not touch what runs.");
     scene.stage().restart(List.of(lost));
     scene.waitUntil(() -> scene.facts().node(lost) == NodeState.READY);
-    scene.letPass(30);
-    scene.happened();
+    scene.advance(30);
+    scene.printLog();
     scene.picture();
   }
 
@@ -106,7 +106,7 @@ final class LostWorker {
             + " again, tasks must be made anew. A forced update replaces them one by one, and each"
             + " new one goes where the fewest are.");
     scene.docker(scene.leader(), "service update --force --quiet web");
-    scene.passOver();
+    scene.skipLog();
     scene.picture();
   }
 
@@ -120,8 +120,8 @@ final class LostWorker {
     double seconds =
         scene.waitUntil(
             () -> scene.node(name).running().isEmpty() && scene.running(SERVICE) == REPLICAS);
-    scene.letPass(1);
-    scene.happened();
+    scene.advance(1);
+    scene.printLog();
     scene.say(
         String.format(
             Locale.ROOT, "Whole again after %.1f seconds, and %s is free:", seconds, name));

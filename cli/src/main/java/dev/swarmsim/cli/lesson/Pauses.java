@@ -11,21 +11,22 @@ import java.util.function.Consumer;
 
 /** Waits for Enter between the steps of an interactive lesson. */
 public final class Pauses {
-  private static final long LOOK_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
 
   private final BufferedReader input;
   private final BooleanSupplier interrupted;
   private final Consumer<String> lines;
-  private boolean wanted;
+  private boolean enabled;
 
   /**
-   * @param wanted whether to wait at all
+   * @param enabled whether to wait at all
    * @param input standard input; end of input skips all further pauses
    * @param interrupted whether Ctrl-C was pressed; polled while waiting
    * @param lines receives the prompt
    */
-  public Pauses(boolean wanted, Reader input, BooleanSupplier interrupted, Consumer<String> lines) {
-    this.wanted = wanted;
+  public Pauses(
+      boolean enabled, Reader input, BooleanSupplier interrupted, Consumer<String> lines) {
+    this.enabled = enabled;
     this.input = new BufferedReader(input);
     this.interrupted = interrupted;
     this.lines = lines;
@@ -36,10 +37,10 @@ public final class Pauses {
    *
    * @return whether to continue; false after Ctrl-C
    */
-  boolean goOn() {
-    if (wanted && !interrupted.getAsBoolean()) {
+  boolean await() {
+    if (enabled && !interrupted.getAsBoolean()) {
       lines.accept("-- Enter goes on, ctrl-C ends --");
-      wanted = enterPressed();
+      enabled = enterPressed();
     }
     return !interrupted.getAsBoolean();
   }
@@ -50,7 +51,7 @@ public final class Pauses {
     CompletableFuture<Boolean> typed = CompletableFuture.supplyAsync(this::readLine);
     try {
       while (!typed.isDone() && !interrupted.getAsBoolean()) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -33,9 +33,9 @@ final class Printout {
       int end = tableEnd(output, width);
       output.forEach(line -> lines.add(cut(line, end)));
     } else {
-      output.forEach(line -> lines.addAll(Prose.wrap(line, width, 2)));
+      output.forEach(line -> lines.addAll(WordWrap.wrap(line, width, 2)));
     }
-    printed.stderr().lines().forEach(line -> lines.addAll(Prose.wrap(line, width, 2)));
+    printed.stderr().lines().forEach(line -> lines.addAll(WordWrap.wrap(line, width, 2)));
     return List.copyOf(lines);
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.lesson;
 
-import dev.swarmsim.cli.quorum.Numbers;
+import dev.swarmsim.cli.quorum.QuorumNumbers;
 
 /**
  * The quorum calculation that decides whether a swarm accepts writes.
@@ -22,7 +22,7 @@ record QuorumArithmetic(int managers, int alive) {
   /** Returns the calculation as text. */
   String sum() {
     return "%d manager%s: majority %s. Alive: %d."
-        .formatted(managers, managers == 1 ? "" : "s", Numbers.of(managers).sum(), alive);
+        .formatted(managers, managers == 1 ? "" : "s", QuorumNumbers.of(managers).sum(), alive);
   }
 
   /** Returns a sentence on whether the swarm has a quorum. */

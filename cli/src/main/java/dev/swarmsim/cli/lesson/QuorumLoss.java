@@ -25,7 +25,7 @@ final class QuorumLoss {
               "demo quorum-loss --seed 43", "other dice: other times, other places for tasks"));
 
   private static final String SERVICE = "web";
-  private static final int UNANSWERED_REPLICAS = 10;
+  private static final int TIMED_OUT_REPLICAS = 10;
   private static final String CONTAINERS = "--format 'table {{.ID}}\\t{{.Names}}\\t{{.Status}}'";
   private static final String TASKS =
       "--format 'table {{.Name}}\\t{{.Node}}\\t{{.CurrentState}}\\t{{.Error}}'";
@@ -52,7 +52,7 @@ final class QuorumLoss {
 
   private void healthy(Scene scene) {
     survivor = scene.leader();
-    scene.letPass(10);
+    scene.advance(10);
     scene.say(
         "Each of three managers keeps a copy of the swarm's state: which services there are, and"
             + " which task runs where. One of them, "
@@ -61,7 +61,7 @@ final class QuorumLoss {
             + " managers has written it down. That majority is called the quorum.");
     scene.docker(
         survivor, "service create --name web --replicas 6 --constraint node.role==worker nginx");
-    scene.passOver();
+    scene.skipLog();
     scene.say(
         "The six tasks are spread over the workers. The constraint keeps them off the managers, so"
             + " that a lost manager takes no task along.");
@@ -86,9 +86,9 @@ final class QuorumLoss {
             + " majority, so the swarm takes orders as before.");
     scene.stage().crash(List.of(firstLost));
     scene.waitUntil(() -> scene.facts().node(firstLost) == NodeState.DOWN);
-    scene.happened();
+    scene.printLog();
     scene.docker(survivor, "service scale web=8");
-    scene.passOver();
+    scene.skipLog();
     scene.picture();
     scene.docker(survivor, "node ls");
     scene.arithmetic();
@@ -103,8 +103,8 @@ final class QuorumLoss {
             + " heard from a majority for a whole election timeout. One second after the crash it"
             + " answers as if nothing had happened.");
     scene.stage().crash(List.of(secondLost));
-    scene.happened();
-    scene.letPass(1);
+    scene.printLog();
+    scene.advance(1);
     scene.docker(survivor, "node ls");
     scene.say(
         "Compare "
@@ -114,25 +114,25 @@ final class QuorumLoss {
     scene.picture();
     scene.arithmetic();
     scene.say("A change does need a majority:");
-    scene.docker(survivor, "service scale web=" + UNANSWERED_REPLICAS);
-    scene.happened();
+    scene.docker(survivor, "service scale web=" + TIMED_OUT_REPLICAS);
+    scene.printLog();
     scene.say(
         "The order was written down on "
             + survivor
             + " and waited for a second manager, in vain. Such an error means \"not known to be"
             + " done\"; it does not mean \"undone\". Keep the "
-            + UNANSWERED_REPLICAS
+            + TIMED_OUT_REPLICAS
             + " in mind.");
   }
 
   private void leaderless(Scene scene) {
-    scene.letPass(40);
+    scene.advance(40);
     scene.say(
         "40 seconds later. "
             + survivor
             + " stands for election again and again. It has its own vote and needs one more, so"
             + " nobody wins, and each attempt begins a new term.");
-    scene.happened();
+    scene.printLog();
     scene.docker(survivor, "service create --name late nginx");
     scene.docker(survivor, "node ls");
     scene.say(
@@ -156,8 +156,8 @@ final class QuorumLoss {
     killed = newest[1].substring(0, newest[1].lastIndexOf('.'));
     scene.say("But who replaces a container that ends? One is killed; 30 seconds pass.");
     scene.docker(worker.name(), "kill " + newest[0]);
-    scene.letPass(30);
-    scene.passOver();
+    scene.advance(30);
+    scene.skipLog();
     scene.docker(worker.name(), "ps -a " + CONTAINERS);
     scene.say(
         "Nobody does. A replacement is a new task, a new task is a change of the swarm's state, and"
@@ -183,7 +183,7 @@ final class QuorumLoss {
     double seconds =
         scene.waitUntil(() -> scene.facts().writable() && scene.anyIs(NodeState.UNKNOWN));
     String leader = scene.leader();
-    scene.happened();
+    scene.printLog();
     scene.say(
         String.format(
             Locale.ROOT,
@@ -194,8 +194,8 @@ final class QuorumLoss {
     scene.docker(leader, "node ls");
     double more = scene.waitUntil(() -> isWhole(scene));
     // The status report of the new container takes a little time to reach the managers.
-    scene.letPass(3);
-    scene.passOver();
+    scene.advance(3);
+    scene.skipLog();
     scene.say(
         String.format(
             Locale.ROOT,
@@ -206,13 +206,13 @@ final class QuorumLoss {
     scene.docker(leader, "service ps --filter name=" + killed + " " + TASKS + " web");
     scene.docker(leader, "node ls");
     scene.arithmetic();
-    scene.say(fateOfTheUnanswered(scene.facts().replicas(SERVICE), leader));
+    scene.say(timedOutWriteOutcome(scene.facts().replicas(SERVICE), leader));
   }
 
   /** Describes the outcome of the timed-out write, which depends on who won the election. */
-  private String fateOfTheUnanswered(int replicas, String leader) {
+  private String timedOutWriteOutcome(int replicas, String leader) {
     String fate =
-        replicas == UNANSWERED_REPLICAS
+        replicas == TIMED_OUT_REPLICAS
             ? " is carried out after all: it was in "
                 + survivor
                 + "'s log, and that log won the election. Had another manager won, it would be"

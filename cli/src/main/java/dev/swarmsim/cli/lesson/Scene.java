@@ -13,22 +13,22 @@ import java.util.function.BooleanSupplier;
 
 /** Operations for lesson scripts: drive the simulated swarm and print what happens. */
 public final class Scene {
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final WorldStage stage;
-  private final Chronicle chronicle;
+  private final LessonLog log;
   private final Screen screen;
 
   /** Number of lines of the election explanation already printed or skipped. */
-  private int electionsTold;
+  private int electionLinesSeen;
 
   /**
-   * @param chronicle receives the log of the stage
+   * @param log receives the log of the stage
    */
-  public Scene(WorldStage stage, Chronicle chronicle, Screen screen) {
+  public Scene(WorldStage stage, LessonLog log, Screen screen) {
     this.stage = stage;
-    this.chronicle = chronicle;
+    this.log = log;
     this.screen = screen;
   }
 
@@ -51,13 +51,13 @@ public final class Scene {
   /** Runs a docker command to completion and prints its output. */
   Printed docker(String node, String command) {
     screen.typed(stage.nowNanos(), node, command);
-    Printed printed = stage.docker(node, command, PATIENCE_NANOS);
+    Printed printed = stage.docker(node, command, TIMEOUT_NANOS);
     screen.printed(printed);
     return printed;
   }
 
   /** Advances virtual time. */
-  void letPass(int seconds) {
+  void advance(int seconds) {
     stage.runFor(TimeUnit.SECONDS.toNanos(seconds));
   }
 
@@ -68,29 +68,29 @@ public final class Scene {
    */
   double waitUntil(BooleanSupplier claim) {
     long begin = stage.nowNanos();
-    long end = begin + 2 * PATIENCE_NANOS;
+    long end = begin + 2 * TIMEOUT_NANOS;
     while (!claim.getAsBoolean() && stage.nowNanos() < end) {
-      stage.runFor(LOOK_NANOS);
+      stage.runFor(POLL_NANOS);
     }
     return (stage.nowNanos() - begin) / 1e9;
   }
 
   /** Prints the log lines that are new since the last call. */
-  void happened() {
-    screen.block(chronicle.tell(Screen.WIDTH));
+  void printLog() {
+    screen.block(log.drain(Screen.WIDTH));
   }
 
   /** Skips the log lines and elections so far. */
-  void passOver() {
-    chronicle.forget();
-    electionsTold = stage.accounts().of(Accounts.ELECTIONS).size();
+  void skipLog() {
+    log.clear();
+    electionLinesSeen = stage.accounts().of(Accounts.ELECTIONS).size();
   }
 
   /** Explains the elections that have not been printed or skipped yet. */
   List<String> elections() {
     List<String> all = stage.accounts().of(Accounts.ELECTIONS);
-    List<String> fresh = all.subList(electionsTold, all.size());
-    electionsTold = all.size();
+    List<String> fresh = all.subList(electionLinesSeen, all.size());
+    electionLinesSeen = all.size();
     return fresh;
   }
 

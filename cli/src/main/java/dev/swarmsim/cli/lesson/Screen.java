@@ -36,12 +36,12 @@ public final class Screen {
   }
 
   void prose(String text) {
-    block(Prose.wrap(text, WIDTH, 0));
+    block(WordWrap.wrap(text, WIDTH, 0));
   }
 
   /** Prints a list item. */
   void point(String text) {
-    Prose.wrap(text, WIDTH, 3).forEach(lines);
+    WordWrap.wrap(text, WIDTH, 3).forEach(lines);
   }
 
   void arithmetic(QuorumArithmetic arithmetic) {
@@ -59,7 +59,7 @@ public final class Screen {
 
   /** Prints an explanation in the form of {@code swarmsim explain}. */
   void account(List<String> why) {
-    block(why.stream().flatMap(line -> Prose.wrap(line, WIDTH, ACCOUNT_HANG).stream()).toList());
+    block(why.stream().flatMap(line -> WordWrap.wrap(line, WIDTH, ACCOUNT_HANG).stream()).toList());
   }
 
   void picture(List<NodeView> nodes) {
@@ -70,7 +70,7 @@ public final class Screen {
   void typed(long timeNanos, String node, String command) {
     String prompt = Times.clock(timeNanos) + "  " + node + "  $ docker ";
     lines.accept("");
-    Prose.wrapCommand(prompt + command, WIDTH, COMMAND_HANG)
+    WordWrap.wrapCommand(prompt + command, WIDTH, COMMAND_HANG)
         .forEach(line -> lines.accept(paint.typed(line)));
   }
 

@@ -87,7 +87,7 @@ final class SwarmPicture {
       content.add("term " + node.term());
     }
     if (!node.running().isEmpty()) {
-      content.addAll(Prose.wrap(String.join(" ", node.running()), INNER - 1, 0));
+      content.addAll(WordWrap.wrap(String.join(" ", node.running()), INNER - 1, 0));
     } else if (!node.manager()) {
       content.add("no task");
     }

@@ -29,7 +29,7 @@ public final class QuorumReport {
   }
 
   /** Prints the row for one group size. */
-  public void row(Numbers numbers, Optional<Tally> tally) {
+  public void row(QuorumNumbers numbers, Optional<SubsetResults> tally) {
     String quoted = numbers.quotedQuorum() + (numbers.quoteIsRight() ? "  " : " !");
     lines.accept(
         String.format(
@@ -44,7 +44,7 @@ public final class QuorumReport {
             .stripTrailing());
   }
 
-  private String simulated(Tally tally) {
+  private String simulated(SubsetResults tally) {
     String counts =
         String.format(Locale.ROOT, "%d of %d writable", tally.writable(), tally.subsets());
     return counts
@@ -53,7 +53,7 @@ public final class QuorumReport {
             : paint.bad(", NOT as predicted: " + surprise(tally)));
   }
 
-  private static String surprise(Tally tally) {
+  private static String surprise(SubsetResults tally) {
     QuorumExperiment.Outcome outcome = tally.surprise().orElseThrow();
     return "%s with %s crashed"
         .formatted(
@@ -84,7 +84,7 @@ public final class QuorumReport {
   }
 
   /** Prints the results for one group size, by number of crashed managers. */
-  public void detail(Numbers numbers, Tally tally) {
+  public void detail(QuorumNumbers numbers, SubsetResults tally) {
     lines.accept(
         String.format(
             Locale.ROOT,
@@ -104,7 +104,7 @@ public final class QuorumReport {
     lines.accept("");
     lines.accept(paint.strong("crashed  left   by the formula   simulated"));
     for (int crashed = 0; crashed <= numbers.managers(); crashed++) {
-      Tally.Count count = tally.byCrashed().get(crashed);
+      SubsetResults.Count count = tally.byCrashed().get(crashed);
       int left = numbers.managers() - crashed;
       String formula =
           "%d %s %d  %s"

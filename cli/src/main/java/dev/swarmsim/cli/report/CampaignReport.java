@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.cli.text.Json;
+import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.campaign.Ending;
 import dev.swarmsim.simulator.campaign.RunRecord;
@@ -25,7 +25,7 @@ import javax.xml.stream.XMLStreamException;
  * Formats the results of a campaign as text, JSON, JUnit XML or GitHub annotations.
  *
  * @param tally all runs, including saved runs of earlier invocations
- * @param session the runs of this invocation
+ * @param invocation the runs of this invocation
  * @param builds how many runs there are of each build
  * @param damagedLines how many lines of stored results cannot be read
  * @param sometimes the marks that at least one run should reach
@@ -34,7 +34,7 @@ import javax.xml.stream.XMLStreamException;
  */
 public record CampaignReport(
     Tally tally,
-    Session session,
+    Invocation invocation,
     Map<Build, Long> builds,
     long damagedLines,
     Collection<String> sometimes,
@@ -50,7 +50,7 @@ public record CampaignReport(
    * @param wallNanos how long it took, in real nanoseconds
    * @param ending why it stopped; empty if it only merged results
    */
-  public record Session(Tally runs, long wallNanos, Optional<Ending> ending) {}
+  public record Invocation(Tally runs, long wallNanos, Optional<Ending> ending) {}
 
   /**
    * Returns the report as lines of text.
@@ -60,7 +60,7 @@ public record CampaignReport(
   public List<String> text(Build build) {
     var lines = new ArrayList<String>();
     lines.add(speed());
-    session.ending().flatMap(this::early).ifPresent(lines::add);
+    invocation.ending().flatMap(this::early).ifPresent(lines::add);
     lines.add(verdicts());
     if (builds.keySet().stream().anyMatch(build::isOtherThan)) {
       lines.add(otherBuilds(build));
@@ -93,8 +93,8 @@ public record CampaignReport(
   }
 
   private String speed() {
-    double seconds = Math.max(session.wallNanos(), 1) / NANOS;
-    Tally runs = session.runs();
+    double seconds = Math.max(invocation.wallNanos(), 1) / NANOS;
+    Tally runs = invocation.runs();
     return format(
         "%,d runs in %.1f s: %,.1f runs/s, %,.0f virtual s/s, %,.0f events/s",
         runs.runs(),
@@ -125,14 +125,14 @@ public record CampaignReport(
           Optional.of(
               format(
                   "stopped early: %,d runs failed; raise --failures to continue",
-                  session.runs().failures()));
+                  invocation.runs().failures()));
       case TIME -> Optional.of("stopped early: reached the --time limit");
       case INTERRUPTED -> Optional.of("stopped early: interrupted");
     };
   }
 
   private String verdicts() {
-    long earlier = tally.runs() - session.runs().runs();
+    long earlier = tally.runs() - invocation.runs().runs();
     String all = earlier == 0 ? "" : format("including %,d earlier runs: ", earlier);
     return all
         + format(
@@ -178,14 +178,16 @@ public record CampaignReport(
 
   /** Returns the report as JSON, without a trailing line feed. */
   public String json(Build build) {
-    var json = Json.by(build).put("runs", tally.runs());
+    var json = JsonOutput.by(build).put("runs", tally.runs());
     for (Verdict verdict : Verdict.values()) {
       json.put(verdict.toString(), tally.runs(verdict));
     }
     var part =
-        new JsonObject().put("runs", session.runs().runs()).put("wallNanos", session.wallNanos());
-    session.ending().ifPresent(ending -> part.put("endedBy", ending.toString()));
-    return Json.text(
+        new JsonObject()
+            .put("runs", invocation.runs().runs())
+            .put("wallNanos", invocation.wallNanos());
+    invocation.ending().ifPresent(ending -> part.put("endedBy", ending.toString()));
+    return JsonOutput.text(
         json.put("repeated", tally.repeated())
             .put("virtualNanos", tally.virtualNanos())
             .put("events", tally.events())
@@ -241,7 +243,7 @@ public record CampaignReport(
           "skipped",
           "0",
           "time",
-          format("%.3f", session.wallNanos() / NANOS));
+          format("%.3f", invocation.wallNanos() / NANOS));
       out.open("properties");
       out.empty("property", "name", "commit", "value", build.commit());
       out.close();

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.cli.text.Json;
+import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
@@ -20,12 +20,12 @@ public final class CauseReport {
   /** Number of log lines shown before and after the critical interval. */
   private static final int LINES_AROUND = 4;
 
-  private static final int MOST_BETWEEN = 12;
+  private static final int MAX_LINES_BETWEEN = 12;
   private static final int BAR = 40;
 
   private final Scenario scenario;
   private final Cause cause;
-  private final List<StoryLine> story;
+  private final List<StoryLine> log;
 
   /** Output format. */
   public enum Format {
@@ -41,12 +41,12 @@ public final class CauseReport {
   }
 
   /**
-   * @param story the log of the failing run, in time order
+   * @param log the log of the failing run, in time order
    */
-  public CauseReport(Scenario scenario, Cause cause, List<StoryLine> story) {
+  public CauseReport(Scenario scenario, Cause cause, List<StoryLine> log) {
     this.scenario = scenario;
     this.cause = cause;
-    this.story = story.stream().filter(line -> line.kind() != StoryLine.Kind.OUTPUT).toList();
+    this.log = log.stream().filter(line -> line.kind() != StoryLine.Kind.OUTPUT).toList();
   }
 
   /** Prints the chart, the conclusion and the log around the critical interval. */
@@ -65,8 +65,8 @@ public final class CauseReport {
     lines.accept("");
     lines.accept("log around that time:");
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
-    var teller = new StoryTeller(width, paint, lines);
-    around().forEach(teller::tell);
+    var printer = new LogPrinter(width, paint, lines);
+    around().forEach(printer::print);
     lines.accept("");
     lines.accept(
         String.format(
@@ -117,32 +117,32 @@ public final class CauseReport {
   private List<StoryLine> around() {
     long from = cause.lastChanceNanos().orElse(0);
     int first = 0;
-    while (first < story.size() && story.get(first).timeNanos() < from) {
+    while (first < log.size() && log.get(first).timeNanos() < from) {
       first++;
     }
     int last = first;
-    while (last < story.size() && story.get(last).timeNanos() <= cause.inevitableNanos()) {
+    while (last < log.size() && log.get(last).timeNanos() <= cause.inevitableNanos()) {
       last++;
     }
-    return story.subList(
+    return log.subList(
         Math.max(0, first - LINES_AROUND),
-        Math.min(story.size(), Math.min(last, first + MOST_BETWEEN) + LINES_AROUND));
+        Math.min(log.size(), Math.min(last, first + MAX_LINES_BETWEEN) + LINES_AROUND));
   }
 
   /** Returns the report as one JSON object. Times are virtual nanoseconds. */
   public String json(Build build) {
     var json =
-        Json.by(build)
+        JsonOutput.by(build)
             .put("scenario", scenario.name())
             .put("seed", Seeds.format(scenario.seed()))
             .put("failure", JsonReport.failure(cause.failure()))
             .put("inevitableNanos", cause.inevitableNanos());
-    cause.lastChanceNanos().ifPresent(chance -> json.put("lastChanceNanos", chance));
-    return Json.text(
+    cause.lastChanceNanos().ifPresent(nanos -> json.put("lastChanceNanos", nanos));
+    return JsonOutput.text(
         json.put("runs", cause.runs())
             .put("finished", cause.finished())
             .put("points", cause.points().stream().map(CauseReport::json).toList())
-            .put("story", JsonReport.story(around())));
+            .put("story", JsonReport.log(around())));
   }
 
   private static Map<String, Object> json(Point point) {

@@ -33,8 +33,8 @@ public final class ColumnLog implements Observer {
   private long commitNanos;
 
   /**
-   * @param managers the names of the managers at the start; others get a column when they first
-   *     take part
+   * @param managers the names of the managers at the start; later managers get a column when they
+   *     first take part
    * @param lines receives the formatted lines
    */
   public ColumnLog(List<String> managers, Paint paint, Consumer<String> lines) {
@@ -44,12 +44,12 @@ public final class ColumnLog implements Observer {
 
   /** Prints any buffered commits. */
   public void end() {
-    tellCommits();
+    flushCommits();
   }
 
   @Override
   public void started(MemberStart start) {
-    tellCommits();
+    flushCommits();
     table.role(start.node(), 'F', start.durable().hardState().term());
     table.line(start.timeNanos(), '+', start.node(), "starts");
   }
@@ -65,7 +65,7 @@ public final class ColumnLog implements Observer {
   }
 
   private void roleChanged(MemberStep step, Effect.RoleChanged changed) {
-    tellCommits();
+    flushCommits();
     boolean led = table.role(step.node()) == 'L';
     table.role(step.node(), sign(changed.role()), changed.term());
     switch (changed.role()) {
@@ -100,9 +100,9 @@ public final class ColumnLog implements Observer {
 
   @Override
   public void committed(StoreCommit commit) {
-    boolean goesOn = commit.node().equals(commitNode) && commit.index() > commitTo;
-    if (!goesOn) {
-      tellCommits();
+    boolean continues = commit.node().equals(commitNode) && commit.index() > commitTo;
+    if (!continues) {
+      flushCommits();
       commitNode = commit.node();
       commitFrom = commit.index();
     }
@@ -111,7 +111,7 @@ public final class ColumnLog implements Observer {
   }
 
   /** Prints consecutive commits as one line. */
-  private void tellCommits() {
+  private void flushCommits() {
     if (!commitNode.isEmpty()) {
       String range = commitFrom == commitTo ? "" + commitTo : commitFrom + ".." + commitTo;
       table.line(commitNanos, 'c', commitNode, range);
@@ -121,9 +121,11 @@ public final class ColumnLog implements Observer {
 
   @Override
   public void worldChanged(WorldChange change) {
-    tellCommits();
+    flushCommits();
     var before = new TreeMap<String, MachineState>();
-    change.machines().forEach((node, state) -> before.put(node, table.life(node, state)));
+    change
+        .machines()
+        .forEach((node, state) -> before.put(node, table.setMachineState(node, state)));
     change
         .machines()
         .forEach((node, state) -> machine(change.timeNanos(), node, before.get(node), state));
@@ -147,7 +149,7 @@ public final class ColumnLog implements Observer {
 
   @Override
   public void faultBegan(FaultBegan fault) {
-    tellCommits();
+    flushCommits();
     if (fault.action() instanceof Action.Docker docker) {
       table.line(fault.timeNanos(), '$', docker.on().names().getFirst(), docker.toString());
     } else {
@@ -157,7 +159,7 @@ public final class ColumnLog implements Observer {
 
   @Override
   public void faultEnded(FaultEnded fault) {
-    tellCommits();
+    flushCommits();
     String effect = fault.effect().isEmpty() ? "had no effect" : fault.effect();
     table.line(fault.timeNanos(), '!', "", fault.id() + " ended: " + effect);
   }
@@ -165,7 +167,7 @@ public final class ColumnLog implements Observer {
   @Override
   public void told(StoryLine line) {
     if (line.kind() == StoryLine.Kind.CHECK) {
-      tellCommits();
+      flushCommits();
       table.line(line.timeNanos(), '#', "", line.text());
     }
   }

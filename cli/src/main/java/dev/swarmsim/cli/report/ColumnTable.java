@@ -17,7 +17,7 @@ final class ColumnTable {
   private final List<String> columns = new ArrayList<>();
   private final Map<String, Character> roles = new TreeMap<>();
   private final Map<String, Long> terms = new TreeMap<>();
-  private final Map<String, MachineState> lives = new TreeMap<>();
+  private final Map<String, MachineState> machines = new TreeMap<>();
   private final Paint paint;
   private final Consumer<String> lines;
   private int nameWidth = 2;
@@ -72,8 +72,8 @@ final class ColumnTable {
    *
    * @return the previous state; up if there was none
    */
-  MachineState life(String node, MachineState state) {
-    MachineState before = lives.put(node, state);
+  MachineState setMachineState(String node, MachineState state) {
+    MachineState before = machines.put(node, state);
     boolean gone = state == MachineState.OFF || state == MachineState.WITHOUT_ENGINE;
     if (gone && roles.containsKey(node)) {
       roles.put(node, ABSENT);
@@ -104,7 +104,7 @@ final class ColumnTable {
   }
 
   private char state(String node) {
-    return switch (lives.getOrDefault(node, MachineState.UP)) {
+    return switch (machines.getOrDefault(node, MachineState.UP)) {
       case UP -> roles.get(node);
       case PAUSED -> '=';
       case WITHOUT_ENGINE -> 'k';

@@ -67,7 +67,7 @@ final class JUnitReport {
       out.text(
           "failure",
           "the run did not end with the expected verdict",
-          String.join("\n", ran.goingOn().lines()));
+          String.join("\n", ran.followUp().lines()));
       out.close();
     }
     out.close();
@@ -83,7 +83,7 @@ final class JUnitReport {
         if (excused) {
           out.text("system-out", "broken as expected: " + message);
         } else {
-          out.text("failure", message, message + "\n" + String.join("\n", ran.goingOn().lines()));
+          out.text("failure", message, message + "\n" + String.join("\n", ran.followUp().lines()));
         }
       }
       case UNDECIDED -> out.empty("skipped", "message", "undecided: " + check.detail());

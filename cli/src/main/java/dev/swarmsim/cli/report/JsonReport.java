@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.cli.text.Json;
+import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.CheckResult;
@@ -24,8 +24,8 @@ final class JsonReport {
     for (String verdict : List.of("held", "broken", "invalid")) {
       total.put(verdict, outcomes.stream().filter(o -> o.verdict().equals(verdict)).count());
     }
-    return Json.text(
-        Json.by(build)
+    return JsonOutput.text(
+        JsonOutput.by(build)
             .put("scenarios", outcomes.stream().map(JsonReport::outcome).toList())
             .put("total", total.build()));
   }
@@ -46,11 +46,11 @@ final class JsonReport {
         .put("traceHash", ran.result().traceHash())
         .put("virtualNanos", ran.result().virtualNanos())
         .put("events", ran.result().events())
-        .put("repeat", ran.goingOn().repeat());
-    ran.goingOn().kept().ifPresent(kept -> json.put("kept", kept));
+        .put("repeat", ran.followUp().repeat());
+    ran.followUp().kept().ifPresent(kept -> json.put("kept", kept));
     json.put("checks", checks(ran.result().checks()));
-    if (!ran.story().isEmpty()) {
-      json.put("story", story(ran.story()));
+    if (!ran.log().isEmpty()) {
+      json.put("story", log(ran.log()));
     }
   }
 
@@ -69,8 +69,8 @@ final class JsonReport {
         .toList();
   }
 
-  static List<Map<String, Object>> story(List<StoryLine> story) {
-    return story.stream()
+  static List<Map<String, Object>> log(List<StoryLine> log) {
+    return log.stream()
         .map(
             line ->
                 new JsonObject()

@@ -13,7 +13,7 @@ public final class MachineReport {
    * @param format JSON or JUnit XML
    * @param build the build that ran them
    */
-  public static String text(Format format, List<Outcome> outcomes, Build build) {
+  public static String text(ReportFormat format, List<Outcome> outcomes, Build build) {
     return switch (format) {
       case JSON -> JsonReport.text(outcomes, build);
       case JUNIT -> JUnitReport.text(outcomes, build);

@@ -17,13 +17,13 @@ public sealed interface Outcome {
   /**
    * A scenario that was run.
    *
-   * @param story the log; empty unless {@code --verbose} was given
-   * @param goingOn suggested follow-up commands
+   * @param log the log; empty unless {@code --verbose} was given
+   * @param followUp suggested follow-up commands
    */
-  record Ran(String file, RunResult result, List<StoryLine> story, GoingOn goingOn)
+  record Ran(String file, RunResult result, List<StoryLine> log, FollowUpCommands followUp)
       implements Outcome {
     public Ran {
-      story = List.copyOf(story);
+      log = List.copyOf(log);
     }
 
     @Override

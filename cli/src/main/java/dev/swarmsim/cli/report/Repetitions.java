@@ -12,36 +12,36 @@ import java.util.regex.Pattern;
  */
 final class Repetitions {
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
-  private static final int TOLD_AS_THEY_COME = 2;
+  private static final int MAX_REPEATS = 2;
 
-  private final Consumer<StoryLine> told;
+  private final Consumer<StoryLine> sink;
   private final Map<String, Integer> seen = new TreeMap<>();
   private StoryLine last;
-  private int untold;
+  private int suppressed;
 
-  Repetitions(Consumer<StoryLine> told) {
-    this.told = told;
+  Repetitions(Consumer<StoryLine> sink) {
+    this.sink = sink;
   }
 
   void accept(StoryLine line) {
     String shape = line.node() + " " + NUMBER.matcher(line.text()).replaceAll("#");
-    if (seen.merge(shape, 1, Integer::sum) <= TOLD_AS_THEY_COME) {
-      told.accept(line);
+    if (seen.merge(shape, 1, Integer::sum) <= MAX_REPEATS) {
+      sink.accept(line);
     } else {
-      untold++;
+      suppressed++;
       last = line;
     }
   }
 
   /** Flushes the count and starts a new series. */
   void end() {
-    if (untold == 1) {
-      told.accept(last);
-    } else if (untold > 1) {
-      String text = "... " + (untold - 1) + " more like these, then: " + last.text();
-      told.accept(new StoryLine(last.timeNanos(), last.kind(), last.node(), text));
+    if (suppressed == 1) {
+      sink.accept(last);
+    } else if (suppressed > 1) {
+      String text = "... " + (suppressed - 1) + " more like these, then: " + last.text();
+      sink.accept(new StoryLine(last.timeNanos(), last.kind(), last.node(), text));
     }
-    untold = 0;
+    suppressed = 0;
     seen.clear();
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.cli.text.Json;
+import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.run.RunResult;
@@ -19,7 +19,7 @@ public final class RunJson {
   public static String text(Recording recording, Build build, String trace) {
     RunResult result = recording.result();
     var json =
-        Json.by(build)
+        JsonOutput.by(build)
             .put("java", build.java())
             .put("name", result.scenario())
             .put("verdict", result.held() ? "held" : "broken")
@@ -31,7 +31,7 @@ public final class RunJson {
     recording.untilNanos().ifPresent(until -> json.put("untilNanos", until));
     json.put("events", result.events()).put("counters", recording.counters().counts());
     result.failure().ifPresent(failure -> json.put("failure", JsonReport.failure(failure)));
-    return Json.text(
+    return JsonOutput.text(
         json.put("checks", JsonReport.checks(result.checks()))
             .put("findings", result.findings())
             .put("marks", result.marks()));

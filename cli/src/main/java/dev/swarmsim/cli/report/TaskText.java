@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
  *
  * @param service its service
  * @param slot its slot, or its node for a global service
- * @param became its new state
+ * @param state its new state
  */
-record TaskText(String service, String slot, String became) {
+record TaskText(String service, String slot, String state) {
   private static final Pattern TEXT = Pattern.compile("([\\w-]+)\\.(\\S+?):? (.+)");
 
   /** Transient states before running, which the condensed log omits. */
-  private static final List<String> PASSING =
+  private static final List<String> TRANSIENT_STATES =
       List.of(
           "new", "allocated", "pending", "assigned", "accepted", "preparing", "ready", "starting");
 
@@ -29,7 +29,7 @@ record TaskText(String service, String slot, String became) {
   }
 
   /** Returns whether the state is transient. */
-  boolean passing() {
-    return PASSING.contains(became);
+  boolean isTransient() {
+    return TRANSIENT_STATES.contains(state);
   }
 }

@@ -41,7 +41,7 @@ public final class TextReport {
             Times.clock(result.virtualNanos()),
             result.events()));
     if (!result.held()) {
-      ran.goingOn().lines().forEach(lines);
+      ran.followUp().lines().forEach(lines);
     }
   }
 
@@ -64,8 +64,8 @@ public final class TextReport {
           ran.result().checks().stream()
               .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
               .forEach(this::check);
-          lines.accept("  repeat with: " + ran.goingOn().repeat());
-          lines.accept("  " + ran.goingOn().brief());
+          lines.accept("  repeat with: " + ran.followUp().repeat());
+          lines.accept("  " + ran.followUp().brief());
         }
       }
       case Outcome.Invalid invalid -> {

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.step;
 
-import dev.swarmsim.cli.report.Digest;
-import dev.swarmsim.cli.report.StoryTeller;
+import dev.swarmsim.cli.report.LogCondenser;
+import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.inspect.PageText;
 import dev.swarmsim.simulator.record.TraceRecord;
@@ -50,22 +50,22 @@ public final class StepShell {
   /** Keywords that {@code find} accepts in addition to event kinds. */
   private static final List<String> SIGNS = List.of("fault", "election", "violation", "node");
 
-  private static final int MOST_EVENTS = 20;
-  private static final long TOLD_FROM_NANOS = 100_000_000;
+  private static final int MAX_EVENTS = 20;
+  private static final long SLOW_RERUN_NANOS = 100_000_000;
 
   private final Walk walk;
   private final Consumer<String> lines;
   private final LongSupplier realNanos;
-  private final StoryTeller teller;
-  private boolean telling = true;
+  private final LogPrinter printer;
+  private boolean logEnabled = true;
   private boolean open = true;
-  private boolean mistaken;
+  private boolean hadError;
 
   /** An invalid command. */
-  private static final class NotUnderstood extends Exception {
+  private static final class InvalidCommandException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    NotUnderstood(String message) {
+    InvalidCommandException(String message) {
       super(message);
     }
   }
@@ -81,8 +81,8 @@ public final class StepShell {
     this.lines = lines;
     this.realNanos = realNanos;
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
-    this.teller = new StoryTeller(width, Paint.PLAIN, lines);
-    this.walk = new Walk(scenario, options, this::tell);
+    this.printer = new LogPrinter(width, Paint.PLAIN, lines);
+    this.walk = new Walk(scenario, options, this::printLog);
   }
 
   /** Returns true until the user enters {@code quit}. */
@@ -91,8 +91,8 @@ public final class StepShell {
   }
 
   /** Returns whether any command was invalid. */
-  public boolean mistaken() {
-    return mistaken;
+  public boolean hadError() {
+    return hadError;
   }
 
   /** Returns the trace hash of the run; empty before its end. */
@@ -110,13 +110,13 @@ public final class StepShell {
     String[] words = line.isBlank() ? new String[] {"next"} : line.strip().split("\\s+", -1);
     try {
       run(words);
-    } catch (NotUnderstood mistake) {
-      mistaken = true;
-      lines.accept("error: " + mistake.getMessage());
+    } catch (InvalidCommandException error) {
+      hadError = true;
+      lines.accept("error: " + error.getMessage());
     }
   }
 
-  private void run(String[] words) throws NotUnderstood {
+  private void run(String[] words) throws InvalidCommandException {
     switch (words[0]) {
       case "next", "n" -> {
         long from = walk.event();
@@ -129,8 +129,8 @@ public final class StepShell {
       case "show", "s" -> show(word(words, "show m1"));
       case "nodes" -> lines.accept(String.join(" ", walk.nodes()));
       case "story" -> {
-        telling = !telling;
-        lines.accept(telling ? "log output is on" : "log output is off");
+        logEnabled = !logEnabled;
+        lines.accept(logEnabled ? "log output is on" : "log output is off");
       }
       case "help", "?" -> HELP.lines().forEach(lines);
       case "quit", "q" -> open = false;
@@ -138,7 +138,7 @@ public final class StepShell {
     }
   }
 
-  private void to(String place) throws NotUnderstood {
+  private void to(String place) throws InvalidCommandException {
     if (place.startsWith("#")) {
       goTo(number(place.substring(1), "to #1234"));
       return;
@@ -147,8 +147,8 @@ public final class StepShell {
     long time;
     try {
       time = Durations.parse(place);
-    } catch (TextException mistake) {
-      throw new NotUnderstood(mistake.getMessage());
+    } catch (TextException error) {
+      throw new InvalidCommandException(error.getMessage());
     }
     long before = walk.nowNanos();
     timed(time < before, () -> walk.toTime(time));
@@ -166,13 +166,13 @@ public final class StepShell {
     long began = realNanos.getAsLong();
     going.run();
     long took = realNanos.getAsLong() - began;
-    if (back && took >= TOLD_FROM_NANOS) {
+    if (back && took >= SLOW_RERUN_NANOS) {
       lines.accept(
           String.format(Locale.ROOT, "reran from the start in %.1f s", took / 1_000_000_000.0));
     }
   }
 
-  private void find(String[] words) throws NotUnderstood {
+  private void find(String[] words) throws InvalidCommandException {
     String what = word(words, "find election");
     boolean found =
         switch (what) {
@@ -187,12 +187,12 @@ public final class StepShell {
       return;
     }
     if (!SIGNS.contains(what)) {
-      demandKind(what);
+      requireKind(what);
     }
     lines.accept("no match before the end of the run; still at #" + walk.event());
   }
 
-  private void demandKind(String what) throws NotUnderstood {
+  private void requireKind(String what) throws InvalidCommandException {
     SortedSet<String> kinds = walk.kinds();
     if (!kinds.contains(what)) {
       kinds.removeAll(walk.nodes());
@@ -201,30 +201,31 @@ public final class StepShell {
     }
   }
 
-  private static NotUnderstood unknown(String word, String what, Collection<String> known) {
+  private static InvalidCommandException unknown(
+      String word, String what, Collection<String> known) {
     String near =
         Suggestions.nearest(word, known)
             .map(meant -> " (did you mean \"" + meant + "\"?)")
             .orElse("");
-    return new NotUnderstood(
+    return new InvalidCommandException(
         "unknown %s \"%s\"%s; available: %s".formatted(what, word, near, String.join(", ", known)));
   }
 
-  private Predicate<TraceRecord> on(String[] words) throws NotUnderstood {
+  private Predicate<TraceRecord> on(String[] words) throws InvalidCommandException {
     if (words.length < 3) {
-      throw new NotUnderstood("missing node, for example: find node m1");
+      throw new InvalidCommandException("missing node, for example: find node m1");
     }
     String node = known(words[2]);
     return record -> record.node().equals(node);
   }
 
-  private void show(String node) throws NotUnderstood {
+  private void show(String node) throws InvalidCommandException {
     PageText.lines(walk.page(known(node))).forEach(lines);
   }
 
-  private String known(String node) throws NotUnderstood {
+  private String known(String node) throws InvalidCommandException {
     if (!walk.nodes().contains(node)) {
-      throw new NotUnderstood(
+      throw new InvalidCommandException(
           "unknown node \"%s\"; available: %s".formatted(node, String.join(" ", walk.nodes())));
     }
     return node;
@@ -233,7 +234,7 @@ public final class StepShell {
   /** Prints the events after the given one, or only the last 20 if there are more. */
   private void arrived(long from) {
     List<TraceRecord> events = walk.since(from + 1);
-    int left = Math.max(0, events.size() - MOST_EVENTS);
+    int left = Math.max(0, events.size() - MAX_EVENTS);
     if (left > 0) {
       lines.accept("... " + left + (left == 1 ? " event" : " events"));
     }
@@ -245,26 +246,28 @@ public final class StepShell {
     }
   }
 
-  private void tell(StoryLine line) {
-    if (telling && !Digest.isProgress(line)) {
-      teller.tell(line);
+  private void printLog(StoryLine line) {
+    if (logEnabled && !LogCondenser.isProgress(line)) {
+      printer.print(line);
     }
   }
 
-  private static long count(String[] words) throws NotUnderstood {
+  private static long count(String[] words) throws InvalidCommandException {
     return words.length < 2 ? 1 : number(words[1], words[0] + " 10");
   }
 
-  private static String word(String[] words, String example) throws NotUnderstood {
+  private static String word(String[] words, String example) throws InvalidCommandException {
     return Optional.of(words)
         .filter(all -> all.length > 1)
         .map(all -> all[1])
-        .orElseThrow(() -> new NotUnderstood("missing argument, for example: " + example));
+        .orElseThrow(
+            () -> new InvalidCommandException("missing argument, for example: " + example));
   }
 
-  private static long number(String text, String example) throws NotUnderstood {
+  private static long number(String text, String example) throws InvalidCommandException {
     if (!text.matches("[0-9]{1,12}")) {
-      throw new NotUnderstood("\"%s\" is not a number; for example: %s".formatted(text, example));
+      throw new InvalidCommandException(
+          "\"%s\" is not a number; for example: %s".formatted(text, example));
     }
     return Long.parseLong(text);
   }

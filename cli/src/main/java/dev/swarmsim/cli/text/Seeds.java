@@ -22,7 +22,7 @@ public final class Seeds implements ITypeConverter<Long> {
         "\"" + text + "\" is not a seed; use an integer, or 0x and up to 16 hexadecimal digits");
   }
 
-  /** Writes a seed as {@link #convert} reads it: small ones in decimal, others in hexadecimal. */
+  /** Writes a seed as {@link #convert} reads it: small ones in decimal, the rest in hexadecimal. */
   public static String format(long seed) {
     return seed >= 0 && seed < SMALL ? Long.toString(seed) : "0x" + Long.toHexString(seed);
   }

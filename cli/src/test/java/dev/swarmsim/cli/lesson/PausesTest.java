@@ -20,8 +20,8 @@ class PausesTest {
   void enterGoesOn() {
     var pauses = new Pauses(true, new StringReader("\n\n"), () -> false, shown::add);
 
-    assertTrue(pauses.goOn());
-    assertTrue(pauses.goOn());
+    assertTrue(pauses.await());
+    assertTrue(pauses.await());
 
     assertEquals(2, shown.size());
   }
@@ -31,7 +31,7 @@ class PausesTest {
     var typed = new StringReader("\n");
     var pauses = new Pauses(false, typed, () -> false, shown::add);
 
-    assertTrue(pauses.goOn());
+    assertTrue(pauses.await());
 
     assertEquals(List.of(), shown);
     assertEquals('\n', typed.read());
@@ -41,8 +41,8 @@ class PausesTest {
   void afterTheEndOfTheInputNoPauseWaits() {
     var pauses = new Pauses(true, new StringReader(""), () -> false, shown::add);
 
-    assertTrue(pauses.goOn());
-    assertTrue(pauses.goOn());
+    assertTrue(pauses.await());
+    assertTrue(pauses.await());
 
     assertEquals(1, shown.size());
   }
@@ -54,7 +54,7 @@ class PausesTest {
         var silence = new PipedReader(writer)) {
       var pauses = new Pauses(true, silence, () -> looks.incrementAndGet() > 2, shown::add);
 
-      assertFalse(pauses.goOn());
+      assertFalse(pauses.await());
     }
   }
 }

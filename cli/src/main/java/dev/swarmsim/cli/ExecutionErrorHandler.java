@@ -1,0 +1,50 @@
+package dev.swarmsim.cli;
+
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.ParseResult;
+
+/** Prints a user error as a short message, and an internal error with a stack trace. */
+final class ExecutionErrorHandler implements IExecutionExceptionHandler {
+  @Override
+  public int handleExecutionException(Exception failure, CommandLine line, ParseResult parsed) {
+    PrintWriter err = line.getErr();
+    if (failure instanceof MistakeException error) {
+      err.println("error: " + error.getMessage());
+      return error.exitCode();
+    }
+    if (failure instanceof ScenarioException invalid) {
+      err.println(invalid.getMessage().stripTrailing());
+      return ExitCode.INVALID_SCENARIO;
+    }
+    return internalError(failure, err, parsed.expandedArgs());
+  }
+
+  /** Reports an internal error or lack of memory, and returns the exit code. */
+  static int internalError(Throwable failure, PrintWriter err, List<String> arguments) {
+    if (failure instanceof OutOfMemoryError) {
+      err.println("error: out of memory: " + failure.getMessage());
+      err.println("  raise the limit with SWARMSIM_JVM=-Xmx8g, or use fewer nodes, tasks or jobs");
+      return ExitCode.OUR_ERROR;
+    }
+    var trace = new StringWriter();
+    failure.printStackTrace(new PrintWriter(trace));
+    trace.toString().lines().forEach(err::println);
+    err.println("");
+    err.println("error: internal error in swarmsim");
+    err.println("please report it with the stack trace above and these details:");
+    err.println(
+        arguments.stream()
+            .map(ShellQuoting::quote)
+            .collect(Collectors.joining(" ", "  command: swarmsim ", "")));
+    for (String about : new Version().getVersion()) {
+      err.println("  " + about);
+    }
+    return ExitCode.OUR_ERROR;
+  }
+}

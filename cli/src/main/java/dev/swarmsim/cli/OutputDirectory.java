@@ -1,0 +1,52 @@
+package dev.swarmsim.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Prepares recording directories; rejects those with unrelated files so that none is deleted. */
+final class OutputDirectory {
+  private OutputDirectory() {}
+
+  /**
+   * Creates the directory, or deletes an earlier recording from it.
+   *
+   * @param ours the names of all files that a recording may have
+   * @throws MistakeException if it cannot be created or contains other files
+   */
+  static void prepare(Path path, List<String> ours) {
+    try {
+      if (Files.exists(path) && !Files.isDirectory(path)) {
+        throw error(path, "it is a file, not a directory");
+      }
+      Files.createDirectories(path);
+      try (Stream<Path> content = Files.list(path)) {
+        content
+            .map(file -> file.getFileName().toString())
+            .filter(name -> !ours.contains(name))
+            .min(String::compareTo)
+            .ifPresent(
+                other -> {
+                  throw error(
+                      path, "it contains \"" + other + "\"; choose an empty or new directory");
+                });
+      }
+      empty(path, ours);
+    } catch (IOException unwritable) {
+      throw error(path, IoErrorText.of(unwritable));
+    }
+  }
+
+  /** Deletes the recording's files from the directory. */
+  static void empty(Path path, List<String> ours) throws IOException {
+    for (String name : ours) {
+      Files.deleteIfExists(path.resolve(name));
+    }
+  }
+
+  static MistakeException error(Path path, String reason) {
+    return new MistakeException(ExitCode.USAGE, "cannot record in \"" + path + "\": " + reason);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.swarmsim.cli.report;
+
+import dev.swarmsim.simulator.run.StoryLine;
+import java.util.Optional;
+
+/** A group of log lines that report the same change for several nodes or tasks of one service. */
+final class LogLineGroup {
+  /** Maximum number of nodes listed by name; the rest are counted. */
+  private static final int MAX_NAMES = 12;
+
+  private final StoryLine first;
+  private final Optional<TaskText> task;
+  private final StringBuilder nodes;
+  private StoryLine last;
+  private int members = 1;
+
+  LogLineGroup(StoryLine first) {
+    this.first = first;
+    this.task = task(first);
+    this.last = first;
+    this.nodes = new StringBuilder(first.node());
+  }
+
+  /** Returns the time of the first line. */
+  long sinceNanos() {
+    return first.timeNanos();
+  }
+
+  /** Adds a line if it reports the same change, and returns whether it was added. */
+  boolean tryAdd(StoryLine line) {
+    boolean same =
+        line.kind() == first.kind()
+            && switch (first.kind()) {
+              case TASK -> task.isPresent() && task(line).filter(this::isLike).isPresent();
+              case NODE -> line.text().equals(first.text());
+              case FAULT, COMMAND, LATE, OUTPUT, RAFT, CHECK -> false;
+            };
+    if (same) {
+      members++;
+      last = line;
+      if (members <= MAX_NAMES) {
+        nodes.append(", ").append(line.node());
+      }
+    }
+    return same;
+  }
+
+  /** Returns the summary line, with the time of the last line. */
+  StoryLine line() {
+    if (members == 1) {
+      return first;
+    }
+    String text =
+        task.map(one -> one.service() + ": " + members + " tasks " + plural(one.state()))
+            .orElseGet(() -> nodes + remainder() + " " + plural(first.text()));
+    return new StoryLine(last.timeNanos(), first.kind(), "", text);
+  }
+
+  private String remainder() {
+    return members > MAX_NAMES ? " and " + (members - MAX_NAMES) + " more" : "";
+  }
+
+  private static String plural(String text) {
+    if (text.startsWith("waits")) {
+      return "wait" + text.substring("waits".length());
+    }
+    return text.startsWith("is ") ? "are " + text.substring(3) : text;
+  }
+
+  private boolean isLike(TaskText other) {
+    return task.filter(
+            one -> one.service().equals(other.service()) && one.state().equals(other.state()))
+        .isPresent();
+  }
+
+  private static Optional<TaskText> task(StoryLine line) {
+    return line.kind() == StoryLine.Kind.TASK ? TaskText.of(line.text()) : Optional.empty();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.swarmsim.cli.report;
+
+import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.scenario.text.Times;
+import java.util.function.Consumer;
+
+/**
+ * Prints log lines: virtual time, node, a marker ({@code !} for a fault, {@code $} for a docker
+ * command) and the text. It prints every line; put a {@link LogCondenser} in front to condense the
+ * log.
+ */
+public final class LogPrinter {
+  private static final int TIME_WIDTH = 9;
+
+  private final int nodeWidth;
+  private final Paint paint;
+  private final Consumer<String> lines;
+
+  /**
+   * @param nodeWidth the length of the longest node name, in characters
+   * @param lines receives the formatted lines
+   */
+  public LogPrinter(int nodeWidth, Paint paint, Consumer<String> lines) {
+    this.nodeWidth = nodeWidth;
+    this.paint = paint;
+    this.lines = lines;
+  }
+
+  /** Prints one line. */
+  public void print(StoryLine line) {
+    lines.accept(
+        switch (line.kind()) {
+          case FAULT -> full(line, paint.warning("! " + line.text()));
+          case COMMAND, LATE -> full(line, paint.typed("$ " + typed(line)));
+          case OUTPUT -> " ".repeat(TIME_WIDTH + nodeWidth + 8) + line.text();
+          case CHECK -> full(line, paint.strong("* " + line.text()));
+          case RAFT, NODE, TASK -> full(line, "  " + line.text());
+        });
+  }
+
+  private String full(StoryLine line, String text) {
+    String time = Times.clock(line.timeNanos());
+    String node = line.node();
+    return " ".repeat(Math.max(0, TIME_WIDTH - time.length()))
+        + paint.faint(time)
+        + "  "
+        + node
+        + " ".repeat(Math.max(0, nodeWidth - node.length()))
+        + "  "
+        + text;
+  }
+
+  /** Prefixes a command with "docker" if it runs on a node. */
+  private static String typed(StoryLine line) {
+    boolean whole = line.node().isEmpty() || line.text().startsWith("docker ");
+    return whole ? line.text() : "docker " + line.text();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.swarmsim.cli.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.StoryLine.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LogCondenserTest {
+  @Test
+  void aTaskThatCameBeforeTheLastOfAnotherServiceIsToldFirst() {
+    var told = new ArrayList<StoryLine>();
+    var digest = new LogCondenser(told::add);
+
+    digest.accept(new StoryLine(1, Kind.TASK, "w1", "web.1 is running"));
+    digest.accept(new StoryLine(2, Kind.TASK, "w2", "db.1 is running"));
+    digest.accept(new StoryLine(3, Kind.TASK, "w3", "web.2 is running"));
+    digest.end();
+
+    assertEquals(
+        List.of(
+            new StoryLine(2, Kind.TASK, "w2", "db.1 is running"),
+            new StoryLine(3, Kind.TASK, "", "web: 2 tasks are running")),
+        told);
+  }
+}
