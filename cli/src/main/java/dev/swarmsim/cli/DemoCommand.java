@@ -83,7 +83,7 @@ final class DemoCommand extends Command {
     String hint =
         Suggestions.nearest(name, known)
             .map(meant -> "\n  did you mean: " + meant)
-            .orElse("\n  there are: " + String.join("\n  available: ", known));
+            .orElse("\n  available: " + String.join(", ", known));
     return new MistakeException(ExitCode.USAGE, "unknown demo \"" + name + "\"" + hint);
   }
 }

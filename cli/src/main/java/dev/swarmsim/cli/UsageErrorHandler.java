@@ -61,7 +61,17 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
   }
 
   private static String message(ParameterException error) {
-    String first = error.getMessage().lines().findFirst().orElse("");
+    // picocli's messages name Java types and argument indexes, which mean nothing to users.
+    String first =
+        error
+            .getMessage()
+            .lines()
+            .findFirst()
+            .orElse("")
+            .replaceFirst("positional parameter at index \\S+ \\((\\S+)\\)", "$1")
+            .replaceFirst("is not (an int|a long)$", "is not a valid integer")
+            .replaceFirst("is not a double$", "is not a number")
+            .replace("required parameter for option", "value for option");
     return first.isEmpty()
         ? "invalid command line"
         : Character.toLowerCase(first.charAt(0)) + first.substring(1);

@@ -6,6 +6,23 @@ import org.junit.jupiter.api.Test;
 
 class UsageErrorHandlerTest {
   @Test
+  void invalidNumberIsDescribedWithoutJavaTypes() {
+    assertEquals(
+        "error: invalid value for N: 'x' is not a valid integer\n  see: swarmsim quorum --help\n",
+        new Shell(FakeSimulator.held()).type("quorum", "x").err());
+  }
+
+  @Test
+  void unknownDemoListsTheLessons() {
+    assertEquals(
+        """
+        error: unknown demo "x"
+          available: quorum-loss, leader-election, lost-worker, force-new-cluster
+        """,
+        new Shell(FakeSimulator.held()).type("demo", "x").err());
+  }
+
+  @Test
   void aMistypedCommandIsRecognised() {
     assertRefused(
         """
