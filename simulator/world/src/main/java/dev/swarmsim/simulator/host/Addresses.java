@@ -7,20 +7,22 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Finds addresses for containers of one's own: on a machine's network the lowest that is free, as
- * Docker does; on an overlay the highest, where Docker would ask the managers, so that it meets
- * none that they give to tasks.
+ * Allocates IP addresses for standalone containers.
+ *
+ * <p>On a local network it picks the lowest free address, as Docker does. On an overlay, where
+ * Docker would ask the managers, it picks the highest, to avoid the addresses that they allocate to
+ * tasks.
  */
 public final class Addresses {
   private Addresses() {}
 
   /**
-   * A free address with its prefix length, {@code 172.17.0.2/16}; nothing written if the network
-   * has no subnet.
+   * Returns a free address with prefix length, such as {@code 172.17.0.2/16}, or an empty string if
+   * the network has no subnet.
    *
-   * @param taken those in use there, without prefix length
-   * @param wanted the one asked for; empty for any
-   * @return empty if there is none left, or the one asked for is not to be had
+   * @param taken addresses in use, without prefix length
+   * @param requested the requested address; empty for any
+   * @return empty if the subnet is exhausted or the requested address is unavailable
    */
   public static Optional<String> next(
       Network network, SortedSet<String> taken, String wanted, boolean overlay) {
@@ -41,7 +43,7 @@ public final class Addresses {
 
   private static Optional<String> search(
       Subnet subnet, String gateway, SortedSet<String> taken, boolean overlay) {
-    // The first address is the gateway's even where nobody wrote it down.
+    // The first address is reserved for the gateway, even if none is configured.
     long first = 2;
     long last = subnet.size() - 2;
     for (long step = 0; step <= last - first; step++) {

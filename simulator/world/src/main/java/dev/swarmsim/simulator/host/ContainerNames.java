@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import java.util.random.RandomGenerator;
 
-/** Names for containers that were given none: a manner and somebody who built for others. */
+/** Generates names for unnamed containers from an adjective and a scientist's surname. */
 final class ContainerNames {
   private static final String[] MANNERS = {
     "amazing", "bold", "brave", "busy", "calm", "clever", "cool", "curious", "eager", "elegant",

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The containers of one machine, its images and volumes. They belong to the machine and not to its
- * daemon: when the daemon is killed they go on, when the machine loses power they end with it.
+ * The containers, images and volumes of one machine. Containers keep running when the daemon is
+ * killed, and stop when the machine loses power.
  */
 public final class ContainerRuntime {
-  /** What a container that lost its power is found to have ended with. */
+  /** Exit code reported for a container after a power loss. */
   public static final int POWER_LOST = 255;
 
   /** Exit code of a container that was killed. */
@@ -33,32 +33,30 @@ public final class ContainerRuntime {
     this.own = new OwnContainers(ground);
   }
 
-  /** What they stand on. */
+  /** Returns the environment in which the containers run. */
   public MachineGround ground() {
     return ground;
   }
 
-  /** Its containers that are tasks'. */
+  /** Returns the containers of swarm tasks. */
   public TaskContainers tasks() {
     return tasks;
   }
 
-  /** Its containers that are no task's. */
+  /** Returns the standalone containers. */
   public OwnContainers own() {
     return own;
   }
 
-  /** Its volumes. */
   public Volumes volumes() {
     return volumes;
   }
 
-  /** Its images. */
   public ImageStore images() {
     return ground.images();
   }
 
-  /** All containers, newest first. */
+  /** Returns all containers, newest first. */
   public List<Container> all() {
     var all = new ArrayList<>(tasks.all());
     own.all().reversed().forEach(container -> all.add(container.container()));
@@ -66,15 +64,15 @@ public final class ContainerRuntime {
     return List.copyOf(all);
   }
 
-  /** That of an id. */
+  /** Returns the container with this full id. */
   public Optional<HostContainer> withId(String id) {
     return own.of(id).<HostContainer>map(known -> known).or(() -> tasks.withId(id));
   }
 
   /**
-   * The container that an id, a name, or the beginning of an id means.
+   * Finds a container by id, name or id prefix.
    *
-   * @throws dev.swarmsim.simulator.engine.EngineException if there is none, or more than one
+   * @throws dev.swarmsim.simulator.engine.EngineException if none or several match
    */
   public HostContainer find(String reference) {
     List<Container> all = all();
@@ -99,21 +97,21 @@ public final class ContainerRuntime {
     return begun.stream().findFirst();
   }
 
-  /** The daemon goes; nobody hears of them. */
+  /** Detaches the daemon's listeners. */
   public void daemonGone() {
     tasks.daemonGone();
     own.daemonGone();
   }
 
-  /** Kills all that runs, and tells nobody. */
+  /** Kills all running containers without publishing events. */
   public void killAll() {
     var unused = tasks.end(KILLED) + own.end(KILLED);
   }
 
   /**
-   * The machine loses its power: everything ends at once, and nobody is told.
+   * Stops all containers and pulls on power loss, without publishing events.
    *
-   * @return how many containers ran
+   * @return the number of containers that were running
    */
   public int powerOff() {
     int ran = own.end(POWER_LOST) + tasks.end(POWER_LOST);
@@ -121,13 +119,13 @@ public final class ContainerRuntime {
     return ran;
   }
 
-  /** The machine leaves its swarm: no task was ever here. */
+  /** Removes all task containers when the node leaves its swarm. */
   public void forgetTasks() {
     tasks.forget();
     images().interrupted(ground.nowNanos());
   }
 
-  /** The machine is replaced: no container, no image and no volume was ever here. */
+  /** Removes all containers, images and volumes when the machine is replaced. */
   public void wipe() {
     var unused = powerOff();
     tasks.forget();

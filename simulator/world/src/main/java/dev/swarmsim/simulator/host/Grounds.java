@@ -10,29 +10,30 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** What a machine gives to the containers that stand on it. */
+/** The services that a machine provides to its containers. */
 public interface Grounds {
   /**
-   * The machine, as containers see it.
+   * Creates the environment for a group of containers.
    *
-   * @param events hears what becomes of them
-   * @param runs takes the task whose process has begun
-   * @param payloads what is put into a container before it starts: texts by path
+   * @param events receives their events
+   * @param runs called with a task when its process has started
+   * @param payloads supplies the files to put into a container before it starts, as contents by
+   *     path
    */
   Ground ground(
       Consumer<ContainerEvent> events,
       Consumer<Task> runs,
       Function<Task, Map<String, String>> payloads);
 
-  /** What the scenario says that such a container does. */
+  /** Returns the behaviour that the scenario defines for the task's container. */
   Behaviour behaviour(Task task);
 
-  /** What runs in such a container, as {@code docker ps} shows it. */
+  /** Returns the container's command as {@code docker ps} shows it. */
   String command(Task task);
 
-  /** Lets something happen after a time. */
+  /** Schedules an action after a delay. */
   EventQueue.Scheduled after(long nanos, Runnable action);
 
-  /** New dice for one purpose. */
+  /** Creates a random stream for one purpose. */
   RandomGenerator dice(String purpose);
 }

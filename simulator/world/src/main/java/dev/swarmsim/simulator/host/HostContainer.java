@@ -6,20 +6,22 @@ import dev.swarmsim.simulator.engine.LogLine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A container of a machine as somebody finds it who lays hands on it, whoever it belongs to. */
+/**
+ * A task container or standalone container, as the target of commands such as {@code docker stop}.
+ */
 public sealed interface HostContainer permits OwnContainer, TaskContainer {
-  /** How it stands. */
+  /** Returns the container's current state. */
   Container container();
 
-  /** Its life. */
+  /** Returns the container's lifecycle. */
   Life life();
 
-  /** Asks it to end, and kills it after a time; completes when it has ended. */
+  /** Stops the container, killing it after the grace period; completes with the exit code. */
   CompletableFuture<Integer> stop(long graceNanos);
 
-  /** Kills it. */
+  /** Kills the container. */
   void kill();
 
-  /** What it has printed, oldest first. */
+  /** Returns the container's output, oldest line first. */
   List<LogLine> logs();
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The ports of one machine, those of each protocol for themselves. A container that asks for none
- * in particular gets the first free one.
+ * Allocates the ports of one machine, separately for each protocol. A request for port 0 gets the
+ * first free ephemeral port.
  */
 public final class HostPorts {
   private static final int FIRST_FREE = 32_768;
@@ -17,7 +17,7 @@ public final class HostPorts {
 
   private final TreeSet<HostPort> taken = new TreeSet<>();
 
-  /** What the machine's containers leave. */
+  /** Creates an allocator in which the ports of the running containers are taken. */
   public HostPorts(List<Container> containers) {
     containers.stream()
         .filter(container -> container.state().alive())
@@ -25,12 +25,12 @@ public final class HostPorts {
         .forEach(port -> taken.add(new HostPort(port.getProtocol(), port.getPublishedPort())));
   }
 
-  /** Whether the machine is to choose the number. */
+  /** Returns whether this is a host-mode port whose number the machine chooses. */
   static boolean isToBeChosen(PortConfig port) {
     return port.getPublishMode() == PortConfig.PublishMode.HOST && port.getPublishedPort() == 0;
   }
 
-  /** Gives a port out, with its number; empty if it is taken. */
+  /** Allocates a port and returns it with its number; empty if it is in use. */
   public Optional<PortConfig> give(PortConfig wanted) {
     HostPort given = new HostPort(wanted.getProtocol(), wanted.getPublishedPort());
     if (given.number() == 0) {

@@ -19,15 +19,14 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The networks of one machine: those every Engine has, those made there, and the overlays that its
- * managers have told it to take part in. An overlay is there while a task of the node is on it,
- * ingress while the node is in a swarm.
+ * The networks of one machine: predefined networks, user-defined local networks and overlays. An
+ * overlay exists while a task on the node uses it; ingress exists while the node is in a swarm.
  */
 public final class LocalNetworks {
-  /** The network that carries containers of overlays to the outside, made with the first swarm. */
+  /** The bridge for outbound traffic from overlays, created when the node first joins a swarm. */
   public static final String GATEWAY_BRIDGE = "docker_gwbridge";
 
-  /** The networks that nobody can remove. */
+  /** The networks that cannot be removed. */
   static final List<String> PREDEFINED = List.of("bridge", "host", "none");
 
   private static final String BRIDGE_OPTION = "com.docker.network.bridge.";
@@ -36,14 +35,14 @@ public final class LocalNetworks {
   private static final List<Subnet> POOLS = pools();
   private static final int ID_DIGITS = 64;
 
-  /** An overlay as this machine has it. */
+  /** An overlay with this machine's load-balancer address. */
   public record Overlay(Network network, String balancer, long createdAtNanos) {}
 
   private final RandomGenerator random;
   private final TreeMap<String, Network> byName = new TreeMap<>();
   private final TreeMap<String, Overlay> overlays = new TreeMap<>();
 
-  /** Those of them that the managers have taken away while containers were on them. */
+  /** Ids of overlays that the managers detached while containers still used them. */
   private final TreeSet<String> leaving = new TreeSet<>();
 
   public LocalNetworks(RandomGenerator random) {
@@ -93,12 +92,12 @@ public final class LocalNetworks {
     byName.put(network.getSpec().getAnnotations().getName(), network.build());
   }
 
-  /** The networks of the machine alone, by name. */
+  /** Returns the local networks, sorted by name. */
   public List<Network> own() {
     return List.copyOf(byName.values());
   }
 
-  /** The overlays it takes part in, by id. */
+  /** Returns the attached overlays, sorted by id. */
   public List<Overlay> overlays() {
     return List.copyOf(overlays.values());
   }
@@ -108,9 +107,9 @@ public final class LocalNetworks {
   }
 
   /**
-   * Makes a network of the machine alone.
+   * Creates a local network.
    *
-   * @return its id; empty if its subnet overlaps another or none is left
+   * @return its id; empty if its subnet overlaps another or the pools are exhausted
    */
   public Optional<String> create(long nowNanos, NetworkSpec spec) {
     String driver = spec.getDriver().getName().isEmpty() ? "bridge" : spec.getDriver().getName();
@@ -147,7 +146,7 @@ public final class LocalNetworks {
         .anyMatch(subnet::overlaps);
   }
 
-  /** Docker's own pools: 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 by /20. */
+  /** Returns Docker's default pools: 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 by /20. */
   private static List<Subnet> pools() {
     var pools = new ArrayList<String>();
     for (int pool = FIRST_POOL; pool <= LAST_POOL; pool++) {
@@ -170,9 +169,10 @@ public final class LocalNetworks {
   }
 
   /**
-   * The managers say which load-balancer addresses the node has: those are its overlays.
+   * Updates the overlays from the load-balancer attachments that the managers assigned to the node.
    *
-   * @param used whether a container here is on a network; it stays until none is
+   * @param used tests whether a local container uses a network; a detached overlay stays until none
+   *     does
    */
   public void attached(long nowNanos, List<NetworkAttachment> attachments, Predicate<String> used) {
     Map<String, Overlay> before = Map.copyOf(overlays);
@@ -191,12 +191,12 @@ public final class LocalNetworks {
     }
   }
 
-  /** Whether an overlay is here only because containers are on it. */
+  /** Returns whether a detached overlay is kept for its containers. */
   public boolean anyLeaving() {
     return !leaving.isEmpty();
   }
 
-  /** Lets go of the overlays that the managers have taken away, but for those still used. */
+  /** Removes the detached overlays that are no longer in use. */
   public void releaseLeaving(Predicate<String> used) {
     leaving.removeIf(
         id -> {
@@ -208,7 +208,7 @@ public final class LocalNetworks {
         });
   }
 
-  /** The node is in a swarm; the first time it makes the bridge to the outside. */
+  /** Creates the gateway bridge, unless it exists, when the node joins a swarm. */
   public void joinedSwarm(long nowNanos) {
     if (byName.containsKey(GATEWAY_BRIDGE)) {
       return;
@@ -232,20 +232,20 @@ public final class LocalNetworks {
             });
   }
 
-  /** The node is in no swarm any more; its bridge to the outside stays. */
+  /** Removes all overlays when the node leaves its swarm; the gateway bridge stays. */
   public void leftSwarm() {
     overlays.clear();
     leaving.clear();
   }
 
-  /** The machine is replaced by an empty one. */
+  /** Resets to the predefined networks when the machine is replaced. */
   public void wipe() {
     byName.clear();
     leftSwarm();
     makePredefined();
   }
 
-  /** Whether nobody may remove it. */
+  /** Returns whether the network is predefined and so cannot be removed. */
   public static boolean isPredefined(String name) {
     return PREDEFINED.contains(name);
   }

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * What the containers of one machine stand on: its size, images, time and dice. It may be slow, and
- * out of reach of every registry.
+ * The environment of one machine's containers: resources, images, time and random streams. Faults
+ * can slow it down or make all registries unreachable.
  */
 public final class MachineGround implements Grounds {
   private final EventQueue queue;
@@ -28,7 +28,8 @@ public final class MachineGround implements Grounds {
   private boolean registryDown;
   private long pullsFailed;
 
-  public MachineGround(EventQueue queue, TaskBehaviours workload, RandomStreams streams, NodePlan plan) {
+  public MachineGround(
+      EventQueue queue, TaskBehaviours workload, RandomStreams streams, NodePlan plan) {
     this.queue = queue;
     this.workload = workload;
     this.streams = streams;
@@ -43,42 +44,42 @@ public final class MachineGround implements Grounds {
     return queue.nowNanos();
   }
 
-  /** The machine has other resources from now on. */
+  /** Changes the machine's resources. */
   public void resize(NodePlan changed) {
     plan = changed;
   }
 
-  /** Lets everything take longer from now on; 1 is the usual speed. */
+  /** Multiplies the duration of future operations by a factor; 1 is normal speed. */
   public void slow(double factor) {
     slowness = factor;
   }
 
-  /** How many pieces of work took longer than they would have. */
+  /** Returns the number of operations that were slowed down. */
   public long slowed() {
     return slowed;
   }
 
-  /** Whether no registry can be reached from now on. */
+  /** Makes all registries unreachable, or reachable again. */
   public void registryDown(boolean down) {
     registryDown = down;
   }
 
-  /** Whether no registry can be reached now. */
+  /** Returns whether the registries are unreachable. */
   public boolean registryIsDown() {
     return registryDown;
   }
 
-  /** How many pulls have failed because no registry could be reached. */
+  /** Returns the number of pulls that failed because the registries were unreachable. */
   public long pullsFailed() {
     return pullsFailed;
   }
 
-  /** Begins to pull an image that somebody wants without a container. */
+  /** Starts to pull an image without creating a container. */
   public ImageStore.Pull pull(Behaviour.Image image, RandomGenerator dice) {
     return ground(event -> {}, task -> {}, task -> Map.of()).pull(image, dice);
   }
 
-  /** What the scenario says of the containers of an image. */
+  /** Returns the behaviour that the scenario defines for containers of an image. */
   public Behaviour behaviour(String image) {
     Task.Builder task = Task.newBuilder();
     task.getSpecBuilder().getContainerBuilder().setImage(image);
@@ -117,7 +118,7 @@ public final class MachineGround implements Grounds {
     return new Place(events, runs, payloads);
   }
 
-  /** The machine as some of its containers see it. */
+  /** The machine's environment, bound to the callbacks of one group of containers. */
   private final class Place implements Ground {
     private final Consumer<ContainerEvent> events;
     private final Consumer<Task> runs;

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * One container of one's own: its life, and what the Engine does about its end.
+ * A standalone container, with Docker's restart policy and auto-removal.
  *
- * <p>A container that its policy starts again waits 100 ms first, twice as long each time, at most
- * a minute; one that ran for ten seconds begins at 100 ms again (moby, restartmanager).
+ * <p>The restart delay starts at 100 ms and doubles up to one minute. It is reset when the
+ * container has run for ten seconds (moby, restartmanager).
  */
 public final class OwnContainer implements HostContainer {
   private static final long FIRST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -36,7 +36,7 @@ public final class OwnContainer implements HostContainer {
   private long waitNanos = FIRST_WAIT_NANOS;
   private boolean stoppedByHand;
 
-  /** Whether it was asked to end, and is killed if it does not. */
+  /** Whether a stop was requested, which kills the container after the grace period. */
   private boolean askedToEnd;
 
   OwnContainer(
@@ -61,18 +61,18 @@ public final class OwnContainer implements HostContainer {
     return life;
   }
 
-  /** Whether it was made. */
+  /** Returns whether the container has been created. */
   boolean exists() {
     return life.container().isPresent();
   }
 
-  /** Makes it. */
+  /** Creates the container. */
   CompletableFuture<Void> create(String command) {
     life.prepare(command);
     return created;
   }
 
-  /** Starts it. */
+  /** Starts the container; completes when its process runs. */
   public CompletableFuture<Void> start() {
     stoppedByHand = false;
     askedToEnd = false;
@@ -82,7 +82,6 @@ public final class OwnContainer implements HostContainer {
     return starting;
   }
 
-  /** Asks it to end, and kills it after a time; completes when it has ended. */
   @Override
   public CompletableFuture<Integer> stop(long graceNanos) {
     stoppedByHand = true;
@@ -97,7 +96,6 @@ public final class OwnContainer implements HostContainer {
     return ended;
   }
 
-  /** Kills it. */
   @Override
   public void kill() {
     stoppedByHand = true;
@@ -105,12 +103,12 @@ public final class OwnContainer implements HostContainer {
     life.die(Life.KILLED);
   }
 
-  /** Completes when it is gone. */
+  /** Returns a future that completes when the container is removed. */
   public CompletableFuture<Void> removal() {
     return removed;
   }
 
-  /** What it has printed in all its runs, oldest first. */
+  /** Returns the output of all runs of the container, oldest line first. */
   @Override
   public List<LogLine> logs() {
     var lines = new ArrayList<>(earlierLines);
@@ -118,7 +116,7 @@ public final class OwnContainer implements HostContainer {
     return lines;
   }
 
-  /** Changes what is known of it besides its life. */
+  /** Updates the container's record without affecting its lifecycle. */
   public void edit(UnaryOperator<Container> change) {
     life.edit(change);
   }
@@ -143,7 +141,7 @@ public final class OwnContainer implements HostContainer {
       case ContainerEvent.Failed failed ->
           starting.completeExceptionally(new EngineException(BAD_REQUEST, failed.reason()));
       case ContainerEvent.Started healthy -> {
-        // Those who start it wait for its process, not for its health.
+        // A start waits for the process, not for the health check.
       }
       case ContainerEvent.Exited exited -> ended(exited.code());
       case ContainerEvent.Stopped stopped -> ended(stopped.code());
@@ -163,7 +161,7 @@ public final class OwnContainer implements HostContainer {
       var unused = grounds.after(waitNanos, this::again);
       waitNanos = Math.min(2 * waitNanos, LONGEST_WAIT_NANOS);
     } else if (plan().autoRemove()) {
-      // Those who read what it printed get their turn first.
+      // Give attached clients time to read the output first.
       var unused = grounds.after(PUT_AWAY_NANOS, this::over);
     }
   }
@@ -182,7 +180,7 @@ public final class OwnContainer implements HostContainer {
     }
   }
 
-  /** Whether the Engine starts it again when it starts itself. */
+  /** Returns whether the restart policy starts the container when the daemon starts. */
   boolean comesBack() {
     ContainerPlan.Restart.When when = plan().restart().when();
     return switch (when) {
@@ -193,7 +191,7 @@ public final class OwnContainer implements HostContainer {
     };
   }
 
-  /** It ends, and nobody is told. */
+  /** Terminates the container without publishing an event. */
   void end(int exitCode) {
     life.end(exitCode, false);
     if (exists() && container().state() == Container.State.RESTARTING) {
@@ -201,7 +199,7 @@ public final class OwnContainer implements HostContainer {
     }
   }
 
-  /** It is gone. */
+  /** Kills the container and completes its removal. */
   void remove() {
     life.end(Life.KILLED, false);
     life.cancel();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** The containers of one machine that are no task's. */
+/** The standalone containers of one machine: those that belong to no swarm task. */
 public final class OwnContainers {
   private final Grounds grounds;
   private final List<OwnContainer> containers = new ArrayList<>();
@@ -16,46 +16,45 @@ public final class OwnContainers {
   private Listener listener = Listener.NOBODY;
   private int made;
 
-  /** Hears what becomes of them. */
+  /** Receives the events of standalone containers. */
   public interface Listener {
-    /** Nobody. */
+    /** Ignores all events. */
     Listener NOBODY =
         new Listener() {
           @Override
           public void told(Container container, String action) {
-            // Nobody listens.
+            // No daemon is running.
           }
 
           @Override
           public void over(OwnContainer container) {
-            // Nobody listens.
+            // No daemon is running.
           }
         };
 
-    /** Something happened to one: create, start, die. */
+    /** Called with a Docker event action: create, start, kill or die. */
     void told(Container container, String action);
 
-    /** One has ended that is to be removed then. */
+    /** Called when a container with auto-removal has exited and must be removed. */
     void over(OwnContainer container);
   }
 
-  /** None yet. */
   public OwnContainers(Grounds grounds) {
     this.grounds = grounds;
     this.names = grounds.dice("own names");
   }
 
-  /** Who hears of them from now on. */
+  /** Replaces the listener. */
   public void listen(Listener now) {
     listener = now;
   }
 
-  /** The daemon goes; nobody hears of them. */
+  /** Detaches the daemon's listener. */
   public void daemonGone() {
     listener = Listener.NOBODY;
   }
 
-  /** A name nobody has. */
+  /** Generates an unused container name. */
   public String freeName() {
     String name = ContainerNames.draw(names);
     while (named(name)) {
@@ -68,7 +67,7 @@ public final class OwnContainers {
     return containers.stream().anyMatch(own -> own.exists() && own.container().name().equals(name));
   }
 
-  /** Makes one; completes with it. */
+  /** Creates a container without starting it. */
   public CompletableFuture<OwnContainer> create(ContainerPlan plan) {
     made++;
     var own =
@@ -95,26 +94,26 @@ public final class OwnContainers {
             });
   }
 
-  /** All, oldest first. */
+  /** Returns all standalone containers, oldest first. */
   public List<OwnContainer> all() {
     return List.copyOf(containers);
   }
 
-  /** That of an id. */
+  /** Returns the container with this full id. */
   public Optional<OwnContainer> of(String id) {
     return containers.stream().filter(own -> own.container().id().equals(id)).findFirst();
   }
 
-  /** Removes one, whatever it does. */
+  /** Removes a container, even if it is running. */
   public void remove(OwnContainer own) {
     containers.remove(own);
     own.remove();
   }
 
   /**
-   * All end at once, and nobody is told.
+   * Terminates all containers without publishing events.
    *
-   * @return how many ran
+   * @return the number of containers that were running
    */
   public int end(int exitCode) {
     int ran = (int) containers.stream().filter(own -> own.container().state().alive()).count();
@@ -122,7 +121,7 @@ public final class OwnContainers {
     return ran;
   }
 
-  /** The Engine starts: those whose policy says so start with it. */
+  /** Applies the restart policies after the daemon has started. */
   public void engineStarted() {
     for (OwnContainer own : all()) {
       boolean still = !own.container().state().alive();
@@ -132,7 +131,7 @@ public final class OwnContainers {
     }
   }
 
-  /** The machine is replaced: none was ever here. */
+  /** Removes all containers when the machine is replaced. */
   public void wipe() {
     containers.forEach(OwnContainer::remove);
     containers.clear();

@@ -5,16 +5,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A signal as the first process of a container meets it: one that it has no handler for, the kernel
- * keeps from it, but for KILL and STOP.
+ * A signal sent to PID 1 of a container. The kernel drops signals for which that process has no
+ * handler, except KILL and STOP.
  *
- * @param number its number on Linux
- * @param meaning what it does
+ * @param number the signal number on Linux
+ * @param meaning the effect on the process
  */
 public record Signal(int number, Meaning meaning) {
   private static final int KILL = 9;
 
-  /** By number, from 1. */
+  /** Signal names by number, starting at 1. */
   private static final List<String> NAMES =
       List.of(
           "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2",
@@ -29,7 +29,7 @@ public record Signal(int number, Meaning meaning) {
     NOTHING
   }
 
-  /** Reads {@code KILL}, {@code SIGTERM} or {@code 9}; nothing means KILL. */
+  /** Parses {@code KILL}, {@code SIGTERM} or {@code 9}; an empty string means KILL. */
   public static Optional<Signal> of(String text) {
     String bare = text.toUpperCase(Locale.ROOT);
     bare = bare.startsWith("SIG") ? bare.substring("SIG".length()) : bare;

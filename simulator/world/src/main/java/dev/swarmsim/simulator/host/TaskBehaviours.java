@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.scenario.Behaviour;
 
-/** What simulated containers do: how long they take to come, and how they go. */
+/** Defines how simulated containers behave: how long they take to start and how they exit. */
 public interface TaskBehaviours {
-  /** What the containers of a task do. */
+  /** Returns the behaviour of a task's container. */
   Behaviour of(Task task);
 
-  /** What runs in the container, as `docker ps` shows it. */
+  /** Returns the container's command as {@code docker ps} shows it. */
   String command(Task task);
 }

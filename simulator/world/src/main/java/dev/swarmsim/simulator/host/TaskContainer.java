@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.engine.LogLine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The container of a task. Its agent sees it exit, whatever somebody does with it by hand. */
+/** The container of a task. If a user stops or kills it, the agent sees an ordinary exit. */
 public record TaskContainer(Life life) implements HostContainer {
   @Override
   public Container container() {

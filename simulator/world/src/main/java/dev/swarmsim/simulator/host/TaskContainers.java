@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The containers of one machine that its swarm's agent works with. */
+/** The containers that the swarm agent runs on one machine. */
 public final class TaskContainers {
   private final Grounds grounds;
   private final Ground ground;
@@ -26,16 +26,16 @@ public final class TaskContainers {
   private final Supplier<List<Container>> neighbours;
   private final TreeMap<String, Life> byTask = new TreeMap<>();
 
-  /** How many lives each slot of each service has had here. */
+  /** The number of containers created on this machine for each service slot. */
   private final TreeMap<String, Integer> lives = new TreeMap<>();
 
   private Consumer<ContainerEvent> listener = event -> {};
   private Function<Task, Map<String, String>> payloads = task -> Map.of();
 
   /**
-   * None yet.
+   * Creates an empty set of task containers.
    *
-   * @param neighbours all containers of the machine
+   * @param allContainers supplies all containers of the machine, to find free ports
    */
   public TaskContainers(Grounds grounds, Volumes volumes, Supplier<List<Container>> neighbours) {
     this.grounds = grounds;
@@ -45,16 +45,16 @@ public final class TaskContainers {
   }
 
   /**
-   * Who hears what becomes of containers from now on.
+   * Replaces the listener for container events.
    *
-   * @param files what is put into a task's container: texts by path
+   * @param files supplies the files to put into a task's container, as contents by path
    */
   public void listen(Consumer<ContainerEvent> agent, Function<Task, Map<String, String>> files) {
     listener = agent;
     payloads = files;
   }
 
-  /** The agent goes; what it was just doing with containers is left undone. */
+  /** Detaches the agent, which gets no result for its operations in progress. */
   public void daemonGone() {
     listener = event -> {};
   }
@@ -66,7 +66,7 @@ public final class TaskContainers {
     listener.accept(event);
   }
 
-  /** A container has its volumes made if they are not there. */
+  /** Creates the container's named volumes if they do not exist. */
   private void keepVolumes(Container container) {
     for (Mount mount : container.task().getSpec().getContainer().getMountsList()) {
       if (mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty()) {
@@ -75,7 +75,7 @@ public final class TaskContainers {
     }
   }
 
-  /** Host ports without a number get one as the container starts. */
+  /** Allocates the unnumbered host ports when the container starts. */
   private void publish(Task task) {
     List<PortConfig> wanted = task.getEndpoint().getPortsList();
     if (wanted.stream().noneMatch(HostPorts::isToBeChosen)) {
@@ -89,7 +89,7 @@ public final class TaskContainers {
     life(task).edit(known -> known.with(known.task().toBuilder().setEndpoint(given).build()));
   }
 
-  /** Fetches the image and makes the container. */
+  /** Pulls the image and creates the container. */
   public void prepare(Task task) {
     life(task).prepare(grounds.command(task));
   }
@@ -115,12 +115,12 @@ public final class TaskContainers {
     }
   }
 
-  /** Asks the container to end, and kills it after the grace period if it does not. */
+  /** Stops the container, killing it after the grace period. */
   public void stop(Task task, long graceNanos) {
     life(task).stop(graceNanos);
   }
 
-  /** Removes the container, whatever it does. */
+  /** Removes the container, even if it is running. */
   public void remove(String taskId) {
     Life life = byTask.remove(taskId);
     if (life != null) {
@@ -128,12 +128,12 @@ public final class TaskContainers {
     }
   }
 
-  /** The container of a task. */
+  /** Returns the container of a task. */
   public Optional<Container> of(String taskId) {
     return Optional.ofNullable(byTask.get(taskId)).flatMap(Life::container);
   }
 
-  /** All of them, newest first. */
+  /** Returns all task containers, newest first. */
   public List<Container> all() {
     return byTask.values().stream()
         .flatMap(life -> life.container().stream())
@@ -144,7 +144,7 @@ public final class TaskContainers {
         .toList();
   }
 
-  /** That of an id. */
+  /** Returns the container with this full id. */
   public Optional<TaskContainer> withId(String containerId) {
     return byTask.values().stream()
         .filter(life -> life.container().filter(c -> c.id().equals(containerId)).isPresent())
@@ -152,7 +152,10 @@ public final class TaskContainers {
         .map(TaskContainer::new);
   }
 
-  /** The running containers of a service ({@code web}) or of one of its slots ({@code web.1}). */
+  /**
+   * Returns the running containers of a service ({@code web}) or of one of its slots ({@code
+   * web.1}).
+   */
   public List<Life> running(String target) {
     return byTask.values().stream().filter(Life::runs).filter(life -> is(life, target)).toList();
   }
@@ -165,9 +168,9 @@ public final class TaskContainers {
   }
 
   /**
-   * All end at once, and nobody is told.
+   * Terminates all containers without publishing events.
    *
-   * @return how many ran
+   * @return the number of containers that were running
    */
   public int end(int exitCode) {
     daemonGone();
@@ -177,7 +180,7 @@ public final class TaskContainers {
     return ran;
   }
 
-  /** No task was ever here. */
+  /** Kills and removes all task containers. */
   public void forget() {
     var unused = end(Life.KILLED);
     byTask.clear();

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What stands between somebody who sends text and a process that reads lines. A terminal shows what
- * is typed, and knows three keys: backspace, Ctrl-C, and Ctrl-D on an empty line.
+ * Line discipline between a client's input and a process that reads lines. In TTY mode it echoes
+ * the input and handles backspace, Ctrl-C, and Ctrl-D on an empty line.
  */
 public final class Terminal implements Typing {
   private static final char INTERRUPT = 3;
@@ -22,7 +22,9 @@ public final class Terminal implements Typing {
   private final StringBuilder line = new StringBuilder();
 
   /**
-   * @param shows whether it is a terminal, not a plain stream
+   * Creates the input of a process.
+   *
+   * @param tty true for a terminal, false for a plain stream
    */
   public Terminal(LineTaker process, boolean shows, ExecReader screen) {
     this.process = process;
@@ -30,7 +32,7 @@ public final class Terminal implements Typing {
     this.screen = screen;
   }
 
-  /** What is printed on a terminal begins its lines at the left, and has no errors apart. */
+  /** Wraps a reader for TTY output: converts LF to CRLF and merges stderr into stdout. */
   public static ExecReader output(ExecReader screen) {
     return new ExecReader() {
       @Override
@@ -55,7 +57,8 @@ public final class Terminal implements Typing {
   }
 
   /**
-   * What comes in at once is handed on at once: a process begins anew with all that it has read.
+   * Passes all complete lines as one batch, because each batch reruns the process with all its
+   * input.
    */
   private void pass(String text) {
     var lines = new ArrayList<String>();

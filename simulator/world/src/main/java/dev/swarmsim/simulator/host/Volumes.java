@@ -13,36 +13,36 @@ public final class Volumes {
   private final RandomGenerator names;
 
   /**
-   * None yet.
+   * Creates an empty set of volumes.
    *
-   * @param names makes names of volumes that are given none
+   * @param names random stream for the names of anonymous volumes
    */
   public Volumes(RandomGenerator names) {
     this.names = names;
   }
 
-  /** 64 digits for a volume that nobody gives a name. */
+  /** Generates a name of 64 hexadecimal digits for an anonymous volume. */
   public String freeName() {
     return "%016x%016x%016x%016x"
         .formatted(names.nextLong(), names.nextLong(), names.nextLong(), names.nextLong());
   }
 
-  /** All, by name; each as if nobody used it. */
+  /** Returns all volumes, sorted by name, without usage counts. */
   public List<VolumeInfo> all() {
     return List.copyOf(byName.values());
   }
 
-  /** The one of a name. */
+  /** Returns the volume with this name. */
   public Optional<VolumeInfo> of(String name) {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** Keeps one, unless there is one of its name already; the one that is there then. */
+  /** Adds a volume unless its name exists, and returns the stored volume. */
   public VolumeInfo keep(VolumeInfo volume) {
     return byName.computeIfAbsent(volume.name(), name -> volume);
   }
 
-  /** A container has it mounted, so it is there from now on, made as the mount says. */
+  /** Creates the volume of a mount from the mount's options, unless it exists. */
   public void mounted(Mount mount, long nowNanos) {
     Mount.VolumeOptions wanted = mount.getVolume();
     var unused =
@@ -57,12 +57,12 @@ public final class Volumes {
                 0));
   }
 
-  /** Removes one. */
+  /** Removes a volume. */
   public void remove(String name) {
     byName.remove(name);
   }
 
-  /** The machine is replaced: none was ever here. */
+  /** Removes all volumes when the machine is replaced. */
   public void wipe() {
     byName.clear();
   }

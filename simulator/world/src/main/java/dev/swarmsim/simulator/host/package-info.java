@@ -1,15 +1,14 @@
 /**
- * What one machine has: the containers of its swarm's tasks, those that somebody ran there by hand,
- * and volumes.
+ * The containers, volumes and networks of one machine. They survive a restart of the daemon, which
+ * receives their events only while it runs.
  *
- * <p>{@link dev.swarmsim.simulator.host.TaskContainers} does what the swarm's agent asks for;
- * {@link dev.swarmsim.simulator.host.OwnContainers} keeps the others, each an {@link
- * dev.swarmsim.simulator.host.OwnContainer} whose restart policy is Docker's. The process of either
- * lives the same way ({@link dev.swarmsim.simulator.container.Life}), and whoever lays hands on one
- * meets a {@link dev.swarmsim.simulator.host.HostContainer}. {@link
- * dev.swarmsim.simulator.host.Volumes} keeps the volumes. They belong to the machine and not to its
- * daemon; what they tell goes to whoever listens, which is the daemon while it runs.
+ * <p>Start with {@link ContainerRuntime}. {@link TaskContainers} runs containers for the swarm
+ * agent. {@link OwnContainers} holds the standalone containers ({@code docker run}), each an {@link
+ * OwnContainer} with Docker's restart policy. {@link HostContainer} is the common interface of both
+ * kinds. {@link Volumes} and {@link LocalNetworks} hold the volumes and networks.
  *
- * <p>Nothing here is random beyond ids, names and the dice of lives, all from the world's seed.
+ * <p>The lifecycle of a single container is in {@code simulator.container}, the Engine's operations
+ * in {@code simulator.world.engine}. Only ids, names and container behaviour are random, and all
+ * derive from the world's seed.
  */
 package dev.swarmsim.simulator.host;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.world;
 
-/** What somebody gets who opens a connection to a published port. {@code toString} tells it. */
+/** The result of a connection to a published port. {@code toString} formats it for users. */
 public sealed interface Answer {
   /**
-   * A task answers.
+   * A task served the request.
    *
-   * @param task its name without its id, as in {@code web.1}
-   * @param node where it runs
-   * @param image what it runs, as its service names it
+   * @param task the task's name without its id, such as {@code web.1}
+   * @param node the node that runs the task
+   * @param image the image as named in the service spec
    */
   record Served(String task, String node, String image) implements Answer {
     @Override
@@ -16,7 +16,7 @@ public sealed interface Answer {
     }
   }
 
-  /** The node is there, and nothing listens on the port. */
+  /** The node is up, but nothing listens on the port. */
   record Refused() implements Answer {
     @Override
     public String toString() {
@@ -24,7 +24,7 @@ public sealed interface Answer {
     }
   }
 
-  /** Nothing comes back. */
+  /** The request got no response. */
   record Silent(String why) implements Answer {
     @Override
     public String toString() {

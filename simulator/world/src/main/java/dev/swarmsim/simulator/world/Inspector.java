@@ -27,33 +27,33 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Lays open any node of a world as it stands now. Looking changes nothing. */
+/** Reports the current internal state of any node, without affecting the run. */
 public final class Inspector {
   private final SimWorld world;
   private final long originNanos;
 
-  /** An inspector of a world that began at virtual time 0. */
+  /** Creates an inspector for a world that started at virtual time 0. */
   public Inspector(SimWorld world) {
     this(world, 0);
   }
 
   /**
-   * An inspector of that world.
+   * Creates an inspector that reports times relative to an origin.
    *
-   * @param originNanos the virtual time that is told as 0
+   * @param originNanos the virtual time that is reported as 0
    */
   public Inspector(SimWorld world, long originNanos) {
     this.world = world;
     this.originNanos = originNanos;
   }
 
-  /** A moment as it is told; 0 stays for what has not been, and the end of time for never. */
+  /** Makes a time relative to the origin; keeps 0 (not yet) and {@code Long.MAX_VALUE} (never). */
   private long told(long nanos) {
     return nanos == Long.MAX_VALUE ? nanos : Math.max(0, nanos - originNanos);
   }
 
   /**
-   * All of one node.
+   * Returns the full state of a node.
    *
    * @throws IllegalArgumentException if there is no machine of that name
    */
@@ -82,7 +82,7 @@ public final class Inspector {
   }
 
   /**
-   * A node's Raft member alone; empty if none runs there.
+   * Returns the state of a node's Raft member; empty if none runs there.
    *
    * @throws IllegalArgumentException if there is no machine of that name
    */
@@ -133,7 +133,10 @@ public final class Inspector {
         manager.leadership().map(office -> sessions(office)).orElse(List.of()));
   }
 
-  /** The hosts of the nodes in session; by its id, what is no machine's present node. */
+  /**
+   * Returns the hostnames of the nodes with a dispatcher session, or the node id if no machine has
+   * it any more.
+   */
   private List<String> sessions(Leadership office) {
     return office.nodesInSession().stream().map(this::host).sorted().toList();
   }

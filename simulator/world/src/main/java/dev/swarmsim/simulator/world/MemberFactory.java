@@ -6,10 +6,10 @@ import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.RaftNode;
 import java.util.random.RandomGenerator;
 
-/** Makes the Raft members of a world; a test can hand in one that makes them with a bug. */
+/** Creates the Raft members of a world. Tests use it to plant bugs. */
 @FunctionalInterface
 public interface MemberFactory {
-  /** Makes a member, as {@link RaftNode}'s constructor does. */
+  /** Creates a member from the arguments of {@link RaftNode}'s constructor. */
   RaftNode make(
       MemberId id, RaftConfig config, DurableState durable, RandomGenerator dice, long nowNanos);
 }

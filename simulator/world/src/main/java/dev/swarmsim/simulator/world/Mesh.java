@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The swarm's networks as those see them who use them: requests to published ports, and names in
- * containers. Each node answers by what it knows itself.
+ * The routing mesh and DNS as clients see them: requests to published ports, and name lookups in
+ * containers. Each node uses its own, possibly stale, view of the tasks.
  *
- * <p>Whatever runs in a container, it answers on every port of its service.
+ * <p>Every running container responds on all ports of its service, regardless of its image.
  */
 public final class Mesh {
   private final Machines machines;
@@ -32,7 +32,7 @@ public final class Mesh {
   /**
    * Opens a connection to a port of a node, from outside the swarm.
    *
-   * @param node the machine's name; it is reached as long as it has power
+   * @param node the machine's name; it is reachable as long as it has power
    */
   public Answer request(String node, PortConfig.Protocol protocol, int port) {
     Machine entry = machines.named(node);
@@ -88,13 +88,13 @@ public final class Mesh {
         name(task), owner.hostname(), task.getSpec().getContainer().getImage());
   }
 
-  /** {@code web.1}, as the story has it; tasks of global services bear their node's id. */
+  /** Returns a name such as {@code web.1}; a global task has its node's id instead of a slot. */
   private static String name(Task task) {
     String container = Dns.containerName(task);
     return container.substring(0, container.lastIndexOf('.'));
   }
 
-  /** The TCP ports at which a node answers for services, as far as it knows of their tasks. */
+  /** Returns the TCP ports that a node publishes for the tasks known to it. */
   public SortedSet<Integer> ports(String node) {
     Machine entry = machines.named(node);
     var ports = new TreeSet<Integer>();
@@ -113,7 +113,7 @@ public final class Mesh {
         .forEach(port -> ports.add(port.getPublishedPort()));
   }
 
-  /** Whether a request to that port of that node is answered now, whoever's turn it is. */
+  /** Returns whether a request to this port is served now, whichever backend is chosen. */
   public boolean answers(String node, PortConfig.Protocol protocol, int port) {
     Machine entry = machines.named(node);
     if (!entry.powered()) {
@@ -130,11 +130,11 @@ public final class Mesh {
   }
 
   /**
-   * Looks a name up inside a running container.
+   * Resolves a DNS name inside a running container.
    *
-   * @param node where the container is
-   * @param asker the service it belongs to, its slot as in {@code web.1}, or its whole name
-   * @return the addresses; none if the name is unknown there
+   * @param node the node that runs the container
+   * @param asker the container's service, its slot such as {@code web.1}, or its full name
+   * @return the addresses; empty if the name is unknown there
    * @throws IllegalArgumentException if no such container runs on the node
    */
   public List<String> resolve(String node, String asker, String name) {

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.raft.Input;
 
 /**
- * Words for what happens to a Raft member, as the trace hash takes them. They are data in stored
- * traces: they stay as they are when a class gets another name.
+ * Names of Raft inputs in the trace. They are hashed and stored, so they must not change when a
+ * class is renamed.
  */
 final class RaftTraceWords {
   private RaftTraceWords() {}

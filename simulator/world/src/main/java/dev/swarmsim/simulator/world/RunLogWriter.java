@@ -14,12 +14,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tells what matters of what happens, in a person's words. */
+/** Writes the readable log of a run: faults, elections, and state changes of nodes and tasks. */
 final class RunLogWriter {
   private final Listener listener;
   private final TreeMap<String, Effect.Role> roles = new TreeMap<>();
 
-  /** Takes what is told: when, about what, of which node, in which words. */
+  /** Receives the log lines. */
   @FunctionalInterface
   interface Listener {
     void told(long timeNanos, Topic topic, String node, String text);
@@ -29,7 +29,7 @@ final class RunLogWriter {
     this.listener = listener;
   }
 
-  /** A fault, or its end. */
+  /** Logs the start or end of a fault. */
   void fault(long timeNanos, String text) {
     tell(timeNanos, Topic.FAULT, "", text);
   }
@@ -38,7 +38,7 @@ final class RunLogWriter {
     listener.told(timeNanos, topic, node, text);
   }
 
-  /** A manager's role, term or leader changed. */
+  /** Logs a change of a manager's role, term or leader. */
   void roleChanged(long timeNanos, String node, Effect.RoleChanged changed, String leader) {
     Effect.Role before = roles.put(node, changed.role());
     switch (changed.role()) {
@@ -60,12 +60,12 @@ final class RunLogWriter {
     tell(timeNanos, Topic.RAFT, node, text);
   }
 
-  /** The daemon of that node is gone, and with it its role. */
+  /** Clears a node's last known role when its daemon stops. */
   void forget(String node) {
     roles.remove(node);
   }
 
-  /** A transaction became part of the swarm's history. */
+  /** Logs the node and task changes of a committed transaction. */
   void committed(long timeNanos, List<StoreEvent<?>> events, StoreView store) {
     for (StoreEvent<?> event : events) {
       event.about(ObjectKind.NODE).ifPresent(about -> node(timeNanos, about));

@@ -34,8 +34,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * Everything there is: machines, the network between them, one clock and one queue of events. What
- * happens in it is told to its {@link WorldEvents}.
+ * The root of a simulation: machines, network, virtual clock and event queue.
+ *
+ * <p>All events run from one queue, ordered by time and then insertion, and each use of randomness
+ * has its own stream derived from the seed. This makes a run repeatable. Events are published
+ * through {@link WorldEvents}.
  */
 public class SimWorld implements Connectivity, Environment {
   private final EventQueue queue = new EventQueue();
@@ -57,7 +60,7 @@ public class SimWorld implements Connectivity, Environment {
   private final List<String> names;
   private Throwable failure;
 
-  @SuppressWarnings("this-escape") // Its parts only keep the reference.
+  @SuppressWarnings("this-escape") // The parts only store the reference.
   SimWorld(WorldPlan plan, Checks checks) {
     this.streams = new RandomStreams(plan.seed());
     this.groups = new RaftGroups(streams.stream("member-ids"));
@@ -82,20 +85,20 @@ public class SimWorld implements Connectivity, Environment {
   }
 
   /**
-   * Makes a world; its machines are off.
+   * Creates a world with all machines powered off.
    *
-   * @param checks told what happens, as it happens
+   * @param checks receives every event as it happens
    */
   public static SimWorld create(WorldPlan plan, Checks checks) {
     return new SimWorld(plan, checks);
   }
 
-  /** Has somebody told what happens from now on, instead of who was told before. */
+  /** Replaces the observer. */
   public void observedBy(WorldObserver observer) {
     events.observedBy(observer);
   }
 
-  /** Switches every machine on. */
+  /** Powers on all machines. */
   public void boot() {
     for (String name : names) {
       boot(machine(name), 0);
@@ -105,9 +108,9 @@ public class SimWorld implements Connectivity, Environment {
   }
 
   /**
-   * Switches a machine on, or starts its Engine if only that is missing.
+   * Powers on a machine if necessary and starts its daemon.
    *
-   * @param lostContainers with what exit code containers are found that ended meanwhile
+   * @param lostContainers exit code of containers that ended while the daemon was down
    */
   void boot(Machine machine, int lostContainers) {
     daemons.start(this, machine, lostContainers);
@@ -192,7 +195,7 @@ public class SimWorld implements Connectivity, Environment {
     return events.log();
   }
 
-  /** Told what happens, by the parts it happens in. */
+  /** Returns the publisher of this world's events. */
   WorldEvents events() {
     return events;
   }
@@ -210,41 +213,41 @@ public class SimWorld implements Connectivity, Environment {
     }
   }
 
-  /** Throws what failed, if anything did. */
+  /** Throws the first internal error of the simulator, if there was one. */
   public void throwFailure() {
     if (failure != null) {
       throw new IllegalStateException("the simulation itself failed", failure);
     }
   }
 
-  // ---- For those who look at it or act on it
+  // ---- Queries and controls
 
-  /** The rolling hash of everything that has happened. */
+  /** Returns the rolling hash of all events so far. */
   public Trace trace() {
     return events.trace();
   }
 
-  /** The names of all machines, in the order of the plan. */
+  /** Returns the names of all machines, in the order of the plan. */
   public List<String> names() {
     return names;
   }
 
-  /** How many flushes of messages its network has delivered. */
+  /** Returns the number of message batches that the network has delivered. */
   public long delivered() {
     return network.counters().delivered();
   }
 
-  /** How a machine stands. */
+  /** Returns the state of a machine. */
   public MachineState state(String name) {
     return machine(name).state();
   }
 
-  /** Whether a machine holds itself for a manager, also while it is off. */
+  /** Returns whether a machine's saved role is manager, even while it is off. */
   public boolean isManager(String name) {
     return machine(name).saved().filter(SavedNode::manager).isPresent();
   }
 
-  /** The Raft member on a machine, to be looked at; empty if none runs there. */
+  /** Returns the Raft member on a machine, for reading only; empty if none runs there. */
   public Optional<RaftNode> member(String name) {
     Machine machine = machine(name);
     return daemons
@@ -254,7 +257,7 @@ public class SimWorld implements Connectivity, Environment {
         .map(Manager::raft);
   }
 
-  /** The names of the tasks whose containers run on a machine, {@code web.1}, sorted. */
+  /** Returns the sorted names, such as {@code web.1}, of the tasks running on a machine. */
   public List<String> runningTasks(String name) {
     Machine machine = machine(name);
     return machine.containers().tasks().all().stream()
@@ -265,47 +268,47 @@ public class SimWorld implements Connectivity, Environment {
         .toList();
   }
 
-  /** Whether Raft's messages travel as datagrams. */
+  /** Returns whether Raft's messages travel as datagrams. */
   public boolean carriesDatagrams() {
     return datagrams;
   }
 
-  /** What can be done to it. */
+  /** Returns the entry point for injecting faults. */
   public Faults faults() {
     return faults;
   }
 
-  /** Its networks, as those see them who use them. */
+  /** Returns the routing mesh and DNS. */
   public Mesh mesh() {
     return mesh;
   }
 
-  /** Which machines a scenario's targets mean now. */
+  /** Returns the view that resolves a scenario's targets to machines. */
   public ClusterFacts targets() {
     return new WorldTargets(this);
   }
 
-  /** The swarm's objects as that machine's manager has them; empty if none runs there. */
+  /** Returns the store of the manager on a machine; empty if none runs there. */
   public Optional<StoreView> objects(String name) {
     return daemon(name).flatMap(Daemon::manager).map(Manager::store);
   }
 
-  /** The Engine on a machine; empty while it does not run or is paused. */
+  /** Returns the Engine on a machine; empty while the daemon is down or paused. */
   public Optional<Engine> engine(String name) {
     return daemon(name).filter(daemon -> !daemon.process().paused()).map(Daemon::engine);
   }
 
-  /** Whether an Engine runs on a machine; a paused one does, but answers nothing. */
+  /** Returns whether a machine has a daemon process, even a paused one. */
   public boolean runs(String name) {
     return daemon(name).isPresent();
   }
 
-  /** The machine of that name. */
+  /** Returns the machine with this name. */
   Machine machine(String name) {
     return machines.named(name);
   }
 
-  /** The manager that leads in the highest term, whether or not it still hears a quorum. */
+  /** Returns the leader of the highest term, whether or not it still reaches a quorum. */
   public Optional<String> leader() {
     return daemons.leader();
   }

@@ -5,8 +5,11 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * A rolling hash over everything that happens, in order. Two runs are the same run if and only if
- * their traces end in the same hash.
+ * A rolling hash over all events of a run, in order: deliveries, Raft steps, commits, faults and
+ * command output.
+ *
+ * <p>Equal hashes identify equal runs, across JVMs, locales, time zones and both wires. Only
+ * numbers and constant words are hashed, so renaming a class or rewording a message keeps the hash.
  */
 public final class Trace {
   /** The hash of a trace without records. */
@@ -17,37 +20,37 @@ public final class Trace {
   private Consumer<String> lines;
   private Listener[] listeners = {};
 
-  /** Somebody who is told every record as it is made. */
+  /** Receives every record as it is added. */
   @FunctionalInterface
   public interface Listener {
     /**
-     * Something was recorded.
+     * Called after a record is added.
      *
-     * @param number how many records there are now, this one among them
+     * @param number the number of records, including this one
      * @param hash the hash over all of them
      */
     void recorded(long number, long timeNanos, String node, String what, long detail, long hash);
   }
 
-  /** Lets somebody read along, one line for each record. */
+  /** Sets the consumer that receives each record as a line of text. */
   public void listen(Consumer<String> reader) {
     lines = reader;
   }
 
-  /** Lets one more take along what is recorded from now on, number by number. */
+  /** Adds a listener for all future records. */
   public void listen(Listener taker) {
     listeners = Arrays.copyOf(listeners, listeners.length + 1);
     listeners[listeners.length - 1] = taker;
   }
 
   /**
-   * Records that something happened.
+   * Records an event.
    *
-   * @param timeNanos when, in virtual nanoseconds
-   * @param node where
-   * @param what what; like all that goes into the hash it is data in stored traces, so a constant
-   *     word, never the name of a class or a sentence for people
-   * @param detail numbers that tell this event from others of its kind
+   * @param timeNanos the virtual time
+   * @param node the node on which it happened
+   * @param what the event name; it is stored in traces, so use a constant, never a class name or a
+   *     message for users
+   * @param detail a number that distinguishes events of the same name
    */
   public void record(long timeNanos, String node, String what, long detail) {
     hash = next(hash, timeNanos, node, what, detail);
@@ -61,28 +64,28 @@ public final class Trace {
     }
   }
 
-  /** The hash after one more record. */
+  /** Returns the hash after one more record. */
   public static long next(long hash, long timeNanos, String node, String what, long detail) {
     return absorb(absorb(absorb(absorb(hash, timeNanos), text(node)), text(what)), detail);
   }
 
-  /** How many records there are. */
+  /** Returns the number of records. */
   public long recorded() {
     return recorded;
   }
 
-  /** The hash so far: 16 hexadecimal digits. */
+  /** Returns the current hash as 16 hexadecimal digits. */
   public String hash() {
     return hash(hash);
   }
 
-  /** A hash as it is written: 16 hexadecimal digits. */
+  /** Formats a hash as 16 hexadecimal digits. */
   public static String hash(long bits) {
     String digits = Long.toHexString(bits);
     return "0".repeat(16 - digits.length()) + digits;
   }
 
-  // String.hashCode is specified to the letter, so it is the same on every machine.
+  // String.hashCode is fully specified, so it is the same on every JVM.
   private static long text(String text) {
     return text.hashCode();
   }

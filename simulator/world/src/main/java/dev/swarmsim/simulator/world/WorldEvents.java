@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.world.node.DaemonListener;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What happens in a world, as it happens: told to its trace, to its checks and to its observer. */
+/** Publishes the events of a world to its trace, checks, observer and log. */
 final class WorldEvents implements DaemonListener {
   private final Trace trace = new Trace();
 
@@ -33,7 +33,7 @@ final class WorldEvents implements DaemonListener {
     return trace;
   }
 
-  /** Has somebody told what happens from now on, instead of who was told before. */
+  /** Replaces the observer. */
   void observedBy(WorldObserver next) {
     observer = next;
   }
@@ -46,7 +46,10 @@ final class WorldEvents implements DaemonListener {
     return log;
   }
 
-  /** A flush of messages arrived. Not its bytes: a wire without bytes leaves the same trace. */
+  /**
+   * Records the delivery of a message batch. Its size is left out, so that the direct wire, which
+   * has no bytes, produces the same trace.
+   */
   void delivered(long timeNanos, String from, String to) {
     trace.record(timeNanos, to, from, 0);
     observer.delivered(timeNanos, from, to);
@@ -105,7 +108,7 @@ final class WorldEvents implements DaemonListener {
     trace.record(clock.nowNanos(), node, "leader", leaderAddress.map(String::hashCode).orElse(0));
   }
 
-  /** Nodes or links changed. */
+  /** Notifies the checks and the observer that nodes or links changed. */
   void changed(Connectivity connectivity) {
     checks.worldChanged(connectivity);
     observer.machinesChanged();

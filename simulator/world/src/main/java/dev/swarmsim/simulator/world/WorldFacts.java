@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers what a scenario's conditions ask of a world. What runs is counted on the machines
- * themselves; what the swarm knows is read from the manager that has applied most.
+ * Supplies the facts for a scenario's conditions.
+ *
+ * <p>Running containers are counted on the machines, so that {@code running(web)} also works
+ * without a quorum. Swarm objects are read from the most up-to-date manager.
  */
 public final class WorldFacts implements Facts {
   private final SimWorld world;
@@ -218,7 +220,7 @@ public final class WorldFacts implements Facts {
         .orElse(Role.NONE);
   }
 
-  /** The node object of the machine's present identity. */
+  /** Returns the node object for the machine's current node id. */
   private Optional<Node> object(String name) {
     return world
         .machine(name)
@@ -226,13 +228,13 @@ public final class WorldFacts implements Facts {
         .flatMap(saved -> store().flatMap(store -> store.get(ObjectKind.NODE, saved.nodeId())));
   }
 
-  // ---- Who knows most
+  // ---- The most up-to-date manager
 
   private Optional<Store> store() {
     return newest().map(Manager::store);
   }
 
-  /** The leader that has taken office, else the live manager that has applied most. */
+  /** Returns the live manager with the highest applied index in the newest Raft group. */
   private Optional<Manager> newest() {
     Optional<Manager> best = Optional.empty();
     for (Manager manager : live()) {

@@ -2,11 +2,14 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.simulator.check.SwarmObserver;
 
-/** Is told what happens in a world. Looking changes nothing. */
+/**
+ * Receives the events of a world. It must not change the world: a run has the same trace with and
+ * without observers.
+ */
 public interface WorldObserver extends SwarmObserver {
-  /** What a line of the story is about. */
+  /** The subject of a log line. */
   enum Topic {
-    /** A fault, or its end. */
+    /** The start or end of a fault. */
     FAULT,
     /** Elections, leaders, terms. */
     RAFT,
@@ -16,24 +19,24 @@ public interface WorldObserver extends SwarmObserver {
     TASK
   }
 
-  /** One flush of messages reached a machine. */
+  /** Called when a batch of messages reaches a machine. */
   default void delivered(long timeNanos, String from, String to) {}
 
   /**
-   * Something worth telling happened.
+   * Called for each line of the run's log.
    *
-   * @param node which node it is about; empty for none
+   * @param node the node that the line is about; empty for none
    */
   default void told(long timeNanos, Topic topic, String node, String text) {}
 
-  /** Machines or links changed their state; also told once all machines have been switched on. */
+  /** Called when machines or links change state, and once after all machines have booted. */
   default void machinesChanged() {}
 
   /**
-   * A fault has ended.
+   * Called when a fault ends.
    *
    * @param id the name of its step
-   * @param effect what it did, in words; empty for nothing
+   * @param effect a description of its effect; empty if it had none
    */
   default void faultEnded(long timeNanos, String id, String effect) {}
 }

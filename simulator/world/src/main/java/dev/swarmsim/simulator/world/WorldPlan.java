@@ -27,20 +27,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a world is made from.
+ * The configuration of a world.
  *
- * @param seed the seed of all its dice
- * @param nodes its machines
- * @param settings the swarm's own numbers
- * @param delay how long messages travel
- * @param wire what carries them
+ * @param seed the seed of all random streams
+ * @param nodes the machines
+ * @param settings the swarm's timeouts and other settings
+ * @param delay the network latency
+ * @param wire the transport implementation
  * @param sync how long a disk takes to make writes durable
- * @param workload what containers do
- * @param clocks how wrong the machines' clocks run
- * @param datagrams how datagrams fare; empty where Raft's messages travel on streams like all
- *     others
- * @param members makes the Raft members
- * @param loops the loops of a leader besides its dispatcher
+ * @param workload the behaviour of containers
+ * @param clocks the drift of the machines' clocks
+ * @param datagrams loss, duplication and reordering of Raft messages; empty to send them over
+ *     streams. Other messages always use streams, since only Raft tolerates these faults
+ * @param members creates the Raft members
+ * @param loops the control loops that a leader runs besides its dispatcher
  */
 public record WorldPlan(
     long seed,
@@ -59,7 +59,7 @@ public record WorldPlan(
     loops = List.copyOf(loops);
   }
 
-  /** A world whose clocks are right and where all messages travel on streams. */
+  /** Creates a plan with exact clocks and without datagrams. */
   public WorldPlan(
       long seed,
       List<NodePlan> nodes,
@@ -84,7 +84,7 @@ public record WorldPlan(
         loops);
   }
 
-  /** A world whose leaders run all loops there are. */
+  /** Creates a plan in which leaders run all control loops. */
   public WorldPlan(
       long seed,
       List<NodePlan> nodes,
@@ -97,7 +97,7 @@ public record WorldPlan(
     this(seed, nodes, settings, delay, wire, sync, workload, members, OrchestratorLoops.all());
   }
 
-  /** The world of a scenario. */
+  /** Creates the plan for a scenario. */
   public static WorldPlan of(
       Scenario scenario,
       long seed,

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells which machines a scenario's targets mean. Roles are read off the machines and not asked of
- * a manager: a step must find its target without a quorum, too.
+ * Resolves a scenario's targets to machines. Roles are read from the machines, not from a manager,
+ * because a step must find its target even without a quorum.
  */
 final class WorldTargets implements ClusterFacts {
   private final SimWorld world;

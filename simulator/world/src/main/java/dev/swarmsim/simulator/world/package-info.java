@@ -3,45 +3,55 @@
  * faults.
  *
  * <p>Start with {@link SimWorld}. It owns the virtual clock, the event queue and the machines, and
- * is configured by a {@link WorldPlan}:
+ * is configured by a {@link WorldPlan}. The ownership tree, with the package of each class:
  *
  * <pre>
- * World
- *   Machine              one computer; its disk and containers survive a restart of the daemon
- *     ContainerRuntime   containers, images and volumes
- *     LocalNetworks
- *     Daemon             one run of the Docker Engine process
- *       NodeEngine       answers Engine API calls
- *       Enrolment        membership in a swarm: init, join, promote, lock, leave
- *       AgentHost        runs the tasks assigned to this node
- *       Manager          on managers only: Raft member with a copy of the store
- *         RaftHost       disk, clock and timers of the Raft member
- *         Office         on the leader only, one for each term: control loops and dispatcher
+ * SimWorld
+ *   Machine             node        one computer; survives a restart of its daemon
+ *     ContainerRuntime  (host)      containers, images and volumes
+ *     LocalNetworks     (host)      bridges and overlays
+ *   Daemon              daemon      one dockerd process, at most one on each machine
+ *     NodeEngine        daemon      serves Engine calls, with the classes of package engine
+ *     SwarmMembership   membership  init, join, role change, unlock, leave
+ *     AgentHost         daemon      runs the tasks assigned to this node
+ *     ControlGateway    manager     forwards control requests to the leader
+ *     Manager           manager     on managers only
+ *       RaftHost        manager     the Raft member with its disk, clock and timer
+ *       Replica         manager     its copy of the store
+ *       Leadership      manager     on the leader only, one per term: control loops, dispatcher
  * </pre>
  *
- * <p>A request about a swarm object, such as {@code docker service create}, waits in four tables on
- * its way, each of which knows whom the reply is for:
+ * <p>All are sub-packages, except {@code simulator.host}. None of them depends on this package:
+ * they see the world as an {@link dev.swarmsim.simulator.world.node.Environment Environment}.
+ *
+ * <p>A request about a swarm object, such as {@code docker service create}, passes four correlation
+ * tables. The reply returns through them in reverse order:
  *
  * <ol>
- *   <li>{@link Turns}: requests to this daemon. They fail when it ends, and wait while it is paused
- *   <li>{@link Calls} of the {@link ControlGateway}: requests to the leader, on this machine or
- *       another one, until Docker's timeout of 20 s
- *   <li>the control replies of the {@link Office}: requests that the leader's control loops work on
- *   <li>the proposals of the {@link Office}: changes that Raft has been given, first by their
- *       number and then by their place in the log, until the entry is committed or leadership is
- *       lost
+ *   <li>{@link dev.swarmsim.simulator.world.engine.OperationQueue OperationQueue}: requests to this
+ *       daemon. They wait while it is paused and fail when it stops
+ *   <li>{@link dev.swarmsim.simulator.world.node.PendingCalls PendingCalls} in {@code
+ *       ControlGateway}: requests to the local or remote leader, until Docker's timeout of 20 s
+ *   <li>{@code controlReplies} in {@link dev.swarmsim.simulator.world.manager.Leadership
+ *       Leadership}: requests that the leader is processing
+ *   <li>{@code submitted}, then {@code appended} in {@code Leadership}: proposals to Raft, first by
+ *       request id and then by log index, until the entry is applied or leadership is lost
  * </ol>
  *
  * <p>Where to look for:
  *
  * <ul>
- *   <li>an Engine API call: {@link NodeEngine}, then {@link NodeContainers}, {@link NodeExecs},
- *       {@link NodeImages}, {@link NodeNetworks} or {@link NodeVolumes}. {@link ControlGateway}
- *       forwards requests about services, nodes and other swarm objects to the leader
- *   <li>{@code docker swarm init} and {@code join}: {@link Founding} and {@link Joining}; how a
- *       manager becomes a Raft member: {@link Seating}; what survives a restart: {@link SavedNode}
+ *   <li>an Engine API call: {@code daemon.NodeEngine}, then package {@code engine} for containers,
+ *       execs, images, networks and volumes, or {@link
+ *       dev.swarmsim.simulator.world.manager.ControlGateway ControlGateway} for services, nodes and
+ *       other swarm objects
+ *   <li>{@code docker swarm init} and {@code join}: {@link
+ *       dev.swarmsim.simulator.world.membership.SwarmMembership SwarmMembership}, which uses {@code
+ *       SwarmBootstrap} and {@code JoinClient}; how a manager becomes a Raft member: {@code
+ *       RaftJoin}; what survives a restart: {@link dev.swarmsim.simulator.world.node.SavedNode
+ *       SavedNode}
  *   <li>published ports and DNS: {@link Mesh}; each node learns about tasks on other nodes through
- *       {@link Gossip}
+ *       {@link dev.swarmsim.simulator.world.node.Gossip Gossip}
  *   <li>faults: {@link Faults}, with a class for each kind, such as {@link PowerFaults} and {@link
  *       DiskFaults}; {@link OngoingFaults} tracks which are active
  *   <li>observing a run: {@link WorldEvents} passes every event to the {@link Trace} hash, the

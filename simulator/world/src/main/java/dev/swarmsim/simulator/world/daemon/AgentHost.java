@@ -26,7 +26,7 @@ import java.util.ArrayDeque;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Does for an {@link Agent} what it wants done: sends, and works with the machine's containers. */
+/** Runs an {@link Agent} and performs its effects: messages and container operations. */
 public final class AgentHost {
   private final NodeContext daemon;
   private final Consumer<NodeSpec.Role> roleChanged;
@@ -42,10 +42,10 @@ public final class AgentHost {
   private boolean wasInSession;
 
   /**
-   * Makes the agent from what the machine keeps of it.
+   * Creates the agent from the state saved on the machine.
    *
-   * @param lostContainers with what exit code containers are found that ended without the daemon; 0
-   *     if none can have
+   * @param lostContainers exit code of containers that ended while the daemon was down; 0 if there
+   *     can be none
    */
   AgentHost(
       NodeContext daemon,
@@ -99,7 +99,7 @@ public final class AgentHost {
     input(new AgentInput.Woken());
   }
 
-  /** Ends for good; the node has left its swarm. */
+  /** Stops this agent permanently. */
   void stop() {
     stopped = true;
     stops.forgetAll();
@@ -107,12 +107,12 @@ public final class AgentHost {
     timer.set(Long.MAX_VALUE);
   }
 
-  /** Whether a manager has had it in session since it started. */
+  /** Returns whether the agent has had a dispatcher session since it started. */
   boolean wasInSession() {
     return wasInSession;
   }
 
-  /** The agent, for those who look. */
+  /** Returns the agent, for reading only. */
   public Agent agent() {
     return agent;
   }

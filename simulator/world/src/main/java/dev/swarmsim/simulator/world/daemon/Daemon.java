@@ -25,11 +25,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Engine's process on one machine: its place in the network, its agent, its manager if it is
- * one. It hands each message to the part that it is for.
+ * The dockerd process on one machine. Owns the transport, the agent and, on a manager node, the
+ * manager, and routes incoming messages to them.
  */
 public final class Daemon implements MembershipContext, Transport.Listener<NodeMessage> {
-  /** Whoever speaks otherwise is no node of a simulated swarm. */
+  /** Identifies the nodes of a simulated swarm to the transport, which rejects any other tag. */
   private static final String CLUSTER_TAG = "swarmsim";
 
   private final Environment world;
@@ -58,9 +58,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   }
 
   /**
-   * Starts with what the machine's disk holds.
+   * Starts from the state on the machine's disk.
    *
-   * @param lostContainers with what exit code containers are found that ended without the daemon
+   * @param lostContainers exit code of containers that ended while the daemon was down
    */
   void start(int lostContainers) {
     open();
@@ -86,7 +86,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     }
   }
 
-  /** Ends at once, as if killed; its wires are cut by whoever kills it. */
+  /** Stops immediately, without a clean shutdown. The caller closes the connections. */
   void kill() {
     engine.gone();
     manager.ifPresent(Manager::drop);
@@ -190,7 +190,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   @Override
   public void send(String to, NodeMessage message) {
     if (to.equals(machine.address())) {
-      // A daemon talks to itself without a network, but not before it has finished what it does.
+      // A message to this node bypasses the network, but waits for the current event to finish.
       process.after(0, () -> received(to, message));
     } else {
       transport.send(to, message);
@@ -209,7 +209,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
         .isPresent();
   }
 
-  // ---- What arrives
+  // ---- Incoming messages
 
   @Override
   public void received(String from, NodeMessage message) {

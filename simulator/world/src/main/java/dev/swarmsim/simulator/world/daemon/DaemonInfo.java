@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What a daemon says of itself and its swarm, as {@code docker info} asks it. */
+/** Builds the daemon and swarm status for {@code docker info}. */
 final class DaemonInfo {
   private DaemonInfo() {}
 
@@ -49,7 +49,7 @@ final class DaemonInfo {
     return daemon.membership().isActive() ? "active" : "pending";
   }
 
-  /** The managers at the addresses that they advertise: docker tells others to join there. */
+  /** Returns the managers with their advertised addresses, which docker prints in join commands. */
   private static List<Peer> managers(Environment world, SavedNode saved) {
     return saved.managers().stream()
         .map(

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.NodeDescription.Plugin;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The drivers that an engine has without anything installed, as Docker 20.10 reports them. */
+/** The built-in drivers of an Engine, as Docker 20.10 reports them. */
 final class EnginePlugins {
   private static final List<String> LOG =
       List.of(
@@ -24,7 +24,7 @@ final class EnginePlugins {
 
   private EnginePlugins() {}
 
-  /** All of them, by type and then by name. */
+  /** Returns all built-in drivers, sorted by type and then by name. */
   static List<Plugin> builtIn() {
     return Stream.of(plugins("Log", LOG), plugins("Network", NETWORK), plugins("Volume", VOLUME))
         .flatMap(List::stream)

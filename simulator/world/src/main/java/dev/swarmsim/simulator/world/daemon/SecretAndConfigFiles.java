@@ -10,13 +10,13 @@ import dev.swarmsim.scheduler.model.Task;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The secrets and configs of a task as files: texts by path. */
+/** Maps the secrets and configs of a task to files in its container. */
 final class SecretAndConfigFiles {
   private static final String SECRETS = "/run/secrets/";
 
   private SecretAndConfigFiles() {}
 
-  /** Those that an agent has got for a task. */
+  /** Returns the contents by path of the task's secrets and configs that the agent has received. */
   static Map<String, String> of(Task task, Agent agent) {
     var files = new TreeMap<String, String>();
     ContainerSpec spec = task.getSpec().getContainer();

@@ -15,15 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A manager's way for control requests: to its own office if it leads, else to the leader; reads
- * too.
+ * Routes a manager's control requests, including reads, to the local or remote leader.
  *
- * <p>Without a leader a request waits and looks every second, until the Engine's 20 s are over.
- * Once there has been no leader for longer than an election takes, new requests fail at once
- * (SwarmKit, {@code raft.Node.LeaderConn} and moby's {@code swarmRequestTimeout}).
+ * <p>Without a leader, a request is retried every second until the Engine's timeout of 20 s. Once
+ * there has been no leader for longer than the election timeout, new requests fail immediately
+ * (SwarmKit's {@code raft.Node.LeaderConn} and moby's {@code swarmRequestTimeout}).
  */
 public final class ControlGateway {
-  /** How long an Engine waits for the swarm. */
+  /** The Engine's timeout for swarm requests. */
   public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -36,7 +35,7 @@ public final class ControlGateway {
     this.calls = new PendingCalls<>(daemon.process());
   }
 
-  /** Asks; a refusal comes as an {@link EngineException}. */
+  /** Submits a request; an error fails the future with an {@link EngineException}. */
   public CompletableFuture<ControlReply> submit(ControlRequest request) {
     long number = calls.open(TIMEOUT_NANOS, Refusals::deadlineExceeded);
     CompletableFuture<ControlReply> answer = calls.future(number);
@@ -48,7 +47,7 @@ public final class ControlGateway {
     return answer.thenApply(ControlGateway::refuseErrors).thenApply(this::asAdvertised);
   }
 
-  /** Whether there has been no leader for longer than an election takes. */
+  /** Returns whether there has been no leader for longer than the election timeout. */
   public boolean leaderless() {
     var raft = daemon.world().settings().raft();
     return daemon.manager().isPresent()
@@ -83,16 +82,16 @@ public final class ControlGateway {
     }
   }
 
-  /** The leader answered a request that was passed on. */
+  /** Handles the leader's reply to a forwarded request. */
   public void answered(SwarmMessage.ForwardedReply reply) {
     calls.answer(reply.getRequest(), reply.getControl());
   }
 
-  /** Another manager passed a request on, believing that this one leads. */
+  /** Handles a request that another manager forwarded to this node as its leader. */
   public void forwarded(String from, SwarmMessage.ForwardedRequest forwarded) {
     Optional<Leadership> office = daemon.manager().flatMap(Manager::leadership);
     if (office.isPresent() && !isMember(from)) {
-      // It was taken out of the group and does not know it yet; in Docker its manager has stopped.
+      // The sender has not yet learned of its removal; in Docker its manager would have stopped.
       reply(
           from,
           forwarded.getRequest(),
@@ -129,7 +128,7 @@ public final class ControlGateway {
         .build();
   }
 
-  /** Managers at the addresses that they advertise: docker tells others to join there. */
+  /** Substitutes the managers' advertised addresses, which docker prints in join commands. */
   private ControlReply asAdvertised(ControlReply reply) {
     if (!reply.hasNodes()) {
       return reply;

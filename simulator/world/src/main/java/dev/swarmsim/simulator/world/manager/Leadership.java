@@ -32,11 +32,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One term of office of a leading manager: hosts the {@link Leader} with its loops and the {@link
- * Dispatcher}, hands their wishes to Raft and their answers to whoever asked.
+ * One term of a manager as leader. Runs the {@link Leader} with its control loops and the {@link
+ * Dispatcher}, submits their proposals to Raft and routes their replies to the callers.
  */
 public final class Leadership {
-  /** How long a wish waits that Raft cannot take just now. */
+  /** Delay before retrying a request that Raft rejected temporarily. */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final ControlError NO_SUCH_MEMBER =
@@ -54,7 +54,7 @@ public final class Leadership {
   private final ManagerContext daemon;
   private final Manager manager;
 
-  /** Of this office: Raft may have gone on to another before it hears that it is over. */
+  /** The term of this leadership; Raft may reach a later term before this object is stopped. */
   private final long term;
 
   private final Leader leader;
@@ -67,7 +67,7 @@ public final class Leadership {
   private long lastToken;
   private boolean ended;
 
-  /** What Raft was asked for. */
+  /** A proposal or membership change submitted to Raft. */
   private sealed interface Wish {
     record Proposal(long number, Input.Propose input) implements Wish {}
 
@@ -109,9 +109,9 @@ public final class Leadership {
     timer.set(Long.MAX_VALUE);
   }
 
-  // ---- What comes in
+  // ---- Inputs
 
-  /** A control request of this node's own Engine, or one that another manager passed on. */
+  /** Handles a control request from the local Engine or from another manager. */
   void request(ControlRequest request, Consumer<ControlReply> reply) {
     Optional<ControlReply> refusal = TemplateRule.refusal(request);
     if (refusal.isPresent()) {
@@ -135,17 +135,17 @@ public final class Leadership {
     perform(leader.raftJoin(daemon.nowNanos(), token, request));
   }
 
-  /** Whether agents can be heard. */
+  /** Returns whether the dispatcher accepts messages from agents. */
   public boolean open() {
     return leader.running();
   }
 
-  /** The ids of the nodes whose agents are in session with this leader, in order. */
+  /** Returns the sorted ids of the nodes that have a dispatcher session. */
   public List<String> nodesInSession() {
     return dispatcher.nodesInSession();
   }
 
-  /** The Raft group's membership changed. */
+  /** Notifies the dispatcher that the Raft membership changed. */
   void membershipChanged() {
     if (leader.running()) {
       dispatcher.managersChanged();
@@ -153,7 +153,7 @@ public final class Leadership {
     }
   }
 
-  /** A message from a node's agent. */
+  /** Passes a message from an agent to the dispatcher. */
   public void fromAgent(String from, SwarmMessage message) {
     long now = daemon.nowNanos();
     switch (message.getBodyCase()) {
@@ -184,7 +184,7 @@ public final class Leadership {
                 message));
   }
 
-  /** An entry was applied to the store. */
+  /** Notifies the leader of an applied entry, and completes the request that proposed it. */
   void applied(Entry entry, List<StoreEvent<?>> events) {
     Placed own = placed.remove(entry.index());
     boolean ours = own != null && own.position().equals(entry.position());
@@ -216,7 +216,7 @@ public final class Leadership {
     }
     switch (refused.refusal()) {
       case NOT_LEADER -> {
-        // The office ends in this very step; whoever waits is told then.
+        // Leadership ends in this same step, which fails all pending requests.
       }
       case TRANSFERRING, CHANGE_PENDING, NOT_CAUGHT_UP, TOO_MANY_UNCOMMITTED ->
           daemon.process().after(RETRY_NANOS, () -> wish(wish));
@@ -241,7 +241,7 @@ public final class Leadership {
     perform(leader.wake(daemon.nowNanos()));
   }
 
-  // ---- What goes out
+  // ---- Effects
 
   private void settle() {
     perform(leader.drain(daemon.nowNanos()));
@@ -328,7 +328,10 @@ public final class Leadership {
     }
   }
 
-  /** To the first who can take over: one who is silent would keep everybody waiting in vain. */
+  /**
+   * Transfers leadership to the first responsive target; an unresponsive one would block proposals
+   * until the transfer times out.
+   */
   private void transfer(List<Long> heirs) {
     manager.members().stream()
         .filter(member -> heirs.contains(member.raftId()))

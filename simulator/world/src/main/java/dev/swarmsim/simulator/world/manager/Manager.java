@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The manager in a daemon: a member of the Raft group with its {@link Replica} of the store, and
- * while it leads an {@link Leadership}.
+ * The manager in a daemon: a Raft member with a {@link Replica} of the store and, while it is
+ * leader, a {@link Leadership}.
  */
 public final class Manager implements RaftHost.Application, MemberList {
   private final ManagerContext daemon;
@@ -58,7 +58,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     this.wasMember = seat.raft().configuration().member(id).isPresent();
   }
 
-  /** The Raft ids of all members but this one. */
+  /** Returns the Raft ids of all members but this one. */
   public List<Long> otherMembers() {
     return PeerTracker.ids(raft().configuration()).stream()
         .filter(member -> member != id.value())
@@ -72,8 +72,8 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   /**
-   * Remembers who was removed: their messages are not listened to any more, as in SwarmKit. A
-   * removal that is not committed may yet be taken back, and its member must go on until then.
+   * Saves the removed members, whose messages are rejected from now on, as in SwarmKit. This waits
+   * for the commit: until then the removal can be overwritten, so the member must keep working.
    */
   private void membershipCommitted(Configuration committed) {
     seated |= committed.member(id).isPresent();
@@ -81,17 +81,19 @@ public final class Manager implements RaftHost.Application, MemberList {
     daemon.machine().updateSaved(saved -> saved.withRemoved(removed));
   }
 
-  /** Begins: a sole voter leads at once, and what is known to be committed is applied. */
+  /**
+   * Starts the member: applies the committed entries, and a sole voter elects itself immediately.
+   */
   public void start() {
     host.input(new Input.Woken());
   }
 
-  /** Ends at once, without a last word to anybody. */
+  /** Stops immediately, without replying to pending requests. */
   public void drop() {
     host.stop();
   }
 
-  /** Ends for good. */
+  /** Stops permanently and fails pending requests. */
   public void stop() {
     leaveOffice();
     host.stop();
@@ -113,17 +115,19 @@ public final class Manager implements RaftHost.Application, MemberList {
     return group;
   }
 
-  /** The office, while this manager leads and has taken it. */
+  /**
+   * Returns the leadership; empty unless this manager is leader and has started its control loops.
+   */
   public Optional<Leadership> leadership() {
     return leadership;
   }
 
-  /** Where the leader is reached, if one is known. */
+  /** Returns the leader's address, if a leader is known. */
   public Optional<String> leaderAddress() {
     return raft().leader().flatMap(this::addressOf);
   }
 
-  /** For how long no leader has been known, in virtual nanoseconds; 0 if one is. */
+  /** Returns how long no leader has been known, in virtual nanoseconds; 0 if one is known. */
   long leaderlessNanos() {
     return raft().leader().isPresent() ? 0 : daemon.nowNanos() - leaderlessSinceNanos;
   }
@@ -143,7 +147,7 @@ public final class Manager implements RaftHost.Application, MemberList {
         .toList();
   }
 
-  /** Whether one of the voters has that address. */
+  /** Returns whether a voter has this address. */
   boolean isMember(String address) {
     for (dev.swarmsim.raft.Member voter : raft().configuration().voters()) {
       if (voter.address().equals(address)) {
@@ -153,7 +157,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     return false;
   }
 
-  /** The managers, as agents and joiners are told of them. */
+  /** Returns the list of managers that is sent to agents and joining nodes. */
   List<Peer> peers() {
     return members().stream().map(Member::peer).toList();
   }
@@ -180,8 +184,8 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   /**
-   * Tells one who speaks as a member that it is none any more. A node that was removed from the
-   * swarm, too, shows a certificate that is good for nothing, and is told nothing.
+   * Notifies a sender that it was removed from the Raft group. A node that was also removed from
+   * the swarm has an invalid certificate and gets no reply.
    */
   private void refuse(String address, MemberId removed) {
     if (replica.knowsNodeAt(address)) {
@@ -190,8 +194,9 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   /**
-   * A connection was made. A leader goes by answers alone: a node that left the swarm without being
-   * demoted still takes connections here, and is listed unreachable all the same.
+   * Marks a peer reachable when a connection opens. A leader counts only replies: a node that left
+   * the swarm without being demoted still accepts connections here, but must be listed as
+   * unreachable.
    */
   public void reachable(String address) {
     if (raft().role() != Effect.Role.LEADER) {
@@ -206,7 +211,7 @@ public final class Manager implements RaftHost.Application, MemberList {
         .forEach(member -> host.input(new Input.Unreachable(member.id())));
   }
 
-  /** Hands Raft a wish of the office. */
+  /** Passes a request of the {@link Leadership} to Raft. */
   void input(Input input) {
     host.input(input);
   }
@@ -267,7 +272,7 @@ public final class Manager implements RaftHost.Application, MemberList {
       case Effect.MembershipChanged(var now) -> membershipChanged(now);
       case Effect.ReadReady ready -> throw new IllegalStateException("nobody asked to read");
       case Effect.TransferEnded ended -> {
-        // What matters of it, the end of the office, is told by its own effect.
+        // A resulting loss of leadership arrives as RoleChanged.
       }
       case Effect.Persist persist -> throw new IllegalStateException("the host writes");
       case Effect.Send send -> throw new IllegalStateException("the host sends");
@@ -328,27 +333,27 @@ public final class Manager implements RaftHost.Application, MemberList {
         leadership.ifPresent(held -> held.applied(entry, List.of()));
       }
       case Entry.Noop() -> {
-        // It only tells the leader what is committed.
+        // A no-op only establishes the new leader's commit index.
       }
     }
   }
 
   /**
-   * Whether this manager knows that a quorum has agreed to have it. One that only holds the entry
-   * that makes it a member may go by what no other manager will ever know.
+   * Returns whether this manager knows that its membership is committed. An uncommitted entry that
+   * adds it may never reach any other manager.
    */
   public boolean isSeated() {
     return seated;
   }
 
-  /** Whether this manager was a member and is none any more. */
+  /** Returns whether this manager has been removed from the Raft configuration. */
   public boolean wasRemoved() {
     return wasMember && raft().configuration().member(id).isEmpty();
   }
 
-  // ---- The office
+  // ---- Leadership
 
-  /** SwarmKit: a leader starts its loops only when it has applied all of its log. */
+  /** Starts the control loops once the leader has applied its whole log, as SwarmKit does. */
   private void takeOfficeWhenReady() {
     boolean ready =
         raft().role() == Effect.Role.LEADER

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.world.node.NodeContext;
 import java.util.List;
 import java.util.Optional;
 
-/** What a {@link Manager} needs from the daemon that runs it. */
+/** The daemon as a {@link Manager} sees it. */
 public interface ManagerContext extends NodeContext {
   /** Returns the running manager; empty on a worker or a locked node. */
   Optional<Manager> manager();

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Opens a member's log on its machine's disk, in each of the ways a member can begin. */
+/**
+ * Opens a Raft member's log on the machine's disk: for a new group, a restart or a forced new
+ * cluster.
+ */
 public final class MemberOpener {
   private final NodeContext daemon;
 
@@ -24,23 +27,23 @@ public final class MemberOpener {
     this.daemon = daemon;
   }
 
-  /** The first member of a new group. */
+  /** Opens the first member of a new group. */
   public OpenedMember found(MemberId id, String group, Member self) {
     return open(id, group, state -> DurableState.founding(Configuration.of(List.of(self))));
   }
 
-  /** A member that continues from its disk, or one that waits to be told everything. */
+  /** Opens a member from its log, which is empty for a member that has just joined. */
   public OpenedMember resume(MemberId id, String group) {
     return open(id, group, state -> state);
   }
 
   /**
-   * A member that keeps its state and drops all others (SwarmKit, {@code Node.restoreFromSnapshot}
-   * with ForceNewCluster): what it does not know to be committed goes, and an entry that makes it
-   * the only member is taken for committed.
+   * Opens a member as the only one of its group (SwarmKit, {@code Node.restoreFromSnapshot} with
+   * ForceNewCluster). Drops the entries not known to be committed, and appends the new membership
+   * as a committed entry.
    *
-   * @param applied what it has applied until now; 0 if it did not run. Its log may not say yet that
-   *     the last of this is committed
+   * @param applied the applied index, which may be ahead of the commit index on disk; 0 if the
+   *     member was not running
    */
   public OpenedMember forceAlone(MemberId id, String group, Member self, long applied) {
     return open(id, group, state -> alone(state, self, applied));
@@ -62,7 +65,10 @@ public final class MemberOpener {
         new HardState(term, Optional.empty(), index), state.snapshot(), entries);
   }
 
-  /** A member that starts again draws other timeouts than the time before. */
+  /**
+   * Returns the member's random stream, which differs after each restart so that timeouts do not
+   * repeat.
+   */
   private RandomGenerator dice(MemberId id, DurableState onDisk) {
     var streams = daemon.world().streams();
     String time = Long.toString(daemon.world().nowNanos());

@@ -5,8 +5,8 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 
 /**
- * A member of a Raft group as a manager finds it on its disk.
+ * A Raft member restored from disk, with its open log.
  *
- * @param group names the Raft group
+ * @param group the name of the Raft group
  */
 public record OpenedMember(MemberId id, String group, RaftNode raft, WriteAheadLog log) {}

@@ -9,18 +9,20 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a manager knows of the members beside their list: from where each was last heard, who cannot
- * be reached, and who was one for certain.
+ * Tracks a manager's peers: their last source addresses, their reachability, and which of them were
+ * ever committed members.
  */
 final class PeerTracker {
-  /** Looked up at every message. */
+  /** Looked up for every message. */
   private final Map<MemberId, String> addresses = new LinkedHashMap<>();
 
   private final TreeSet<String> unreachable = new TreeSet<>();
   private final TreeSet<Long> known;
 
   /**
-   * @param removed Raft ids that were members before the daemon started, and no longer then
+   * Creates a tracker.
+   *
+   * @param removed Raft ids of the members removed before the daemon started
    */
   PeerTracker(List<Long> removed) {
     known = new TreeSet<>(removed);
@@ -51,12 +53,12 @@ final class PeerTracker {
     return !unreachable.contains(address);
   }
 
-  /** From where the member was last heard. */
+  /** Returns the source address of the member's last message. */
   Optional<String> addressOf(MemberId member) {
     return Optional.ofNullable(addresses.get(member));
   }
 
-  /** The members are these, by a committed entry; says who has been one and is not. */
+  /** Records a committed configuration and returns the ids of all former members. */
   List<Long> removed(Configuration committed) {
     List<Long> members = ids(committed);
     known.addAll(members);

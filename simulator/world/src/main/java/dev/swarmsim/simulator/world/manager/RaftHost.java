@@ -15,28 +15,29 @@ import dev.swarmsim.simulator.world.node.DeadlineTimer;
 import java.util.List;
 
 /**
- * The simulated hands of a {@link RaftNode}: its disk, its clock and its alarm. Between the write
- * and the sync of a batch a crash loses it.
+ * Runs a {@link RaftNode} on a simulated disk, clock and timer. It uses the same {@link EffectPump}
+ * as the real host, so effects have the same order in both. A crash between the write and the sync
+ * of a batch loses the batch.
  */
 final class RaftHost implements EffectPump.Hands {
-  /** What the manager does with a member's effects. */
+  /** The manager's callbacks for the member's effects. */
   interface Application {
-    /** A step was taken; its effects are about to be done. */
+    /** Called after a step, before its effects are performed. */
     void stepped(Input input, List<Effect> effects);
 
-    /** The disk has done all writes up to that number. */
+    /** Called when all writes up to this number are durable. */
     void synced(long number);
 
-    /** Sends to another member. */
+    /** Sends a message to another member. */
     void send(MemberId to, Message message);
 
-    /** Takes any effect that is neither a write nor a message. */
+    /** Performs any effect other than a write or a message. */
     void perform(Effect effect);
 
-    /** The disk did not do what it was asked: the member ends here, and its Engine with it. */
+    /** Called after a disk error has stopped the member; the daemon must stop too. */
     void diskFailed(DiskException failure);
 
-    /** The member is at a point of its code; true if it must do nothing any more. */
+    /** Called at each crash point; returns true if the member must stop there. */
     boolean passes(NodeFault.Point point);
   }
 
@@ -69,12 +70,12 @@ final class RaftHost implements EffectPump.Hands {
     return pump.raft();
   }
 
-  /** Hands the member an input, after those that are being worked on. */
+  /** Queues an input for the member. */
   void input(Input input) {
     pump.input(input);
   }
 
-  /** Ends the member's work for good; what is under way on the disk no longer matters. */
+  /** Stops the member permanently and ignores the results of writes in progress. */
   void stop() {
     stopped = true;
     pump.stop();
@@ -117,9 +118,7 @@ final class RaftHost implements EffectPump.Hands {
     disk.ills().whenQuick(() -> process.run(() -> syncEnds(number)));
   }
 
-  /**
-   * The disk is done with it in its own time, or because it is no longer slow: whichever is first.
-   */
+  /** Completes a sync when its latency has passed or a slow-disk fault ends, whichever is first. */
   private void syncEnds(long number) {
     if (syncing && number == underWay) {
       syncing = false;
@@ -147,7 +146,10 @@ final class RaftHost implements EffectPump.Hands {
     }
   }
 
-  /** A member that cannot write must not go on: what it would say might be a lie. */
+  /**
+   * Stops the member and its daemon: it could otherwise acknowledge votes or entries that are not
+   * durable.
+   */
   private void fail(DiskException failure) {
     stop();
     application.diskFailed(failure);

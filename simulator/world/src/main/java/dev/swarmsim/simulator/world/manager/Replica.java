@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A manager's copy of the swarm's objects: what its log has made of them, and its snapshots. */
+/** A manager's copy of the store. Applies log entries, and takes and restores snapshots. */
 final class Replica {
   private final TransactionCache transactions;
   private final long usualInterval;
@@ -25,11 +25,11 @@ final class Replica {
   private long snapshotInterval;
 
   /**
-   * An empty one.
+   * Creates an empty replica.
    *
-   * @param snapshotIndex up to which entry a snapshot holds all there is; it is restored first
-   * @param usualInterval so many entries make a snapshot due, if the cluster does not say
-   * @param clusterKnown told of each change of the cluster object
+   * @param snapshotIndex the last index of the snapshot that will be restored first
+   * @param defaultInterval entries between snapshots, unless the cluster spec sets a number
+   * @param clusterChanged called on each change of the cluster object
    */
   Replica(
       TransactionCache transactions,
@@ -47,13 +47,13 @@ final class Replica {
     return store;
   }
 
-  /** Whether a node of the swarm was last heard at that address. */
+  /** Returns whether this is the last known address of a node in the swarm. */
   boolean knowsNodeAt(String address) {
     return store.all(ObjectKind.NODE).stream()
         .anyMatch(node -> node.getStatus().getAddress().equals(address));
   }
 
-  /** Applies a transaction; says what changed. */
+  /** Applies a transaction and returns the changes. */
   List<StoreEvent<?>> apply(ByteString entry) {
     List<StoreEvent<?>> events = store.apply(transactions.of(entry));
     for (StoreEvent<?> event : events) {
@@ -65,7 +65,7 @@ final class Replica {
     return events;
   }
 
-  /** Begins anew with what a snapshot holds. */
+  /** Replaces the store with the contents of a snapshot. */
   void restore(Snapshot snapshot) {
     try {
       store = Store.restore(StoreSnapshot.parseFrom(snapshot.data()));
@@ -76,7 +76,7 @@ final class Replica {
     learnCluster();
   }
 
-  /** A snapshot, if there are enough entries behind the last one. */
+  /** Takes a snapshot if enough entries have been applied since the last one. */
   Optional<Input.SnapshotTaken> snapshotDue(long appliedIndex) {
     if (appliedIndex - snapshotIndex < snapshotInterval) {
       return Optional.empty();
@@ -87,7 +87,7 @@ final class Replica {
 
   private void learnCluster() {
     Optional<Cluster> cluster = store.cluster();
-    // The cluster's own number of entries, if it was given one.
+    // The cluster spec overrides the default.
     snapshotInterval =
         cluster
             .map(Cluster::getSpec)

@@ -7,11 +7,11 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.container.TemplateCheck;
 import java.util.Optional;
 
-/** A leader takes no service whose containers could not be made for their templates. */
+/** Rejects a service whose container spec has an invalid template. */
 final class TemplateRule {
   private TemplateRule() {}
 
-  /** The refusal; empty for a request that has nothing of the kind. */
+  /** Returns the error reply; empty if the request has no invalid template. */
   static Optional<ControlReply> refusal(ControlRequest request) {
     TaskSpec spec =
         request.hasCreateService()

@@ -17,12 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node's way into a swarm that is there: it shows a token and gets what the token is good for.
+ * The joining node's side of {@code docker swarm join}: presents a token and receives a node id and
+ * role.
  */
 final class JoinClient {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-  /** A join that cannot work is tried for this long before its refusal is told (recorded: 10 s). */
+  /** How long Docker retries a failing join before it reports the error (recorded: 10 s). */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -38,8 +39,8 @@ final class JoinClient {
   }
 
   /**
-   * Joins; a token that is none and a host that nobody knows are refused at once, everything else
-   * only after 10 s.
+   * Joins a swarm. A malformed token or an unknown host fails immediately; remote errors are
+   * reported after 10 s.
    */
   CompletableFuture<NodeSpec.Role> join(SwarmJoin wanted) {
     if (daemon.machine().saved().isPresent()) {
@@ -90,13 +91,13 @@ final class JoinClient {
     }
   }
 
-  /** The leader answered. */
+  /** Handles the leader's reply. */
   void answered(SwarmMessage.JoinReply reply) {
     calls.answer(reply.getRequest(), reply);
   }
 
   private static EngineException refusal(ControlError error) {
-    // The digest is compared by the joining node itself, so gRPC's words are not around it.
+    // The joining node compares the digest itself, so this message has no gRPC prefix.
     return error.getMessage().startsWith("remote CA")
         ? new EngineException(500, error.getMessage())
         : Refusals.control(error);

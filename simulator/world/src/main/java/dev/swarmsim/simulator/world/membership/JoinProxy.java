@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Joins that reach a manager: the leader handles them, another manager passes them on and hands the
- * answer back (SwarmKit's raft proxy).
+ * Receives join requests on a manager. The leader handles them; a follower forwards them and relays
+ * the reply (SwarmKit's raft proxy).
  */
 final class JoinProxy {
   private record Origin(String from, long request) {}
@@ -25,7 +25,7 @@ final class JoinProxy {
 
   JoinProxy(ManagerContext daemon) {
     this.daemon = daemon;
-    // They stay apart from the numbers of the node's own joins.
+    // Keep these ids distinct from those of the node's own join requests.
     this.last = OTHERS + daemon.nowNanos();
   }
 
@@ -54,10 +54,10 @@ final class JoinProxy {
                               .setMessage(Refusals.NO_LEADER)))
               .build());
     }
-    // A worker does not listen for joins: the joiner's patience ends as if refused.
+    // A worker ignores joins, so the joining node times out with a connection error.
   }
 
-  /** Hands back the answer to a join that was passed on; false if it is none of those. */
+  /** Relays the reply to a forwarded join; returns false if this proxy did not forward it. */
   boolean answered(SwarmMessage.JoinReply reply) {
     Origin origin = underWay.remove(reply.getRequest());
     if (origin == null) {
@@ -91,9 +91,7 @@ final class JoinProxy {
     }
   }
 
-  /**
-   * What was passed on to that peer is lost; who asked will ask again or be told by its timeout.
-   */
+  /** Drops the forwarded joins if the peer is the leader; their senders retry or time out. */
   void unreachable(String peer) {
     if (daemon.manager().flatMap(Manager::leaderAddress).equals(Optional.of(peer))) {
       underWay.clear();

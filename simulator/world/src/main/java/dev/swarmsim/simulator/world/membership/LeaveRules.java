@@ -6,11 +6,11 @@ import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
 import java.util.Optional;
 
-/** Whether a node may leave its swarm without force, as Docker's Engine sees it. */
+/** Docker's rules for {@code docker swarm leave} without {@code --force}. */
 final class LeaveRules {
   private LeaveRules() {}
 
-  /** Why it may not; empty if it may. */
+  /** Returns the error that prevents leaving; empty if the node may leave. */
   static Optional<EngineException> refusal(ManagerContext daemon, boolean locked) {
     if (daemon.machine().saved().isEmpty()) {
       return Optional.of(Refusals.notPartOfSwarm());
@@ -21,7 +21,10 @@ final class LeaveRules {
     return daemon.manager().map(LeaveRules::refusal);
   }
 
-  /** Moby's {@code isLastManager} and {@code removingManagerCausesLossOfQuorum}, in that order. */
+  /**
+   * Applies moby's {@code isLastManager} and {@code removingManagerCausesLossOfQuorum}, in that
+   * order.
+   */
   private static EngineException refusal(Manager manager) {
     int managers = manager.members().size();
     long reachable = manager.members().stream().filter(member -> member.reachable()).count();

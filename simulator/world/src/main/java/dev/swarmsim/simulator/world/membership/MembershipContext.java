@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
 import java.util.Optional;
 
-/** What joining and leaving a swarm need from the daemon. */
+/** The daemon operations needed to join and leave a swarm. */
 public interface MembershipContext extends ManagerContext {
   /** Sets the manager that receives Raft messages and control requests. */
   void setManager(Optional<Manager> manager);

@@ -19,18 +19,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node's way to a seat in the Raft group: one with a manager's certificate asks the leader, again
- * and again, to be made a member. Its manager may start before that is committed, for the quorum
- * may need it; so the node goes on asking until it knows that it is, and moves if a later leader
- * gives it another seat.
+ * Adds a node with a manager certificate to the Raft group, and starts and stops its manager.
+ *
+ * <p>A membership change takes effect when it is appended (dissertation §4.1), so the quorum that
+ * commits it may include the new member. The manager therefore starts early. The node repeats its
+ * request until it knows that the change is committed, and switches to another Raft id if a later
+ * leader assigns one.
  */
 final class RaftJoin {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long a manager that was removed from the Raft group waits to hear that it is a worker: 16
-   * s, and as long again after it has renewed its certificate (SwarmKit, {@code
-   * roleChangeTimeout}).
+   * How long a manager that was removed from the Raft group waits for its demotion: 16 s, and
+   * another 16 s after renewing its certificate (SwarmKit, {@code roleChangeTimeout}).
    */
   private static final long ROLE_CHANGE_NANOS = TimeUnit.SECONDS.toNanos(32);
 
@@ -39,7 +40,7 @@ final class RaftJoin {
   private boolean wanted;
   private int tries;
 
-  /** When a removed manager stops waiting to hear that it is a worker. */
+  /** Fires when a removed manager has waited too long for its demotion. */
   private Optional<EventQueue.Scheduled> secondWish = Optional.empty();
 
   RaftJoin(MembershipContext daemon) {
@@ -47,12 +48,12 @@ final class RaftJoin {
     this.seats = new MemberOpener(daemon);
   }
 
-  /** Whether the node still waits for its seat. */
+  /** Returns whether the node is still waiting for its membership to be committed. */
   boolean isWanted() {
     return wanted && daemon.isManager() && !daemon.manager().map(Manager::isSeated).orElse(false);
   }
 
-  /** The node is to be a manager. */
+  /** Starts to join, unless the node is already joining or runs a manager. */
   void want() {
     if (wanted || daemon.manager().isPresent()) {
       return;
@@ -61,7 +62,7 @@ final class RaftJoin {
     ask();
   }
 
-  /** The node is to be no manager, or in no swarm: its manager ends, if it has one. */
+  /** Cancels the join and stops the manager, if one runs. */
   void giveUp() {
     wanted = false;
     secondWish.ifPresent(EventQueue.Scheduled::cancel);
@@ -71,9 +72,9 @@ final class RaftJoin {
   }
 
   /**
-   * The Raft group has removed this member: its manager ends, and its log is of no use any more.
-   * Most often the node is a worker now and learns it a moment later. One that was promoted again
-   * before it could learn that asks for a new seat.
+   * Stops the manager and abandons its log after its removal from the Raft group. Usually the
+   * demotion arrives shortly afterwards. A node that was promoted again before then rejoins with a
+   * new Raft id.
    */
   void removed(MemberId member) {
     Optional<SavedNode> saved =
@@ -113,10 +114,11 @@ final class RaftJoin {
   }
 
   /**
-   * Another manager speaks to a member that this node is to become. It may do so before the
-   * leader's answer comes: where one of two must agree to the second, the second must already
-   * listen. Only a later leader moves a node that sits already; others may think of a seat that it
-   * had long ago.
+   * Starts the manager under the Raft id that an incoming message is addressed to.
+   *
+   * <p>The message can precede the join reply: when a group grows from one member to two, the
+   * second must acknowledge its own addition. Only the leader of a later term can change the id of
+   * a running manager, because other senders may use an obsolete one.
    */
   void takeFor(RaftEnvelope envelope) {
     if (isWanted()
@@ -135,7 +137,7 @@ final class RaftJoin {
             || message instanceof Message.SnapshotChunk);
   }
 
-  /** The leader, or one who knows it, answered. */
+  /** Handles the leader's reply or a follower's redirect. */
   void answered(SwarmMessage.RaftJoinReply reply) {
     if (!isWanted()) {
       return;
@@ -147,7 +149,10 @@ final class RaftJoin {
     }
   }
 
-  /** Another seat's log stays on the disk: the group may yet come back to it. */
+  /**
+   * Starts the manager under this id. The log of a previous id stays on disk, since the group may
+   * return to it.
+   */
   private void sit(MemberId id) {
     if (daemon.manager().map(Manager::id).equals(Optional.of(id))) {
       return;
@@ -159,7 +164,10 @@ final class RaftJoin {
     resume(id, group);
   }
 
-  /** A log that cannot be read ends the Engine: a manager that guesses would be worse than none. */
+  /**
+   * Starts the manager from its log. An unreadable log stops the daemon, because a member that has
+   * lost votes or entries is unsafe.
+   */
   private void resume(MemberId id, String group) {
     OpenedMember seat;
     try {
@@ -172,7 +180,7 @@ final class RaftJoin {
     manage(seat);
   }
 
-  /** The daemon starts on a manager's machine. */
+  /** Resumes the manager, or its join, when the daemon starts. */
   void resume(SavedNode saved) {
     if (saved.raftId() == 0) {
       want();
@@ -183,15 +191,15 @@ final class RaftJoin {
     }
   }
 
-  /** The first seat of a new group. */
+  /** Starts the manager as the first member of a new group. */
   void found(MemberId id, String group, SavedNode self) {
     manage(seats.found(id, group, member(id, self)));
   }
 
   /**
-   * The only seat of a group that drops all others.
+   * Starts the manager as the only member, for {@code --force-new-cluster}.
    *
-   * @param applied what the manager that sat here until now had applied
+   * @param applied the applied index of the previous manager on this node
    */
   void alone(MemberId id, String group, SavedNode self, long applied) {
     manage(seats.forceAlone(id, group, member(id, self), applied));

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** The beginning of a swarm on this node, or its new beginning with this node alone. */
+/** Implements {@code docker swarm init}, with and without {@code --force-new-cluster}. */
 public final class SwarmBootstrap {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int LEAST_PORT = 1024;
@@ -43,12 +43,12 @@ public final class SwarmBootstrap {
     this.seating = seating;
   }
 
-  /** What the first manager's node object gets. */
+  /** Returns the availability of the first manager. */
   public NodeSpec.Availability availability() {
     return request.availability();
   }
 
-  /** What the cluster object begins with. */
+  /** Returns the initial cluster object. */
   public Cluster beginning() {
     var cluster =
         Cluster.newBuilder()
@@ -59,7 +59,7 @@ public final class SwarmBootstrap {
     return cluster.build();
   }
 
-  /** Begins; or refuses what Docker refuses before it does anything. */
+  /** Validates the request as Docker does and creates the swarm; completes with the node id. */
   CompletableFuture<String> init(SwarmInit wanted) {
     Optional<SavedNode> saved = daemon.machine().saved();
     if (saved.isPresent() && !wanted.forceNewCluster()) {
@@ -89,8 +89,8 @@ public final class SwarmBootstrap {
   }
 
   /**
-   * The disk did not take the new log. Who was in no swarm is in none; who was is left as it was,
-   * and its Engine cannot go on, for its old manager has stopped.
+   * Restores the saved state after the new log could not be written. If the node was already in a
+   * swarm, its daemon fails, because the old manager has stopped.
    */
   private void giveUp(Optional<SavedNode> saved, String why) {
     daemon.machine().saved(saved);
@@ -115,7 +115,10 @@ public final class SwarmBootstrap {
         : Optional.empty();
   }
 
-  /** A machine has one name, one interface, and an address that nothing depends on. */
+  /**
+   * Accepts the hostname, the only interface, or any specific IPv4 address, since routing does not
+   * depend on it.
+   */
   private boolean isOwnAddress(String address) {
     String host = address.replaceFirst(":\\d+$", "");
     return host.isEmpty()
@@ -158,7 +161,7 @@ public final class SwarmBootstrap {
     daemon.startAgent(ContainerRuntime.KILLED);
   }
 
-  /** Completes when this manager has taken office and its own node object is there. */
+  /** Completes when this manager is leader and its node object exists. */
   private CompletableFuture<String> inOffice() {
     var done = new CompletableFuture<String>();
     lookForOffice(done, daemon.nowNanos() + ControlGateway.TIMEOUT_NANOS);
@@ -178,7 +181,7 @@ public final class SwarmBootstrap {
     }
   }
 
-  /** The settings are a first update; if it is refused, the swarm is left again. */
+  /** Applies the settings as a first cluster update, and leaves the swarm if that is rejected. */
   private CompletableFuture<String> applySettings(String nodeId) {
     if (request.settings().equals(ClusterSpec.getDefaultInstance())) {
       return CompletableFuture.completedFuture(nodeId);

@@ -18,13 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node's belonging to a swarm: what it is between {@link SwarmBootstrap} or {@link JoinClient}
- * and its leaving, over restarts, promotions and locks.
+ * A node's membership in a swarm: init ({@link SwarmBootstrap}), join ({@link JoinClient}),
+ * restart, role change, unlock and leave.
  */
 public final class SwarmMembership {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** How long Docker takes to wind up a node's components (recorded: from 0.8 s). */
+  /** How long Docker takes to shut down a node's components (recorded: at least 0.8 s). */
   private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(800);
 
   private final MembershipContext daemon;
@@ -34,10 +34,10 @@ public final class SwarmMembership {
   private final JoinProxy relayed;
   private boolean locked;
 
-  /** Whether the daemon found itself in a swarm when it started. */
+  /** Whether the node was already in a swarm when the daemon started. */
   private boolean resumed;
 
-  /** With what exit code containers were found, for the agent that starts when it is unlocked. */
+  /** Exit code of containers that ended while the daemon was down, kept until the agent starts. */
   private int lostContainers;
 
   public SwarmMembership(MembershipContext daemon) {
@@ -48,14 +48,14 @@ public final class SwarmMembership {
     this.relayed = new JoinProxy(daemon);
   }
 
-  /** How the swarm was begun here, if it was. */
+  /** Returns the bootstrap, which holds the options of {@code docker swarm init} on this node. */
   public SwarmBootstrap founding() {
     return founding;
   }
 
-  // ---- Over restarts
+  // ---- Restart
 
-  /** The daemon starts: it goes on where its disk says it was, unless it is locked. */
+  /** Resumes the saved membership when the daemon starts, unless the node is locked. */
   public void resume(int lost) {
     daemon
         .machine()
@@ -79,8 +79,8 @@ public final class SwarmMembership {
   }
 
   /**
-   * Whether the node has been one of the swarm since its daemon started: it came into it since, or
-   * was in session. Docker calls one that has not «pending».
+   * Returns whether the node has joined, knows a leader or has had a dispatcher session since the
+   * daemon started. Otherwise Docker reports it as "pending".
    */
   public boolean isActive() {
     return !resumed
@@ -88,16 +88,16 @@ public final class SwarmMembership {
         || daemon.agentWasInSession();
   }
 
-  // ---- The lock
+  // ---- Autolock
 
-  /** Whether the node waits for its unlock key; neither its manager nor its agent runs. */
+  /** Returns whether the node waits for its unlock key; neither its manager nor its agent runs. */
   public boolean isLocked() {
     return locked;
   }
 
   /**
-   * Lets a locked node go on. Completes when it knows a leader or is in session; where that takes
-   * more than 20 s, as when the other managers are still locked, without.
+   * Unlocks the node. Completes when it knows a leader or has a dispatcher session, or else after
+   * 20 s, for example if the other managers are still locked.
    */
   public CompletableFuture<Void> unlock(String text) {
     Optional<SavedNode> saved = daemon.machine().saved();
@@ -132,7 +132,7 @@ public final class SwarmMembership {
     }
   }
 
-  // ---- Coming
+  // ---- Init and join
 
   public CompletableFuture<String> init(SwarmInit request) {
     return locked && request.forceNewCluster()
@@ -144,9 +144,9 @@ public final class SwarmMembership {
     return joining.join(wanted);
   }
 
-  // ---- Roles, as the agent learns of them
+  // ---- Role changes
 
-  /** The swarm wants this node in another role. */
+  /** Handles a promotion or demotion reported by the agent. */
   public void roleChanged(NodeSpec.Role role) {
     SavedNode saved = daemon.machine().saved().orElseThrow();
     if (saved.role() == role) {
@@ -161,17 +161,17 @@ public final class SwarmMembership {
     daemon.world().changed();
   }
 
-  /** Another manager says that the Raft group has removed this member. */
+  /** Handles another manager's notice that this member was removed from the Raft group. */
   public void removed(MemberId member) {
     seating.removed(member);
   }
 
-  /** Whether the node is about to get its seat in the Raft group. */
+  /** Returns whether the node is still joining the Raft group. */
   public boolean awaitsSeat() {
     return seating.isWanted();
   }
 
-  // ---- Going
+  // ---- Leave
 
   public CompletableFuture<Void> leave(boolean force) {
     Optional<EngineException> refusal =
@@ -184,7 +184,7 @@ public final class SwarmMembership {
     return daemon.process().sleep(LEAVE_NANOS);
   }
 
-  /** Forgets the swarm and all that belongs to it. */
+  /** Stops the manager and the agent, and discards the node's swarm state and tasks. */
   void leaveForGood() {
     boolean wasManager = daemon.isManager();
     locked = false;
@@ -199,7 +199,7 @@ public final class SwarmMembership {
     }
   }
 
-  /** The swarm's connections are closed, so that the others notice at once. */
+  /** Resets all swarm connections, so that the other nodes notice immediately. */
   private void hangUp() {
     for (Machine machine : daemon.world().machines().all()) {
       String other = machine.hostname();
@@ -209,7 +209,7 @@ public final class SwarmMembership {
     }
   }
 
-  // ---- What other nodes ask of this one, and answer it
+  // ---- Messages from other nodes
 
   public void askedToJoin(String from, SwarmMessage.JoinRequest request) {
     relayed.join(from, request);
@@ -229,12 +229,12 @@ public final class SwarmMembership {
     seating.answered(reply);
   }
 
-  /** A leader speaks to a member that this node may be about to become. */
+  /** Starts the manager if a Raft message arrives while the node is joining the group. */
   public void takeSeatFor(RaftEnvelope envelope) {
     seating.takeFor(envelope);
   }
 
-  /** A peer cannot be reached: a join through it waits in vain, which its timeout tells. */
+  /** Drops the joins forwarded to an unreachable peer; they time out. */
   public void unreachable(String peer) {
     relayed.unreachable(peer);
   }

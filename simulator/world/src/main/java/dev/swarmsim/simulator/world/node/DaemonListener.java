@@ -8,30 +8,35 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Is told what daemons do. */
+/** Receives the events of all daemons. */
 public interface DaemonListener {
-  /** A Raft member starts. */
+  /** Called when a Raft member starts. */
   void memberStarted(MemberStart start);
 
   /**
-   * A Raft member took a step.
+   * Called after each step of a Raft member.
    *
-   * @param leader the host name of the leader that it knows; empty for none
+   * @param leader supplies the hostname of the member's leader; empty for none
    */
   void memberStepped(MemberStep step, Supplier<String> leader);
 
-  /** A write of a Raft member is durable. */
+  /** Called when a write of a Raft member is durable. */
   void memberSynced(String group, String node, long number);
 
-  /** An entry of the log reached a manager's store, the first in its group. */
+  /** Called once for each transaction, when the first manager of the group applies it. */
   void committed(String group, StoreCommit commit);
 
-  /** An Engine answered; what became another group's meanwhile is nobody's promise. */
+  /**
+   * Called when an Engine responds to a control request.
+   *
+   * @param sameGroup false if the node has changed its Raft group since the request; the response
+   *     then guarantees nothing
+   */
   void controlled(ControlCall call, boolean sameGroup);
 
-  /** A dispatcher heard an agent, or said something to it. */
+  /** Called for a message between a dispatcher and an agent. */
   void talked(AgentTalk talk);
 
-  /** A leader came or went, as that manager knows it. */
+  /** Called when a manager's view of the leader changes. */
   void leaderChanged(String node, Optional<String> leaderAddress);
 }

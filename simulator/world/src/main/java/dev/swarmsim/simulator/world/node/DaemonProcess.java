@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One run of a daemon: whatever it wants to happen later goes through here, so that it dies with
- * the process and waits while the process is paused. Its time is that of its machine's clock.
+ * Schedules all work of one daemon process, so that it waits while the process is paused and is
+ * dropped when the process is killed. Times refer to the machine's clock.
  */
 public final class DaemonProcess implements VirtualClock {
   private final EventQueue queue;
@@ -33,43 +33,45 @@ public final class DaemonProcess implements VirtualClock {
     return gate.paused();
   }
 
-  /** Lets something happen at a time, if the process still runs then. */
+  /** Schedules a task at a time; it runs only if the process still exists. */
   public EventQueue.Scheduled at(long timeNanos, Runnable task) {
     return queue.at(clock.virtualAt(timeNanos), () -> gate.enter(task));
   }
 
-  /** When it is that time by its clock, in virtual nanoseconds. */
+  /** Converts a time on the machine's clock to virtual time. */
   long virtualAt(long timeNanos) {
     return clock.virtualAt(timeNanos);
   }
 
-  /** A timer that goes by its clock. */
+  /** Registers a timer to be rescheduled when the clock changes. */
   void timed(DeadlineTimer timer) {
     timers.add(timer);
   }
 
-  /** The machine's clock was set or runs at another speed. */
+  /** Reschedules the timers after the machine's clock has jumped or changed speed. */
   public void clockChanged() {
     gate.clockChanged();
     timers.forEach(DeadlineTimer::clockChanged);
   }
 
-  /** How many things have had to wait so far because the process was paused. */
+  /** Returns the number of tasks that pauses have delayed so far. */
   public long heldUp() {
     return gate.heldUp();
   }
 
-  /** Lets something happen after a delay, if the process still runs then. */
+  /** Schedules a task after a delay; it runs only if the process still exists. */
   public EventQueue.Scheduled after(long delayNanos, Runnable task) {
     return at(clock.nowNanos() + Math.max(0, delayNanos), task);
   }
 
-  /** As {@link #after}, for what takes its time whatever the machine's clock shows. */
+  /**
+   * Like {@link #after}, but measures the delay in virtual time instead of on the machine's clock.
+   */
   public EventQueue.Scheduled afterTrue(long delayNanos, Runnable task) {
     return queue.after(delayNanos, () -> gate.enter(task));
   }
 
-  /** Does something now, or when the process goes on, or never if it died. */
+  /** Runs a task now, or on resume if the process is paused; drops it if the process was killed. */
   public void run(Runnable task) {
     gate.enter(task);
   }

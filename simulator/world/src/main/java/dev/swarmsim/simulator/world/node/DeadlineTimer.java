@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.world.node;
 import dev.swarmsim.simulator.time.EventQueue;
 
 /**
- * Wakes a state machine at its deadline. A deadline that moves away costs nothing: the old wake-up
- * comes, sees that it is too early, and goes to sleep again.
+ * Wakes a state machine at its deadline. Postponing the deadline does not touch the event queue:
+ * the old event fires early and reschedules itself.
  */
 public final class DeadlineTimer {
   private final DaemonProcess process;
@@ -31,7 +31,7 @@ public final class DeadlineTimer {
     scheduled = process.at(nanos, this::wake);
   }
 
-  /** The machine's clock was set: the deadline is at another moment. */
+  /** Reschedules the timer after the machine's clock has changed. */
   void clockChanged() {
     if (scheduled != null) {
       scheduled.cancel();

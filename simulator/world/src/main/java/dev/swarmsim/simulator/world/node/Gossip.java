@@ -13,23 +13,24 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What each node knows of the tasks that run on others. Engines tell one another directly, without
- * the managers: a node learns of a started or ended task within {@link #SPREAD_NANOS}. Of a node
- * that it cannot hear it believes what it last heard for {@link #SUSPICION_NANOS}, then forgets all
- * of it; a node whose own Engine does not run keeps what its kernel was last told.
+ * Each node's view of the tasks on other nodes, which daemons exchange without the managers.
  *
- * <p>Worked out when asked for, from when containers started and links were cut: nothing is sent.
- * Source: libnetwork's {@code networkdb} (gossip every 200 ms) and memberlist (a probe each second,
- * suspicion of about 4 s). What a node that returns has to learn again, it learns at once.
+ * <p>A node learns of a started or ended task within {@link #SPREAD_NANOS}. It keeps the tasks of
+ * an unreachable node for {@link #SUSPICION_NANOS} and then drops them. A node whose own daemon is
+ * down keeps the last routes in its kernel. A node that reconnects catches up immediately.
+ *
+ * <p>No messages are sent: the view is computed on demand from the times at which containers
+ * started and links were cut. Source: libnetwork's {@code networkdb} (gossip every 200 ms) and
+ * memberlist (a probe each second, suspicion of about 4 s).
  */
 public final class Gossip {
-  /** How long news travel. */
+  /** Propagation delay of a change. */
   static final long SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** How long a silent node is believed to be there. */
+  /** How long an unreachable node still counts as up. */
   static final long SUSPICION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A task that a node believes to run somewhere. */
+  /** A task and its machine in a node's view. */
   public record Known(Task task, Machine owner) {}
 
   private record Standing(boolean up, long sinceNanos) {}
@@ -45,7 +46,7 @@ public final class Gossip {
     this.clock = clock;
   }
 
-  /** Machines or links may have changed. */
+  /** Records which machines have gone up or down since the last call. */
   public void look() {
     for (Machine machine : machines.all()) {
       String name = machine.hostname();
@@ -57,7 +58,7 @@ public final class Gossip {
     }
   }
 
-  /** The tasks that a machine believes to run, its own included, by machine, then by id. */
+  /** Returns the running tasks in a machine's view, including its own, grouped by machine. */
   public List<Known> known(Machine viewer) {
     var known = new ArrayList<Known>();
     for (Machine owner : machines.all()) {
@@ -81,7 +82,7 @@ public final class Gossip {
         : List.of();
   }
 
-  /** Since when the two cannot hear each other; empty if they can. */
+  /** Returns the time at which two machines lost contact; empty if they are connected. */
   private OptionalLong cut(Machine viewer, Machine owner) {
     long since = Long.MAX_VALUE;
     for (Machine machine : List.of(viewer, owner)) {
@@ -110,7 +111,7 @@ public final class Gossip {
         .isPresent();
   }
 
-  /** What ran there at that moment, as far as its containers still are there to tell. */
+  /** Returns the tasks that ran on a machine at a given time and whose containers still exist. */
   private static List<Task> asOf(Machine owner, long nanos) {
     return owner.containers().tasks().all().stream()
         .filter(container -> container.state() != Container.State.CREATED)
@@ -122,7 +123,7 @@ public final class Gossip {
         .toList();
   }
 
-  /** The tasks of a machine that answer now: running, and not about to be stopped. */
+  /** Returns the tasks of a machine that serve requests: running, and not about to be stopped. */
   public static List<Task> serving(Machine machine) {
     if (!machine.powered()) {
       return List.of();
@@ -146,7 +147,7 @@ public final class Gossip {
         && task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
   }
 
-  /** Whether bytes pass between two machines both ways. */
+  /** Returns whether the link between two machines is open in both directions. */
   public boolean connected(Machine one, Machine other) {
     return one == other
         || (!network.blocked(one.hostname(), other.hostname())

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** One simulated computer: its disk and its containers outlive the daemon that runs on it. */
+/** One simulated computer. Its disk and containers survive a restart of the daemon. */
 public final class Machine {
-  /** The port on which managers listen for the swarm if they are told no other. */
+  /** The default port for swarm traffic. */
   public static final int SWARM_PORT = 2377;
 
   private final NodePlan firstPlan;
@@ -42,33 +42,32 @@ public final class Machine {
     this.containers = containers;
   }
 
-  /** Its host name. */
   public String hostname() {
     return plan.name();
   }
 
-  /** What the scenario says of it at first. */
+  /** Returns the machine's configuration as the scenario defines it. */
   public NodePlan firstPlan() {
     return firstPlan;
   }
 
-  /** What it is now. */
+  /** Returns the current configuration, including any resize. */
   public NodePlan plan() {
     return plan;
   }
 
-  /** It has other resources from now on; its agent tells the swarm so in a new session. */
+  /** Changes the resources; the agent reports them in its next dispatcher session. */
   public void resize(NodePlan changed) {
     plan = changed;
     containers.ground().resize(changed);
   }
 
-  /** It begins a swarm, maybe not its first. */
+  /** Counts a new swarm created on this machine. */
   public void beginsSwarm() {
     swarmsBegun++;
   }
 
-  /** Dice for something that it does in a swarm; those of each swarm that it began are others. */
+  /** Returns a random stream that differs for each swarm created on this machine. */
   public RandomGenerator random(RandomStreams streams, String purpose, String... names) {
     List<String> all = new ArrayList<>(List.of(hostname()));
     all.addAll(List.of(names));
@@ -79,20 +78,20 @@ public final class Machine {
   }
 
   /**
-   * Others may join at that address, too.
+   * Sets an additional address at which other nodes can join.
    *
-   * @param host an IP address; what else can be given names the machine itself
+   * @param host an IP address; any other value stands for the hostname
    */
   public void advertise(String host) {
     advertised = host.matches("[0-9.]+") ? host : "";
   }
 
-  /** The address that it told others to join at, without a port. */
+  /** Returns the advertised address, without a port. */
   public String advertised() {
     return advertised.isEmpty() ? hostname() : advertised;
   }
 
-  /** Its daemon listens on that port, also when it starts again. */
+  /** Sets the swarm port, which survives a restart of the daemon. */
   public final void listensOn(int wanted) {
     port = wanted;
     address = plan.name() + ":" + wanted;
@@ -102,7 +101,7 @@ public final class Machine {
     return port;
   }
 
-  /** Where its daemon is reached by others. */
+  /** Returns the {@code host:port} at which other nodes reach the daemon. */
   public String address() {
     return address;
   }
@@ -119,7 +118,7 @@ public final class Machine {
     return networks;
   }
 
-  /** What waits for its manager to come to a point. */
+  /** Returns the trigger for crash points in this machine's manager. */
   public CrashPointTrigger crashPoint() {
     return crashPoint;
   }
@@ -133,7 +132,7 @@ public final class Machine {
     process = now;
   }
 
-  /** What its daemon keeps of the swarm; empty if it is in none. */
+  /** Returns the saved swarm state; empty outside a swarm. */
   public Optional<SavedNode> saved() {
     return saved;
   }
@@ -158,7 +157,7 @@ public final class Machine {
     }
   }
 
-  /** What its agent keeps of its tasks; empty if there is nothing yet. */
+  /** Returns the agent's saved task state; empty if there is none yet. */
   public Optional<AgentState> agentState() {
     return agentState;
   }
@@ -182,7 +181,7 @@ public final class Machine {
     return powered ? MachineState.WITHOUT_ENGINE : MachineState.OFF;
   }
 
-  /** Whether its daemon runs and is not paused. */
+  /** Returns whether the daemon is running and not paused. */
   public boolean up() {
     return process.isPresent() && !process.get().paused();
   }

@@ -2,23 +2,23 @@ package dev.swarmsim.simulator.world.node;
 
 import java.util.Locale;
 
-/** How a machine stands. */
+/** The state of a machine's power and daemon. */
 public enum MachineState {
-  /** Its Engine runs. */
+  /** The daemon is running. */
   UP,
-  /** Its Engine stands still. */
+  /** The daemon is paused. */
   PAUSED,
-  /** The machine runs, its Engine does not; containers go on. */
+  /** The machine is on and its containers keep running, but the daemon is down. */
   WITHOUT_ENGINE,
-  /** It has no power. */
+  /** The machine is powered off. */
   OFF;
 
-  /** {@code without-engine}. */
+  /** Returns the display name, such as {@code without-engine}. */
   public String word() {
     return word(name());
   }
 
-  /** The name of a constant as people read it. */
+  /** Converts the name of an enum constant to lower case with hyphens. */
   public static String word(String constant) {
     return constant.toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The machines of a world, by name, and how they stand together. */
+/** The machines of a world, with lookup by name and by advertised address. */
 public final class Machines {
   private final Map<String, Machine> machines = new TreeMap<>();
 
@@ -23,9 +23,9 @@ public final class Machines {
   }
 
   /**
-   * The machine of that name.
+   * Returns the machine with this name.
    *
-   * @throws IllegalArgumentException if none has it
+   * @throws IllegalArgumentException if there is none
    */
   public Machine named(String name) {
     Machine machine = machines.get(name);
@@ -36,9 +36,7 @@ public final class Machines {
     return machine;
   }
 
-  /**
-   * The address among machines of what others were told: an advertised host is a machine's name.
-   */
+  /** Replaces an advertised host in a {@code host:port} with the name of its machine. */
   public String address(String told) {
     int port = told.lastIndexOf(':');
     return machines.values().stream()
@@ -48,7 +46,7 @@ public final class Machines {
         .orElse(told);
   }
 
-  /** Whether a host of that name, or address, can be looked up: addresses always can. */
+  /** Returns whether a host can be resolved; an IP address always can. */
   public boolean resolves(String host) {
     return host.matches("[0-9.]+|\\[.*")
         || machines.containsKey(host)

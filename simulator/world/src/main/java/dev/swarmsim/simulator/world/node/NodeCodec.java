@@ -11,7 +11,9 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** One byte that tells the protocol, then that protocol's own bytes. */
+/**
+ * Encodes a {@link NodeMessage} as one byte for the protocol, followed by that protocol's encoding.
+ */
 public final class NodeCodec implements WireCodec<NodeMessage> {
   private static final int RAFT = 1;
   private static final int SWARM = 2;
@@ -79,7 +81,7 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
       case NodeMessage.Swarm(var swarm) ->
           switch (swarm.getBodyCase()) {
             case HEARTBEAT_REQUEST, ASSIGNMENTS -> true;
-            // Answered when a transaction is committed, which may rightly take long.
+            // The reply waits for a commit, which can take long even on a healthy connection.
             case SESSION_REQUEST,
                 TASK_STATUS_REQUEST,
                 JOIN_REQUEST,

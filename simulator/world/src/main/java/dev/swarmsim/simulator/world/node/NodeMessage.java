@@ -4,17 +4,14 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 
-/** What nodes say to one another: Raft among managers, and the swarm's own protocol. */
+/** A message between nodes: Raft among managers, or the swarm protocol. */
 public sealed interface NodeMessage {
   /** A message of the Raft group. */
   record Raft(RaftEnvelope envelope) implements NodeMessage {}
 
-  /**
-   * The answer to a Raft message of one who was removed from the group (SwarmKit, {@code
-   * ErrMemberRemoved}).
-   */
+  /** The reply to a Raft message from a removed member (SwarmKit, {@code ErrMemberRemoved}). */
   record Removed(MemberId member) implements NodeMessage {}
 
-  /** A message between agents, joiners and managers. */
+  /** A message between agents, joining nodes and managers. */
   record Swarm(SwarmMessage message) implements NodeMessage {}
 }

@@ -6,11 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Requests of one daemon that wait for an answer by number, each until its deadline. The numbers
- * begin with the moment at which the daemon started: an answer to its predecessor, which ended
- * before it came, is nobody's.
+ * Correlates a daemon's outgoing requests with their replies by id, and times them out. Ids count
+ * up from the daemon's start time, so a late reply to the previous process matches no request.
  *
- * @param <T> the answer
+ * @param <T> the reply type
  */
 public final class PendingCalls<T> {
   private final DaemonProcess process;
@@ -23,11 +22,11 @@ public final class PendingCalls<T> {
   }
 
   /**
-   * Opens a call.
+   * Registers a call.
    *
-   * @param timeoutNanos how long to wait for the answer
-   * @param late what to say when it does not come
-   * @return its number; {@link #future} waits for it
+   * @param timeoutNanos how long to wait for the reply
+   * @param timeoutError supplies the error for a timeout
+   * @return the call's id, for {@link #future}
    */
   public long open(long timeoutNanos, Supplier<EngineException> late) {
     long number = ++last;
@@ -43,12 +42,12 @@ public final class PendingCalls<T> {
     return number;
   }
 
-  /** The answer to an open call. */
+  /** Returns the future of a pending call, or null if the call has ended. */
   public CompletableFuture<T> future(long number) {
     return waiting.get(number);
   }
 
-  /** The answer came; one that nobody waits for any more is dropped. */
+  /** Completes a call; a reply to a call that has ended is dropped. */
   public void answer(long number, T answer) {
     CompletableFuture<T> future = waiting.remove(number);
     if (future != null) {
@@ -56,7 +55,7 @@ public final class PendingCalls<T> {
     }
   }
 
-  /** The call cannot be answered. */
+  /** Fails a call if it is still pending. */
   public void fail(long number, EngineException reason) {
     CompletableFuture<T> future = waiting.remove(number);
     if (future != null) {

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** The Raft groups of a world: each swarm that was begun is one, a forced new cluster too. */
+/**
+ * The Raft groups of a world: one for each {@code docker swarm init}, including forced new
+ * clusters.
+ */
 public final class RaftGroups {
   private final Map<Long, String> members = new TreeMap<>();
   private final Map<String, Integer> ages = new TreeMap<>();
@@ -23,7 +26,7 @@ public final class RaftGroups {
     return new MemberId((memberIds.nextLong() >>> 1) | 1);
   }
 
-  /** Begins a new one with that member. */
+  /** Creates a group with its first member and returns the group's name. */
   public String begin(MemberId first) {
     String group = String.format(Locale.ROOT, "group %d", ages.size() + 1);
     ages.put(group, ages.size());
@@ -31,12 +34,12 @@ public final class RaftGroups {
     return group;
   }
 
-  /** A member belongs to the group of the manager that takes it in. */
+  /** Assigns a member to the group of the leader that adds it. */
   public void join(MemberId member, String group) {
     members.put(member.value(), group);
   }
 
-  /** How many began before that one. */
+  /** Returns the number of groups created before this one; -1 for an unknown group. */
   public int age(String group) {
     return ages.getOrDefault(group, -1);
   }
@@ -45,7 +48,7 @@ public final class RaftGroups {
     return members.getOrDefault(member.value(), "");
   }
 
-  /** Whether nobody in the group has applied that entry before. */
+  /** Records that an entry was applied, and returns whether that is the first time in its group. */
   public boolean firstToCommit(String group, long index) {
     if (committed.getOrDefault(group, 0L) >= index) {
       return false;

@@ -6,17 +6,17 @@ import dev.swarmsim.scheduler.model.Peer;
 import java.util.List;
 
 /**
- * What a daemon keeps of its swarm over restarts, beside Raft's log: its certificate, in effect.
- * Written rarely, and taken to be durable at once.
+ * The swarm state that survives a daemon restart, besides the Raft log; it stands in for the node's
+ * certificate. Writes are rare and count as durable immediately.
  *
- * @param nodeId its node id
- * @param clusterId its cluster
- * @param role the role its certificate names
- * @param raftId its Raft id; 0 unless it has been a manager
- * @param group which Raft group that id belongs to
- * @param managers the managers it knows, for its agent to call
- * @param removed Raft ids of members that were removed; nobody listens to them any more
- * @param lock what its keys are locked with
+ * @param nodeId the node's id
+ * @param clusterId the cluster's id
+ * @param role the role in the certificate
+ * @param raftId the Raft id; 0 unless the node has been a manager
+ * @param group the Raft group of that id
+ * @param managers the managers that the agent can connect to
+ * @param removed Raft ids of removed members, whose messages are rejected
+ * @param lock the autolock state
  */
 public record SavedNode(
     String nodeId,
@@ -27,22 +27,23 @@ public record SavedNode(
     List<Peer> managers,
     List<Long> removed,
     Lock lock) {
-  public SavedNode { managers = List.copyOf(managers);
+  public SavedNode {
+    managers = List.copyOf(managers);
     removed = List.copyOf(removed);
   }
 
   /**
-   * What a manager needs to be told when it starts.
+   * The key that unlocks a manager after a restart.
    *
-   * @param key the unlock key; empty if it needs none
-   * @param version of the cluster object from which it was learned: a log that is read again after
-   *     a restart tells of older keys, too
+   * @param key the unlock key; empty if autolock is off
+   * @param version the version of the cluster object that held the key; needed because replaying
+   *     the log after a restart also yields older keys
    */
   public record Lock(String key, long version) {
     static final Lock NONE = new Lock("", 0);
   }
 
-  /** A node that has just been given its certificate. */
+  /** Returns the state of a node that has just received its certificate. */
   public static SavedNode admitted(
       String nodeId, String clusterId, NodeSpec.Role role, List<Peer> managers) {
     return new SavedNode(nodeId, clusterId, role, 0, "", managers, List.of(), Lock.NONE);
@@ -52,7 +53,9 @@ public record SavedNode(
     return role == NodeSpec.Role.MANAGER;
   }
 
-  /** A worker keeps nothing that needs a lock. */
+  /**
+   * Changes the role and clears the Raft id and the lock, since a worker stores nothing to protect.
+   */
   public SavedNode withRole(NodeSpec.Role now) {
     return new SavedNode(nodeId, clusterId, now, 0, "", managers, removed, Lock.NONE);
   }

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the entries of a log mean, each read once. Every manager of a world applies the same
- * entries, and one that returns applies all of its log again; what they mean is immutable, so they
- * may share it.
+ * Cache of parsed log entries, shared by all managers of a world. Every manager applies the same
+ * entries, and replays them after a restart. Parsed transactions are immutable, so sharing them is
+ * safe.
  */
 public final class TransactionCache {
   private static final int KEPT = 20_000;
@@ -18,9 +18,9 @@ public final class TransactionCache {
   private final Map<ByteString, StoreActions> known = new HashMap<>();
 
   /**
-   * What an entry says.
+   * Returns the transaction in an entry.
    *
-   * @throws IllegalStateException if it says nothing that can be understood
+   * @throws IllegalStateException if the entry cannot be parsed
    */
   public StoreActions of(ByteString entry) {
     StoreActions actions = known.get(entry);
@@ -31,7 +31,7 @@ public final class TransactionCache {
     return actions;
   }
 
-  /** A leader wrote an entry: what it says need not be read. */
+  /** Caches a transaction that a leader has just serialized, to avoid parsing it. */
   public void written(ByteString entry, StoreActions actions) {
     keep(entry, actions);
   }
