@@ -25,7 +25,7 @@ public final class Addresses {
    * @return empty if the subnet is exhausted or the requested address is unavailable
    */
   public static Optional<String> next(
-      Network network, SortedSet<String> taken, String wanted, boolean overlay) {
+      Network network, SortedSet<String> taken, String requested, boolean overlay) {
     if (network.getIpam().getConfigsCount() == 0) {
       return Optional.of("");
     }
@@ -34,9 +34,9 @@ public final class Addresses {
     if (subnet.isEmpty()) {
       return Optional.of("");
     }
-    if (!wanted.isEmpty()) {
-      boolean free = subnet.get().contains(wanted) && !taken.contains(wanted);
-      return free ? Optional.of(wanted + "/" + subnet.get().prefix()) : Optional.empty();
+    if (!requested.isEmpty()) {
+      boolean free = subnet.get().contains(requested) && !taken.contains(requested);
+      return free ? Optional.of(requested + "/" + subnet.get().prefix()) : Optional.empty();
     }
     return search(subnet.get(), config.getGateway(), taken, overlay);
   }

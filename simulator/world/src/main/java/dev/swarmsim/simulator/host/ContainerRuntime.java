@@ -28,7 +28,7 @@ public final class ContainerRuntime {
 
   public ContainerRuntime(MachineGround ground) {
     this.ground = ground;
-    this.volumes = new Volumes(ground.dice("volumes"));
+    this.volumes = new Volumes(ground.randomStream("volumes"));
     this.tasks = new TaskContainers(ground, volumes, this::all);
     this.own = new OwnContainers(ground);
   }
@@ -81,20 +81,20 @@ public final class ContainerRuntime {
         .filter(container -> container.id().equals(reference))
         .findFirst()
         .or(() -> all.stream().filter(container -> container.name().equals(name)).findFirst())
-        .or(() -> begun(all, reference))
+        .or(() -> byIdPrefix(all, reference))
         .flatMap(container -> withId(container.id()))
         .orElseThrow(() -> Refusals.noSuchContainer(reference));
   }
 
-  private static Optional<Container> begun(List<Container> all, String reference) {
-    List<Container> begun =
+  private static Optional<Container> byIdPrefix(List<Container> all, String reference) {
+    List<Container> byIdPrefix =
         reference.isEmpty()
             ? List.of()
             : all.stream().filter(container -> container.id().startsWith(reference)).toList();
-    if (begun.size() > 1) {
+    if (byIdPrefix.size() > 1) {
       throw ContainerRefusals.ambiguous(reference);
     }
-    return begun.stream().findFirst();
+    return byIdPrefix.stream().findFirst();
   }
 
   /** Detaches the daemon's listeners. */

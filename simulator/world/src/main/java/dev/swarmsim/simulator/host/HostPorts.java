@@ -26,18 +26,18 @@ public final class HostPorts {
   }
 
   /** Returns whether this is a host-mode port whose number the machine chooses. */
-  static boolean isToBeChosen(PortConfig port) {
+  static boolean isEphemeral(PortConfig port) {
     return port.getPublishMode() == PortConfig.PublishMode.HOST && port.getPublishedPort() == 0;
   }
 
   /** Allocates a port and returns it with its number; empty if it is in use. */
-  public Optional<PortConfig> give(PortConfig wanted) {
-    HostPort given = new HostPort(wanted.getProtocol(), wanted.getPublishedPort());
+  public Optional<PortConfig> give(PortConfig requested) {
+    HostPort given = new HostPort(requested.getProtocol(), requested.getPublishedPort());
     if (given.number() == 0) {
-      given = free(wanted.getProtocol());
+      given = free(requested.getProtocol());
     }
     return taken.add(given)
-        ? Optional.of(wanted.toBuilder().setPublishedPort(given.number()).build())
+        ? Optional.of(requested.toBuilder().setPublishedPort(given.number()).build())
         : Optional.empty();
   }
 

@@ -113,9 +113,9 @@ public final class LocalNetworks {
    */
   public Optional<String> create(long nowNanos, NetworkSpec spec) {
     String driver = spec.getDriver().getName().isEmpty() ? "bridge" : spec.getDriver().getName();
-    String wanted =
+    String requested =
         spec.getIpam().getConfigsCount() == 0 ? "" : spec.getIpam().getConfigs(0).getSubnet();
-    Optional<Subnet> subnet = wanted.isEmpty() ? nextSubnet() : Subnet.parse(wanted);
+    Optional<Subnet> subnet = requested.isEmpty() ? nextSubnet() : Subnet.parse(requested);
     if (subnet.isEmpty() || own().stream().anyMatch(other -> overlaps(other, subnet.get()))) {
       return Optional.empty();
     }

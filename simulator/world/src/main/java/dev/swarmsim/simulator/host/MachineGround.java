@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * The environment of one machine's containers: resources, images, time and random streams. Faults
  * can slow it down or make all registries unreachable.
  */
-public final class MachineGround implements Grounds {
+public final class MachineGround implements ContainerPlatform {
   private final EventQueue queue;
   private final TaskBehaviours workload;
   private final RandomStreams streams;
@@ -75,8 +75,8 @@ public final class MachineGround implements Grounds {
   }
 
   /** Starts to pull an image without creating a container. */
-  public ImageStore.Pull pull(Behaviour.Image image, RandomGenerator dice) {
-    return ground(event -> {}, task -> {}, task -> Map.of()).pull(image, dice);
+  public ImageStore.Pull pull(Behaviour.Image image, RandomGenerator random) {
+    return containerHost(event -> {}, task -> {}, task -> Map.of()).pull(image, random);
   }
 
   /** Returns the behaviour that the scenario defines for containers of an image. */
@@ -102,7 +102,7 @@ public final class MachineGround implements Grounds {
   }
 
   @Override
-  public RandomGenerator dice(String purpose) {
+  public RandomGenerator randomStream(String purpose) {
     return stream(purpose, "");
   }
 
@@ -111,20 +111,20 @@ public final class MachineGround implements Grounds {
   }
 
   @Override
-  public Ground ground(
+  public Ground containerHost(
       Consumer<ContainerEvent> events,
       Consumer<Task> runs,
       Function<Task, Map<String, String>> payloads) {
-    return new Place(events, runs, payloads);
+    return new BoundHost(events, runs, payloads);
   }
 
   /** The machine's environment, bound to the callbacks of one group of containers. */
-  private final class Place implements Ground {
+  private final class BoundHost implements Ground {
     private final Consumer<ContainerEvent> events;
     private final Consumer<Task> runs;
     private final Function<Task, Map<String, String>> payloads;
 
-    private Place(
+    private BoundHost(
         Consumer<ContainerEvent> events,
         Consumer<Task> runs,
         Function<Task, Map<String, String>> payloads) {

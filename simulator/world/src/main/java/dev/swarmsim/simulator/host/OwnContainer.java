@@ -21,86 +21,89 @@ import java.util.function.UnaryOperator;
  */
 public final class OwnContainer implements HostContainer {
   private static final long FIRST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long LONGEST_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long MAX_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long GOOD_RUN_NANOS = TimeUnit.SECONDS.toNanos(10);
-  private static final long PUT_AWAY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long AUTO_REMOVE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final int BAD_REQUEST = 400;
 
-  private final Grounds grounds;
-  private final Life life;
+  private final ContainerPlatform platform;
+  private final Life lifecycle;
   private final OwnContainers.Listener listener;
   private final List<LogLine> earlierLines = new ArrayList<>();
   private final CompletableFuture<Void> created = new CompletableFuture<>();
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private CompletableFuture<Void> starting = new CompletableFuture<>();
   private long waitNanos = FIRST_WAIT_NANOS;
-  private boolean stoppedByHand;
+  private boolean stoppedByUser;
 
   /** Whether a stop was requested, which kills the container after the grace period. */
-  private boolean askedToEnd;
+  private boolean stopRequested;
 
   OwnContainer(
-      Grounds grounds, ContainerPlan plan, String[] dice, OwnContainers.Listener listener) {
-    this.grounds = grounds;
+      ContainerPlatform platform,
+      ContainerPlan plan,
+      String[] streamNames,
+      OwnContainers.Listener listener) {
+    this.platform = platform;
     this.listener = listener;
-    this.life =
+    this.lifecycle =
         new Life(
-            grounds.ground(this::heard, task -> running(), task -> Map.of()),
+            platform.containerHost(this::onEvent, task -> running(), task -> Map.of()),
             plan,
-            grounds.behaviour(plan.task()),
-            dice);
+            platform.behaviour(plan.task()),
+            streamNames);
   }
 
   @Override
   public Container container() {
-    return life.container().orElseThrow();
+    return lifecycle.container().orElseThrow();
   }
 
   @Override
   public Life life() {
-    return life;
+    return lifecycle;
   }
 
   /** Returns whether the container has been created. */
   boolean exists() {
-    return life.container().isPresent();
+    return lifecycle.container().isPresent();
   }
 
   /** Creates the container. */
   CompletableFuture<Void> create(String command) {
-    life.prepare(command);
+    lifecycle.prepare(command);
     return created;
   }
 
   /** Starts the container; completes when its process runs. */
   public CompletableFuture<Void> start() {
-    stoppedByHand = false;
-    askedToEnd = false;
-    earlierLines.addAll(life.logs());
+    stoppedByUser = false;
+    stopRequested = false;
+    earlierLines.addAll(lifecycle.logs());
     starting = new CompletableFuture<>();
-    life.start();
+    lifecycle.start();
     return starting;
   }
 
   @Override
   public CompletableFuture<Integer> stop(long graceNanos) {
-    stoppedByHand = true;
+    stoppedByUser = true;
     if (container().state() == Container.State.RESTARTING) {
-      life.cancel();
-      life.edit(known -> known.with(Container.State.EXITED));
+      lifecycle.cancel();
+      lifecycle.edit(known -> known.with(Container.State.EXITED));
       return CompletableFuture.completedFuture(container().exitCode());
     }
-    CompletableFuture<Integer> ended = life.nextEnd();
-    askedToEnd = true;
-    life.stopByHand(graceNanos);
+    CompletableFuture<Integer> ended = lifecycle.nextEnd();
+    stopRequested = true;
+    lifecycle.stopByHand(graceNanos);
     return ended;
   }
 
   @Override
   public void kill() {
-    stoppedByHand = true;
-    askedToEnd = false;
-    life.die(Life.KILLED);
+    stoppedByUser = true;
+    stopRequested = false;
+    lifecycle.die(Life.KILLED);
   }
 
   /** Returns a future that completes when the container is removed. */
@@ -112,13 +115,13 @@ public final class OwnContainer implements HostContainer {
   @Override
   public List<LogLine> logs() {
     var lines = new ArrayList<>(earlierLines);
-    lines.addAll(life.logs());
+    lines.addAll(lifecycle.logs());
     return lines;
   }
 
   /** Updates the container's record without affecting its lifecycle. */
   public void edit(UnaryOperator<Container> change) {
-    life.edit(change);
+    lifecycle.edit(change);
   }
 
   private ContainerPlan plan() {
@@ -130,7 +133,7 @@ public final class OwnContainer implements HostContainer {
     starting.complete(null);
   }
 
-  private void heard(ContainerEvent event) {
+  private void onEvent(ContainerEvent event) {
     switch (event) {
       case ContainerEvent.Prepared made -> {
         listener.told(container(), "create");
@@ -150,29 +153,29 @@ public final class OwnContainer implements HostContainer {
 
   private void ended(int exitCode) {
     Container now = container();
-    if (askedToEnd && exitCode == Life.KILLED) {
+    if (stopRequested && exitCode == Life.KILLED) {
       listener.told(now, "kill");
     }
     listener.told(now, "die");
-    if (!stoppedByHand && plan().restart().again(exitCode, now.restarts())) {
+    if (!stoppedByUser && plan().restart().again(exitCode, now.restarts())) {
       boolean ranWell = now.endedAtNanos() - now.startedAtNanos() >= GOOD_RUN_NANOS;
       waitNanos = ranWell ? FIRST_WAIT_NANOS : waitNanos;
-      life.edit(Container::restarting);
-      var unused = grounds.after(waitNanos, this::again);
-      waitNanos = Math.min(2 * waitNanos, LONGEST_WAIT_NANOS);
+      lifecycle.edit(Container::restarting);
+      var unused = platform.after(waitNanos, this::restart);
+      waitNanos = Math.min(2 * waitNanos, MAX_WAIT_NANOS);
     } else if (plan().autoRemove()) {
       // Give attached clients time to read the output first.
-      var unused = grounds.after(PUT_AWAY_NANOS, this::over);
+      var unused = platform.after(AUTO_REMOVE_NANOS, this::autoRemove);
     }
   }
 
-  private void over() {
+  private void autoRemove() {
     if (!removed.isDone()) {
       listener.over(this);
     }
   }
 
-  private void again() {
+  private void restart() {
     boolean stillWaits =
         !removed.isDone() && exists() && container().state() == Container.State.RESTARTING;
     if (stillWaits) {
@@ -181,28 +184,28 @@ public final class OwnContainer implements HostContainer {
   }
 
   /** Returns whether the restart policy starts the container when the daemon starts. */
-  boolean comesBack() {
+  boolean startsWithDaemon() {
     ContainerPlan.Restart.When when = plan().restart().when();
     return switch (when) {
       case ALWAYS -> true;
-      case UNLESS_STOPPED -> !stoppedByHand;
-      case ON_FAILURE -> !stoppedByHand && container().exitCode() != 0;
+      case UNLESS_STOPPED -> !stoppedByUser;
+      case ON_FAILURE -> !stoppedByUser && container().exitCode() != 0;
       case NO -> false;
     };
   }
 
   /** Terminates the container without publishing an event. */
   void end(int exitCode) {
-    life.end(exitCode, false);
+    lifecycle.end(exitCode, false);
     if (exists() && container().state() == Container.State.RESTARTING) {
-      life.edit(known -> known.with(Container.State.EXITED));
+      lifecycle.edit(known -> known.with(Container.State.EXITED));
     }
   }
 
   /** Kills the container and completes its removal. */
   void remove() {
-    life.end(Life.KILLED, false);
-    life.cancel();
+    lifecycle.end(Life.KILLED, false);
+    lifecycle.cancel();
     removed.complete(null);
   }
 }

@@ -10,16 +10,16 @@ import java.util.random.RandomGenerator;
 
 /** The standalone containers of one machine: those that belong to no swarm task. */
 public final class OwnContainers {
-  private final Grounds grounds;
+  private final ContainerPlatform platform;
   private final List<OwnContainer> containers = new ArrayList<>();
   private final RandomGenerator names;
-  private Listener listener = Listener.NOBODY;
-  private int made;
+  private Listener listener = Listener.NONE;
+  private int created;
 
   /** Receives the events of standalone containers. */
   public interface Listener {
     /** Ignores all events. */
-    Listener NOBODY =
+    Listener NONE =
         new Listener() {
           @Override
           public void told(Container container, String action) {
@@ -39,9 +39,9 @@ public final class OwnContainers {
     void over(OwnContainer container);
   }
 
-  public OwnContainers(Grounds grounds) {
-    this.grounds = grounds;
-    this.names = grounds.dice("own names");
+  public OwnContainers(ContainerPlatform platform) {
+    this.platform = platform;
+    this.names = platform.randomStream("own names");
   }
 
   /** Replaces the listener. */
@@ -51,7 +51,7 @@ public final class OwnContainers {
 
   /** Detaches the daemon's listener. */
   public void daemonGone() {
-    listener = Listener.NOBODY;
+    listener = Listener.NONE;
   }
 
   /** Generates an unused container name. */
@@ -69,12 +69,12 @@ public final class OwnContainers {
 
   /** Creates a container without starting it. */
   public CompletableFuture<OwnContainer> create(ContainerPlan plan) {
-    made++;
+    created++;
     var own =
         new OwnContainer(
-            grounds,
+            platform,
             plan,
-            new String[] {"own", Integer.toString(made)},
+            new String[] {"own", Integer.toString(created)},
             new Listener() {
               @Override
               public void told(Container container, String action) {
@@ -86,7 +86,7 @@ public final class OwnContainers {
                 listener.over(container);
               }
             });
-    return own.create(grounds.command(plan.task()))
+    return own.create(platform.command(plan.task()))
         .thenApply(
             done -> {
               containers.add(own);
@@ -124,8 +124,8 @@ public final class OwnContainers {
   /** Applies the restart policies after the daemon has started. */
   public void engineStarted() {
     for (OwnContainer own : all()) {
-      boolean still = !own.container().state().alive();
-      if (still && own.container().startedAtNanos() > 0 && own.comesBack()) {
+      boolean stopped = !own.container().state().alive();
+      if (stopped && own.container().startedAtNanos() > 0 && own.startsWithDaemon()) {
         var unused = own.start();
       }
     }

@@ -20,14 +20,14 @@ import java.util.function.Supplier;
 
 /** The containers that the swarm agent runs on one machine. */
 public final class TaskContainers {
-  private final Grounds grounds;
-  private final Ground ground;
+  private final ContainerPlatform platform;
+  private final Ground host;
   private final Volumes volumes;
-  private final Supplier<List<Container>> neighbours;
+  private final Supplier<List<Container>> allContainers;
   private final TreeMap<String, Life> byTask = new TreeMap<>();
 
   /** The number of containers created on this machine for each service slot. */
-  private final TreeMap<String, Integer> lives = new TreeMap<>();
+  private final TreeMap<String, Integer> countBySlot = new TreeMap<>();
 
   private Consumer<ContainerEvent> listener = event -> {};
   private Function<Task, Map<String, String>> payloads = task -> Map.of();
@@ -37,11 +37,12 @@ public final class TaskContainers {
    *
    * @param allContainers supplies all containers of the machine, to find free ports
    */
-  public TaskContainers(Grounds grounds, Volumes volumes, Supplier<List<Container>> neighbours) {
-    this.grounds = grounds;
-    this.ground = grounds.ground(this::heard, this::publish, task -> payloads.apply(task));
+  public TaskContainers(
+      ContainerPlatform platform, Volumes volumes, Supplier<List<Container>> allContainers) {
+    this.platform = platform;
+    this.host = platform.containerHost(this::onEvent, this::publish, task -> payloads.apply(task));
     this.volumes = volumes;
-    this.neighbours = neighbours;
+    this.allContainers = allContainers;
   }
 
   /**
@@ -59,56 +60,56 @@ public final class TaskContainers {
     listener = event -> {};
   }
 
-  private void heard(ContainerEvent event) {
+  private void onEvent(ContainerEvent event) {
     if (event instanceof ContainerEvent.Prepared(var taskId)) {
-      of(taskId).ifPresent(this::keepVolumes);
+      of(taskId).ifPresent(this::createVolumes);
     }
     listener.accept(event);
   }
 
   /** Creates the container's named volumes if they do not exist. */
-  private void keepVolumes(Container container) {
+  private void createVolumes(Container container) {
     for (Mount mount : container.task().getSpec().getContainer().getMountsList()) {
       if (mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty()) {
-        volumes.mounted(mount, ground.nowNanos());
+        volumes.mounted(mount, host.nowNanos());
       }
     }
   }
 
   /** Allocates the unnumbered host ports when the container starts. */
   private void publish(Task task) {
-    List<PortConfig> wanted = task.getEndpoint().getPortsList();
-    if (wanted.stream().noneMatch(HostPorts::isToBeChosen)) {
+    List<PortConfig> requested = task.getEndpoint().getPortsList();
+    if (requested.stream().noneMatch(HostPorts::isEphemeral)) {
       return;
     }
-    var free = new HostPorts(neighbours.get());
+    var free = new HostPorts(allContainers.get());
     Endpoint.Builder given = task.getEndpoint().toBuilder().clearPorts();
-    for (PortConfig port : wanted) {
-      given.addPorts(HostPorts.isToBeChosen(port) ? free.give(port).orElse(port) : port);
+    for (PortConfig port : requested) {
+      given.addPorts(HostPorts.isEphemeral(port) ? free.give(port).orElse(port) : port);
     }
-    life(task).edit(known -> known.with(known.task().toBuilder().setEndpoint(given).build()));
+    lifecycle(task).edit(known -> known.with(known.task().toBuilder().setEndpoint(given).build()));
   }
 
   /** Pulls the image and creates the container. */
   public void prepare(Task task) {
-    life(task).prepare(grounds.command(task));
+    lifecycle(task).prepare(platform.command(task));
   }
 
-  private Life life(Task task) {
-    return byTask.computeIfAbsent(task.getId(), id -> begun(task));
+  private Life lifecycle(Task task) {
+    return byTask.computeIfAbsent(task.getId(), id -> newLifecycle(task));
   }
 
-  private Life begun(Task task) {
+  private Life newLifecycle(Task task) {
     String slot =
         String.format(Locale.ROOT, "%s.%d", task.getServiceAnnotations().getName(), task.getSlot());
-    int number = lives.merge(slot, 1, Integer::sum);
-    return new Life(ground, task, grounds.behaviour(task), slot, Integer.toString(number));
+    int number = countBySlot.merge(slot, 1, Integer::sum);
+    return new Life(host, task, platform.behaviour(task), slot, Integer.toString(number));
   }
 
   /** Starts the container that was prepared. */
   public void start(Task task) {
     if (of(task.getId()).isPresent()) {
-      life(task).start();
+      lifecycle(task).start();
     } else {
       listener.accept(
           new ContainerEvent.Failed(task.getId(), "No such container: " + task.getId()));
@@ -117,14 +118,14 @@ public final class TaskContainers {
 
   /** Stops the container, killing it after the grace period. */
   public void stop(Task task, long graceNanos) {
-    life(task).stop(graceNanos);
+    lifecycle(task).stop(graceNanos);
   }
 
   /** Removes the container, even if it is running. */
   public void remove(String taskId) {
-    Life life = byTask.remove(taskId);
-    if (life != null) {
-      life.cancel();
+    Life lifecycle = byTask.remove(taskId);
+    if (lifecycle != null) {
+      lifecycle.cancel();
     }
   }
 
@@ -136,7 +137,7 @@ public final class TaskContainers {
   /** Returns all task containers, newest first. */
   public List<Container> all() {
     return byTask.values().stream()
-        .flatMap(life -> life.container().stream())
+        .flatMap(lifecycle -> lifecycle.container().stream())
         .sorted(
             Comparator.comparingLong(Container::createdAtNanos)
                 .reversed()
@@ -147,7 +148,8 @@ public final class TaskContainers {
   /** Returns the container with this full id. */
   public Optional<TaskContainer> withId(String containerId) {
     return byTask.values().stream()
-        .filter(life -> life.container().filter(c -> c.id().equals(containerId)).isPresent())
+        .filter(
+            lifecycle -> lifecycle.container().filter(c -> c.id().equals(containerId)).isPresent())
         .findFirst()
         .map(TaskContainer::new);
   }
@@ -157,12 +159,15 @@ public final class TaskContainers {
    * web.1}).
    */
   public List<Life> running(String target) {
-    return byTask.values().stream().filter(Life::runs).filter(life -> is(life, target)).toList();
+    return byTask.values().stream()
+        .filter(Life::runs)
+        .filter(lifecycle -> is(lifecycle, target))
+        .toList();
   }
 
-  private static boolean is(Life life, String target) {
-    String service = life.task().getServiceAnnotations().getName();
-    String name = life.container().orElseThrow().name();
+  private static boolean is(Life lifecycle, String target) {
+    String service = lifecycle.task().getServiceAnnotations().getName();
+    String name = lifecycle.container().orElseThrow().name();
     boolean slot = target.startsWith(service + ".") && name.startsWith(target + ".");
     return slot || target.equals(service);
   }
@@ -175,8 +180,8 @@ public final class TaskContainers {
   public int end(int exitCode) {
     daemonGone();
     int ran = (int) byTask.values().stream().filter(Life::runs).count();
-    byTask.values().forEach(life -> life.end(exitCode, false));
-    byTask.values().removeIf(life -> life.container().isEmpty());
+    byTask.values().forEach(lifecycle -> lifecycle.end(exitCode, false));
+    byTask.values().removeIf(lifecycle -> lifecycle.container().isEmpty());
     return ran;
   }
 

@@ -17,7 +17,7 @@ public final class Terminal implements Typing {
   private static final char DELETE = 127;
 
   private final LineTaker process;
-  private final boolean shows;
+  private final boolean tty;
   private final ExecReader screen;
   private final StringBuilder line = new StringBuilder();
 
@@ -26,9 +26,9 @@ public final class Terminal implements Typing {
    *
    * @param tty true for a terminal, false for a plain stream
    */
-  public Terminal(LineTaker process, boolean shows, ExecReader screen) {
+  public Terminal(LineTaker process, boolean tty, ExecReader screen) {
     this.process = process;
-    this.shows = shows;
+    this.tty = tty;
     this.screen = screen;
   }
 
@@ -49,7 +49,7 @@ public final class Terminal implements Typing {
 
   @Override
   public void type(String text) {
-    if (shows) {
+    if (tty) {
       text.chars().forEach(key -> key((char) key));
     } else {
       pass(text);
@@ -77,7 +77,7 @@ public final class Terminal implements Typing {
   private void key(char key) {
     switch (key) {
       case INTERRUPT -> {
-        show("^C\r\n");
+        echo("^C\r\n");
         line.setLength(0);
         process.interrupt();
       }
@@ -89,23 +89,23 @@ public final class Terminal implements Typing {
       case BACKSPACE, DELETE -> {
         if (!line.isEmpty()) {
           line.setLength(line.length() - 1);
-          show("\b \b");
+          echo("\b \b");
         }
       }
       case '\r', '\n' -> {
-        show("\r\n");
+        echo("\r\n");
         enter();
       }
       default -> {
         if (key >= ' ' || key == '\t') {
-          show(Character.toString(key));
+          echo(Character.toString(key));
           line.append(key);
         }
       }
     }
   }
 
-  private void show(String text) {
+  private void echo(String text) {
     if (!process.over()) {
       screen.printed(text, false);
     }

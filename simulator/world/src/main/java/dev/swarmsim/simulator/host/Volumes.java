@@ -44,14 +44,14 @@ public final class Volumes {
 
   /** Creates the volume of a mount from the mount's options, unless it exists. */
   public void mounted(Mount mount, long nowNanos) {
-    Mount.VolumeOptions wanted = mount.getVolume();
+    Mount.VolumeOptions options = mount.getVolume();
     var unused =
         keep(
             new VolumeInfo(
                 mount.getSource(),
                 "local",
-                wanted.getLabelsMap(),
-                wanted.getDriver().getOptionsMap(),
+                options.getLabelsMap(),
+                options.getDriver().getOptionsMap(),
                 false,
                 nowNanos,
                 0));

@@ -48,7 +48,7 @@ public final class Inspector {
   }
 
   /** Makes a time relative to the origin; keeps 0 (not yet) and {@code Long.MAX_VALUE} (never). */
-  private long told(long nanos) {
+  private long sinceOrigin(long nanos) {
     return nanos == Long.MAX_VALUE ? nanos : Math.max(0, nanos - originNanos);
   }
 
@@ -63,7 +63,7 @@ public final class Inspector {
     Optional<Manager> manager = daemon.flatMap(Daemon::manager);
     return new NodePage(
         node,
-        told(world.nowNanos()),
+        sinceOrigin(world.nowNanos()),
         machine.state().word(),
         daemon.map(running -> running.nowNanos() - world.nowNanos()).orElse(0L),
         machine.saved().map(saved -> membership(saved, daemon)),
@@ -116,7 +116,7 @@ public final class Inspector {
             log.commitIndex(),
             log.appliedIndex(),
             log.snapshotPosition().index()),
-        told(raft.deadlineNanos()),
+        sinceOrigin(raft.deadlineNanos()),
         hosts(raft.configuration().voters()),
         hosts(raft.configuration().learners()),
         raft.followers().stream()
@@ -128,17 +128,17 @@ public final class Inspector {
                         other.match(),
                         other.next(),
                         other.unanswered(),
-                        told(other.heardNanos())))
+                        sinceOrigin(other.heardNanos())))
             .toList(),
-        manager.leadership().map(office -> sessions(office)).orElse(List.of()));
+        manager.leadership().map(leadership -> sessions(leadership)).orElse(List.of()));
   }
 
   /**
    * Returns the hostnames of the nodes with a dispatcher session, or the node id if no machine has
    * it any more.
    */
-  private List<String> sessions(Leadership office) {
-    return office.nodesInSession().stream().map(this::host).sorted().toList();
+  private List<String> sessions(Leadership leadership) {
+    return leadership.nodesInSession().stream().map(this::host).sorted().toList();
   }
 
   private String host(String nodeId) {
@@ -197,15 +197,15 @@ public final class Inspector {
     NetCounters in = world.network().counters(peer, node);
     return new NodePage.LinkPage(
         peer,
-        passage(node, peer),
-        passage(peer, node),
+        linkState(node, peer),
+        linkState(peer, node),
         out.delivered(),
         in.delivered(),
         out.stalled() + in.stalled(),
         out.lost() + in.lost());
   }
 
-  private String passage(String from, String to) {
+  private String linkState(String from, String to) {
     if (world.network().blocked(from, to)) {
       return "cut";
     }
@@ -218,7 +218,7 @@ public final class Inspector {
         container.task().getSpec().getContainer().getImage(),
         container.state().word(),
         container.health().word(),
-        told(container.startedAtNanos()),
+        sinceOrigin(container.startedAtNanos()),
         container.exitCode());
   }
 }

@@ -11,5 +11,5 @@ import java.util.random.RandomGenerator;
 public interface MemberFactory {
   /** Creates a member from the arguments of {@link RaftNode}'s constructor. */
   RaftNode make(
-      MemberId id, RaftConfig config, DurableState durable, RandomGenerator dice, long nowNanos);
+      MemberId id, RaftConfig config, DurableState durable, RandomGenerator random, long nowNanos);
 }

@@ -47,7 +47,7 @@ public final class Mesh {
     return balancers
         .computeIfAbsent(node, name -> new RoutingMesh())
         .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
-        .map(turn -> answer(entry, turn, known))
+        .map(backend -> forward(entry, backend, known))
         .orElseGet(Answer.Refused::new);
   }
 
@@ -57,30 +57,30 @@ public final class Mesh {
         .findFirst();
   }
 
-  private Answer answer(Machine entry, Task turn, List<Gossip.Known> known) {
+  private Answer forward(Machine entry, Task backend, List<Gossip.Known> known) {
     Machine owner =
         known.stream()
-            .filter(candidate -> candidate.task().equals(turn))
+            .filter(candidate -> candidate.task().equals(backend))
             .map(Gossip.Known::owner)
             .findFirst()
             .orElseThrow();
     if (!owner.powered()) {
       return new Answer.Silent(
           "%s still sends to %s on %s, which has no power"
-              .formatted(entry.hostname(), name(turn), owner.hostname()));
+              .formatted(entry.hostname(), name(backend), owner.hostname()));
     }
     if (!gossip.connected(entry, owner)) {
       return new Answer.Silent(
           "%s still sends to %s on %s, which it cannot reach"
-              .formatted(entry.hostname(), name(turn), owner.hostname()));
+              .formatted(entry.hostname(), name(backend), owner.hostname()));
     }
     boolean runs =
-        Gossip.serving(owner).stream().anyMatch(task -> task.getId().equals(turn.getId()));
+        Gossip.serving(owner).stream().anyMatch(task -> task.getId().equals(backend.getId()));
     return runs
-        ? served(turn, owner)
+        ? served(backend, owner)
         : new Answer.Silent(
             "%s still sends to %s on %s, which has ended"
-                .formatted(entry.hostname(), name(turn), owner.hostname()));
+                .formatted(entry.hostname(), name(backend), owner.hostname()));
   }
 
   private static Answer served(Task task, Machine owner) {
@@ -126,7 +126,7 @@ public final class Mesh {
     List<Task> backends =
         RoutingMesh.backends(known.stream().map(Gossip.Known::task).toList(), protocol, port);
     return !backends.isEmpty()
-        && backends.stream().allMatch(task -> answer(entry, task, known) instanceof Answer.Served);
+        && backends.stream().allMatch(task -> forward(entry, task, known) instanceof Answer.Served);
   }
 
   /**

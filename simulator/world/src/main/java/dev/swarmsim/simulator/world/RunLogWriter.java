@@ -22,7 +22,7 @@ final class RunLogWriter {
   /** Receives the log lines. */
   @FunctionalInterface
   interface Listener {
-    void told(long timeNanos, Topic topic, String node, String text);
+    void logged(long timeNanos, Topic topic, String node, String text);
   }
 
   RunLogWriter(Listener listener) {
@@ -31,11 +31,11 @@ final class RunLogWriter {
 
   /** Logs the start or end of a fault. */
   void fault(long timeNanos, String text) {
-    tell(timeNanos, Topic.FAULT, "", text);
+    log(timeNanos, Topic.FAULT, "", text);
   }
 
-  private void tell(long timeNanos, Topic topic, String node, String text) {
-    listener.told(timeNanos, topic, node, text);
+  private void log(long timeNanos, Topic topic, String node, String text) {
+    listener.logged(timeNanos, topic, node, text);
   }
 
   /** Logs a change of a manager's role, term or leader. */
@@ -57,7 +57,7 @@ final class RunLogWriter {
   }
 
   private void raft(long timeNanos, String node, String text) {
-    tell(timeNanos, Topic.RAFT, node, text);
+    log(timeNanos, Topic.RAFT, node, text);
   }
 
   /** Clears a node's last known role when its daemon stops. */
@@ -75,7 +75,7 @@ final class RunLogWriter {
 
   private void node(long timeNanos, StoreEvent<Node> event) {
     if (event.after().isEmpty()) {
-      tell(timeNanos, Topic.NODE, hostname(event.object()), "is removed from the swarm");
+      log(timeNanos, Topic.NODE, hostname(event.object()), "is removed from the swarm");
       return;
     }
     Node after = event.after().get();
@@ -85,7 +85,7 @@ final class RunLogWriter {
     if (before != now) {
       String message = after.getStatus().getMessage();
       boolean explains = now != NodeStatus.State.READY && !message.isEmpty();
-      tell(
+      log(
           timeNanos,
           Topic.NODE,
           hostname(after),
@@ -96,7 +96,7 @@ final class RunLogWriter {
         .filter(node -> node.getSpec().getAvailability() != after.getSpec().getAvailability())
         .ifPresent(
             node ->
-                tell(
+                log(
                     timeNanos,
                     Topic.NODE,
                     hostname(after),
@@ -107,7 +107,7 @@ final class RunLogWriter {
         .filter(node -> node.getRole() != after.getRole())
         .ifPresent(
             node ->
-                tell(
+                log(
                     timeNanos,
                     Topic.NODE,
                     hostname(after),
@@ -124,8 +124,8 @@ final class RunLogWriter {
     TaskState now = after.getStatus().getState();
     String error = after.getStatus().getErr();
     String node = nodeName(after, store);
-    if (before != now && worthTelling(now)) {
-      tell(
+    if (before != now && isLogged(now)) {
+      log(
           timeNanos,
           Topic.TASK,
           node,
@@ -136,11 +136,11 @@ final class RunLogWriter {
     } else if (now == TaskState.PENDING
         && !error.isEmpty()
         && !event.before().map(task -> task.getStatus().getErr()).equals(Optional.of(error))) {
-      tell(timeNanos, Topic.TASK, "", taskName(after, store) + " waits: " + error);
+      log(timeNanos, Topic.TASK, "", taskName(after, store) + " waits: " + error);
     }
   }
 
-  private static boolean worthTelling(TaskState state) {
+  private static boolean isLogged(TaskState state) {
     return switch (state) {
       case RUNNING, COMPLETE, SHUTDOWN, FAILED, REJECTED, ORPHANED -> true;
       case NEW, PENDING, ASSIGNED, ACCEPTED, PREPARING, PREPARED, STARTING, REMOVE, UNRECOGNIZED ->

@@ -103,7 +103,7 @@ public class SimWorld implements Connectivity, Environment {
     for (String name : names) {
       boot(machine(name), 0);
     }
-    gossip.look();
+    gossip.refresh();
     events.observer().machinesChanged();
   }
 
@@ -202,7 +202,7 @@ public class SimWorld implements Connectivity, Environment {
 
   @Override
   public void changed() {
-    gossip.look();
+    gossip.refresh();
     events.changed(this);
   }
 

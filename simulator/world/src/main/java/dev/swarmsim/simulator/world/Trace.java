@@ -38,9 +38,9 @@ public final class Trace {
   }
 
   /** Adds a listener for all future records. */
-  public void listen(Listener taker) {
+  public void listen(Listener listener) {
     listeners = Arrays.copyOf(listeners, listeners.length + 1);
-    listeners[listeners.length - 1] = taker;
+    listeners[listeners.length - 1] = listener;
   }
 
   /**

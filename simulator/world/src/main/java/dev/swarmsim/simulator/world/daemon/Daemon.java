@@ -78,10 +78,10 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   @Override
   public void listen(int port) {
-    int wanted = port == 0 ? Machine.SWARM_PORT : port;
-    if (wanted != machine.port()) {
+    int requested = port == 0 ? Machine.SWARM_PORT : port;
+    if (requested != machine.port()) {
       transport.close();
-      machine.listensOn(wanted);
+      machine.listensOn(requested);
       open();
     }
   }
@@ -182,9 +182,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   @Override
   public Incumbent leaderSettings() {
     SavedNode saved = machine.saved().orElseThrow();
-    var founding = membership.founding();
+    var bootstrap = membership.bootstrap();
     return new Incumbent(
-        saved.nodeId(), saved.clusterId(), founding.availability(), founding.beginning());
+        saved.nodeId(), saved.clusterId(), bootstrap.availability(), bootstrap.initialCluster());
   }
 
   @Override
@@ -215,7 +215,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   public void received(String from, NodeMessage message) {
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
-        membership.takeSeatFor(envelope);
+        membership.onRaftMessage(envelope);
         manager.ifPresent(member -> member.received(from, envelope));
       }
       case NodeMessage.Swarm(var swarm) -> received(from, swarm);
@@ -225,27 +225,27 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   private void received(String from, SwarmMessage message) {
     switch (message.getBodyCase()) {
-      case JOIN_REQUEST -> membership.askedToJoin(from, message.getJoinRequest());
-      case RAFT_JOIN_REQUEST -> membership.askedForSeat(from, message.getRaftJoinRequest());
-      case JOIN_REPLY -> membership.joined(message.getJoinReply());
-      case RAFT_JOIN_REPLY -> membership.seated(message.getRaftJoinReply());
+      case JOIN_REQUEST -> membership.onJoinRequest(from, message.getJoinRequest());
+      case RAFT_JOIN_REQUEST -> membership.onRaftJoinRequest(from, message.getRaftJoinRequest());
+      case JOIN_REPLY -> membership.onJoinReply(message.getJoinReply());
+      case RAFT_JOIN_REPLY -> membership.onRaftJoinReply(message.getRaftJoinReply());
       case SESSION_REQUEST, HEARTBEAT_REQUEST, TASK_STATUS_REQUEST, ASSIGNMENTS_ACK ->
           fromAgent(from, message);
       case SESSION_REPLY, HEARTBEAT_REPLY, ASSIGNMENTS, SESSION_UPDATE, TASK_STATUS_REPLY ->
           agent.ifPresent(running -> running.fromManager(from, message));
       case FORWARDED_REQUEST -> gateway.forwarded(from, message.getForwardedRequest());
-      case FORWARDED_REPLY -> gateway.answered(message.getForwardedReply());
+      case FORWARDED_REPLY -> gateway.onReply(message.getForwardedReply());
       case BODY_NOT_SET -> throw new IllegalStateException("an empty message from " + from);
     }
   }
 
   private void fromAgent(String from, SwarmMessage message) {
-    Optional<Leadership> office = manager.flatMap(Manager::leadership).filter(Leadership::open);
-    if (office.isPresent()) {
-      office.get().fromAgent(from, message);
+    Optional<Leadership> leadership = manager.flatMap(Manager::leadership).filter(Leadership::open);
+    if (leadership.isPresent()) {
+      leadership.get().fromAgent(from, message);
     } else {
       NotLeading.answer(message, manager.flatMap(Manager::leaderAddress).filter(this::elsewhere))
-          .ifPresent(answer -> send(from, new NodeMessage.Swarm(answer)));
+          .ifPresent(reply -> send(from, new NodeMessage.Swarm(reply)));
     }
   }
 

@@ -25,7 +25,7 @@ public final class ControlGateway {
   /** The Engine's timeout for swarm requests. */
   public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ManagerContext daemon;
   private final PendingCalls<ControlReply> calls;
@@ -38,13 +38,13 @@ public final class ControlGateway {
   /** Submits a request; an error fails the future with an {@link EngineException}. */
   public CompletableFuture<ControlReply> submit(ControlRequest request) {
     long number = calls.open(TIMEOUT_NANOS, Refusals::deadlineExceeded);
-    CompletableFuture<ControlReply> answer = calls.future(number);
+    CompletableFuture<ControlReply> result = calls.future(number);
     if (leaderless()) {
       calls.fail(number, Refusals.noLeader());
     } else {
       send(number, request);
     }
-    return answer.thenApply(ControlGateway::refuseErrors).thenApply(this::asAdvertised);
+    return result.thenApply(ControlGateway::throwIfError).thenApply(this::asAdvertised);
   }
 
   /** Returns whether there has been no leader for longer than the election timeout. */
@@ -63,10 +63,10 @@ public final class ControlGateway {
       calls.fail(number, Refusals.managerBeingPrepared());
       return;
     }
-    Optional<Leadership> office = manager.get().leadership();
+    Optional<Leadership> leadership = manager.get().leadership();
     Optional<String> leader = manager.get().leaderAddress();
-    if (office.isPresent()) {
-      office.get().request(request, reply -> calls.answer(number, reply));
+    if (leadership.isPresent()) {
+      leadership.get().request(request, reply -> calls.reply(number, reply));
     } else if (leader.isPresent() && !leader.get().equals(daemon.machine().address())) {
       daemon.send(
           leader.get(),
@@ -78,26 +78,26 @@ public final class ControlGateway {
                           .setControl(request))
                   .build()));
     } else {
-      daemon.process().after(LOOK_NANOS, () -> send(number, request));
+      daemon.process().after(RETRY_NANOS, () -> send(number, request));
     }
   }
 
   /** Handles the leader's reply to a forwarded request. */
-  public void answered(SwarmMessage.ForwardedReply reply) {
-    calls.answer(reply.getRequest(), reply.getControl());
+  public void onReply(SwarmMessage.ForwardedReply reply) {
+    calls.reply(reply.getRequest(), reply.getControl());
   }
 
   /** Handles a request that another manager forwarded to this node as its leader. */
   public void forwarded(String from, SwarmMessage.ForwardedRequest forwarded) {
-    Optional<Leadership> office = daemon.manager().flatMap(Manager::leadership);
-    if (office.isPresent() && !isMember(from)) {
+    Optional<Leadership> leadership = daemon.manager().flatMap(Manager::leadership);
+    if (leadership.isPresent() && !isMember(from)) {
       // The sender has not yet learned of its removal; in Docker its manager would have stopped.
       reply(
           from,
           forwarded.getRequest(),
           ControlReply.newBuilder().setError(Refusals.STOPPED).build());
-    } else if (office.isPresent()) {
-      office
+    } else if (leadership.isPresent()) {
+      leadership
           .get()
           .request(forwarded.getControl(), reply -> reply(from, forwarded.getRequest(), reply));
     } else {
@@ -133,17 +133,17 @@ public final class ControlGateway {
     if (!reply.hasNodes()) {
       return reply;
     }
-    var told = reply.toBuilder();
-    for (Node.Builder node : told.getNodesBuilder().getNodesBuilderList()) {
+    var rewritten = reply.toBuilder();
+    for (Node.Builder node : rewritten.getNodesBuilder().getNodesBuilderList()) {
       if (node.hasManagerStatus()) {
         ManagerStatus.Builder status = node.getManagerStatusBuilder();
         status.setAddress(daemon.world().machines().asAdvertised(status.getAddress()));
       }
     }
-    return told.build();
+    return rewritten.build();
   }
 
-  private static ControlReply refuseErrors(ControlReply reply) {
+  private static ControlReply throwIfError(ControlReply reply) {
     if (reply.hasError()) {
       throw Refusals.control(reply.getError());
     }

@@ -59,8 +59,8 @@ public final class Leadership {
 
   private final Leader leader;
   private final DeadlineTimer timer;
-  private final TreeMap<Long, Wish> wishes = new TreeMap<>();
-  private final TreeMap<Long, Placed> placed = new TreeMap<>();
+  private final TreeMap<Long, RaftRequest> submitted = new TreeMap<>();
+  private final TreeMap<Long, Appended> appended = new TreeMap<>();
   private final TreeMap<Long, Consumer<ControlReply>> controlReplies = new TreeMap<>();
   private final TreeMap<Long, Consumer<SwarmMessage>> joinReplies = new TreeMap<>();
   private Dispatcher dispatcher;
@@ -68,20 +68,20 @@ public final class Leadership {
   private boolean ended;
 
   /** A proposal or membership change submitted to Raft. */
-  private sealed interface Wish {
-    record Proposal(long number, Input.Propose input) implements Wish {}
+  private sealed interface RaftRequest {
+    record Proposal(long number, Input.Propose input) implements RaftRequest {}
 
-    record Change(long number, MemberId member, Input.Change input) implements Wish {}
+    record Change(long number, MemberId member, Input.Change input) implements RaftRequest {}
   }
 
-  private record Placed(Wish wish, LogPosition position) {}
+  private record Appended(RaftRequest request, LogPosition position) {}
 
   Leadership(ManagerContext daemon, Manager manager) {
     this.daemon = daemon;
     this.manager = manager;
     this.term = manager.raft().term();
     this.timer = new DeadlineTimer(daemon.process(), this::wake);
-    var dice = daemon.machine().random(daemon.world().streams(), "office", Long.toString(term));
+    var stream = daemon.machine().random(daemon.world().streams(), "office", Long.toString(term));
     var loops = new ArrayList<LoopFactory>();
     loops.add(
         (transactor, random) -> {
@@ -93,7 +93,7 @@ public final class Leadership {
         new Leader(
             daemon.leaderSettings(),
             new Leader.Surroundings(
-                manager.store(), () -> manager.raft().commitIndex(), manager, dice),
+                manager.store(), () -> manager.raft().commitIndex(), manager, stream),
             ControlApi::new,
             loops);
   }
@@ -103,8 +103,8 @@ public final class Leadership {
   }
 
   void stop() {
-    List<LeaderEffect> answers = leader.stop(daemon.nowNanos());
-    perform(answers);
+    List<LeaderEffect> replies = leader.stop(daemon.nowNanos());
+    perform(replies);
     ended = true;
     timer.set(Long.MAX_VALUE);
   }
@@ -113,9 +113,9 @@ public final class Leadership {
 
   /** Handles a control request from the local Engine or from another manager. */
   void request(ControlRequest request, Consumer<ControlReply> reply) {
-    Optional<ControlReply> refusal = TemplateRule.refusal(request);
-    if (refusal.isPresent()) {
-      reply.accept(refusal.get());
+    Optional<ControlReply> error = TemplateRule.validate(request);
+    if (error.isPresent()) {
+      reply.accept(error.get());
       return;
     }
     long token = ++lastToken;
@@ -186,53 +186,53 @@ public final class Leadership {
 
   /** Notifies the leader of an applied entry, and completes the request that proposed it. */
   void applied(Entry entry, List<StoreEvent<?>> events) {
-    Placed own = placed.remove(entry.index());
+    Appended own = appended.remove(entry.index());
     boolean ours = own != null && own.position().equals(entry.position());
     long now = daemon.nowNanos();
     if (entry.payload() instanceof Entry.Membership) {
-      if (ours && own.wish() instanceof Wish.Change change) {
+      if (ours && own.request() instanceof RaftRequest.Change change) {
         perform(leader.memberChanged(now, change.number(), change.member().value()));
       }
       return;
     }
     OptionalLong proposal =
-        ours && own.wish() instanceof Wish.Proposal wish
-            ? OptionalLong.of(wish.number())
+        ours && own.request() instanceof RaftRequest.Proposal request
+            ? OptionalLong.of(request.number())
             : OptionalLong.empty();
     perform(leader.committed(now, events, proposal));
   }
 
   void accepted(Effect.Accepted accepted) {
-    Wish wish = wishes.remove(accepted.request());
-    if (wish != null) {
-      placed.put(accepted.position().index(), new Placed(wish, accepted.position()));
+    RaftRequest request = submitted.remove(accepted.request());
+    if (request != null) {
+      appended.put(accepted.position().index(), new Appended(request, accepted.position()));
     }
   }
 
-  void refused(Effect.Refused refused) {
-    Wish wish = wishes.remove(refused.request());
-    if (wish == null) {
+  void rejected(Effect.Refused rejected) {
+    RaftRequest request = submitted.remove(rejected.request());
+    if (request == null) {
       return;
     }
-    switch (refused.refusal()) {
+    switch (rejected.refusal()) {
       case NOT_LEADER -> {
         // Leadership ends in this same step, which fails all pending requests.
       }
       case TRANSFERRING, CHANGE_PENDING, NOT_CAUGHT_UP, TOO_MANY_UNCOMMITTED ->
-          daemon.process().after(RETRY_NANOS, () -> wish(wish));
-      case INVALID_CHANGE, TOO_LARGE -> never(wish, NO_SUCH_MEMBER);
-      case WOULD_LOSE_QUORUM -> never(wish, QUORUM_AT_RISK);
+          daemon.process().after(RETRY_NANOS, () -> submit(request));
+      case INVALID_CHANGE, TOO_LARGE -> fail(request, NO_SUCH_MEMBER);
+      case WOULD_LOSE_QUORUM -> fail(request, QUORUM_AT_RISK);
     }
   }
 
-  private void never(Wish wish, ControlError error) {
+  private void fail(RaftRequest request, ControlError error) {
     long now = daemon.nowNanos();
-    switch (wish) {
-      case Wish.Proposal(var number, var input) ->
+    switch (request) {
+      case RaftRequest.Proposal(var number, var input) ->
           perform(
               leader.proposalFailed(
                   now, number, "raft: raft message is too large and can't be sent"));
-      case Wish.Change(var number, var member, var input) ->
+      case RaftRequest.Change(var number, var member, var input) ->
           perform(leader.memberChangeFailed(now, number, error));
     }
   }
@@ -270,14 +270,15 @@ public final class Leadership {
       case LeaderEffect.Propose(var number, var actions, var name) -> {
         ByteString entry = actions.toByteString();
         daemon.world().transactions().written(entry, actions);
-        wish(new Wish.Proposal(number, new Input.Propose(++lastToken, entry)));
+        submit(new RaftRequest.Proposal(number, new Input.Propose(++lastToken, entry)));
       }
       case LeaderEffect.Reply(var token, var reply) ->
-          Optional.ofNullable(controlReplies.remove(token)).ifPresent(who -> who.accept(reply));
+          Optional.ofNullable(controlReplies.remove(token))
+              .ifPresent(callback -> callback.accept(reply));
       case LeaderEffect.AnswerJoin(var token, var reply) ->
-          answer(token, SwarmMessage.newBuilder().setJoinReply(reply).build());
+          replyToJoin(token, SwarmMessage.newBuilder().setJoinReply(reply).build());
       case LeaderEffect.AnswerRaftJoin(var token, var reply) ->
-          answer(token, SwarmMessage.newBuilder().setRaftJoinReply(reply).build());
+          replyToJoin(token, SwarmMessage.newBuilder().setRaftJoinReply(reply).build());
       case LeaderEffect.AddMember(var number, var nodeId, var address) -> {
         MemberId member = daemon.world().groups().newMemberId();
         daemon.world().groups().join(member, manager.group());
@@ -300,29 +301,29 @@ public final class Leadership {
         var member = new MemberId(raftId);
         change(number, member, new MembershipChange.Remove(member));
       }
-      case LeaderEffect.TransferLeadership(var heirs) -> transfer(heirs);
+      case LeaderEffect.TransferLeadership(var targets) -> transfer(targets);
     }
   }
 
-  private void answer(long token, SwarmMessage reply) {
-    Optional.ofNullable(joinReplies.remove(token)).ifPresent(who -> who.accept(reply));
+  private void replyToJoin(long token, SwarmMessage reply) {
+    Optional.ofNullable(joinReplies.remove(token)).ifPresent(callback -> callback.accept(reply));
   }
 
   private void change(long number, MemberId member, MembershipChange change) {
-    wish(new Wish.Change(number, member, new Input.Change(++lastToken, change)));
+    submit(new RaftRequest.Change(number, member, new Input.Change(++lastToken, change)));
   }
 
-  private void wish(Wish wish) {
+  private void submit(RaftRequest request) {
     if (ended) {
       return;
     }
-    switch (wish) {
-      case Wish.Proposal(var number, var input) -> {
-        wishes.put(input.request(), wish);
+    switch (request) {
+      case RaftRequest.Proposal(var number, var input) -> {
+        submitted.put(input.request(), request);
         manager.input(input);
       }
-      case Wish.Change(var number, var member, var input) -> {
-        wishes.put(input.request(), wish);
+      case RaftRequest.Change(var number, var member, var input) -> {
+        submitted.put(input.request(), request);
         manager.input(input);
       }
     }
@@ -332,10 +333,10 @@ public final class Leadership {
    * Transfers leadership to the first responsive target; an unresponsive one would block proposals
    * until the transfer times out.
    */
-  private void transfer(List<Long> heirs) {
+  private void transfer(List<Long> targets) {
     manager.members().stream()
-        .filter(member -> heirs.contains(member.raftId()))
-        .filter(member -> member.reachable() && speaks(member))
+        .filter(member -> targets.contains(member.raftId()))
+        .filter(member -> member.reachable() && isResponsive(member))
         .findFirst()
         .ifPresent(
             to ->
@@ -343,7 +344,7 @@ public final class Leadership {
                     new Input.TransferLeadership(++lastToken, new MemberId(to.raftId()))));
   }
 
-  private boolean speaks(dev.swarmsim.scheduler.leader.Member member) {
+  private boolean isResponsive(dev.swarmsim.scheduler.leader.Member member) {
     RaftConfig raft = daemon.world().settings().raft();
     long since = daemon.nowNanos() - raft.electionTicks() * raft.tickNanos();
     return manager.raft().followers().stream()

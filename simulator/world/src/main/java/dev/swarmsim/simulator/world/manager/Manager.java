@@ -32,30 +32,30 @@ public final class Manager implements RaftHost.Application, MemberList {
   private final MemberId id;
   private final String group;
   private final RaftHost host;
-  private final PeerTracker neighbours;
+  private final PeerTracker peerTracker;
   private final Replica replica;
   private Optional<Leadership> leadership = Optional.empty();
   private boolean leaderKnown;
   private boolean wasMember;
-  private boolean seated;
+  private boolean committedMember;
   private long leaderlessSinceNanos;
 
-  public Manager(ManagerContext daemon, OpenedMember seat) {
+  public Manager(ManagerContext daemon, OpenedMember opened) {
     this.daemon = daemon;
-    this.id = seat.id();
-    this.group = seat.group();
+    this.id = opened.id();
+    this.group = opened.group();
     this.leaderlessSinceNanos = daemon.nowNanos();
     this.host =
-        new RaftHost(seat.raft(), seat.log(), daemon.machine().disk(), daemon.process(), this);
+        new RaftHost(opened.raft(), opened.log(), daemon.machine().disk(), daemon.process(), this);
     this.replica =
         new Replica(
             daemon.world().transactions(),
-            seat.raft().log().snapshotPosition().index(),
+            opened.raft().log().snapshotPosition().index(),
             daemon.world().settings().snapshotEvery(),
             cluster -> daemon.machine().updateSaved(saved -> saved.withLockOf(cluster)));
-    this.neighbours =
+    this.peerTracker =
         new PeerTracker(daemon.machine().saved().map(SavedNode::removed).orElse(List.of()));
-    this.wasMember = seat.raft().configuration().member(id).isPresent();
+    this.wasMember = opened.raft().configuration().member(id).isPresent();
   }
 
   /** Returns the Raft ids of all members but this one. */
@@ -76,8 +76,8 @@ public final class Manager implements RaftHost.Application, MemberList {
    * for the commit: until then the removal can be overwritten, so the member must keep working.
    */
   private void membershipCommitted(Configuration committed) {
-    seated |= committed.member(id).isPresent();
-    List<Long> removed = neighbours.removed(committed);
+    committedMember |= committed.member(id).isPresent();
+    List<Long> removed = peerTracker.removed(committed);
     daemon.machine().updateSaved(saved -> saved.withRemoved(removed));
   }
 
@@ -95,7 +95,7 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   /** Stops permanently and fails pending requests. */
   public void stop() {
-    leaveOffice();
+    stopLeadership();
     host.stop();
   }
 
@@ -143,7 +143,7 @@ public final class Manager implements RaftHost.Application, MemberList {
                     voter.name(),
                     voter.address(),
                     leader.equals(Optional.of(voter.id())),
-                    voter.id().equals(id) || neighbours.isReachable(voter.address())))
+                    voter.id().equals(id) || peerTracker.isReachable(voter.address())))
         .toList();
   }
 
@@ -169,10 +169,10 @@ public final class Manager implements RaftHost.Application, MemberList {
       return;
     }
     if (isRemoved(envelope.from())) {
-      refuse(from, envelope.from());
+      notifyRemoved(from, envelope.from());
       return;
     }
-    neighbours.heardFrom(envelope.from(), from);
+    peerTracker.receivedFrom(envelope.from(), from);
     host.input(new Input.Received(envelope.from(), envelope.message()));
   }
 
@@ -187,7 +187,7 @@ public final class Manager implements RaftHost.Application, MemberList {
    * Notifies a sender that it was removed from the Raft group. A node that was also removed from
    * the swarm has an invalid certificate and gets no reply.
    */
-  private void refuse(String address, MemberId removed) {
+  private void notifyRemoved(String address, MemberId removed) {
     if (replica.knowsNodeAt(address)) {
       daemon.send(address, new NodeMessage.Removed(removed));
     }
@@ -200,12 +200,12 @@ public final class Manager implements RaftHost.Application, MemberList {
    */
   public void reachable(String address) {
     if (raft().role() != Effect.Role.LEADER) {
-      neighbours.reachable(address);
+      peerTracker.reachable(address);
     }
   }
 
   public void unreachable(String address) {
-    neighbours.unreachable(address);
+    peerTracker.unreachable(address);
     raft().configuration().members().stream()
         .filter(member -> member.address().equals(address))
         .forEach(member -> host.input(new Input.Unreachable(member.id())));
@@ -229,7 +229,7 @@ public final class Manager implements RaftHost.Application, MemberList {
         .configuration()
         .member(member)
         .map(dev.swarmsim.raft.Member::address)
-        .or(() -> neighbours.addressOf(member));
+        .or(() -> peerTracker.addressOf(member));
   }
 
   @Override
@@ -259,7 +259,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     switch (effect) {
       case Effect.Apply(var entries) -> {
         entries.forEach(this::apply);
-        takeOfficeWhenReady();
+        startLeadershipWhenReady();
         replica.snapshotDue(raft().appliedIndex()).ifPresent(host::input);
       }
       case Effect.Restore(var snapshot) -> {
@@ -267,15 +267,15 @@ public final class Manager implements RaftHost.Application, MemberList {
         membershipCommitted(snapshot.configuration());
       }
       case Effect.Accepted accepted -> leadership.ifPresent(held -> held.accepted(accepted));
-      case Effect.Refused refused -> leadership.ifPresent(held -> held.refused(refused));
+      case Effect.Refused rejected -> leadership.ifPresent(held -> held.rejected(rejected));
       case Effect.RoleChanged changed -> roleChanged(changed);
       case Effect.MembershipChanged(var now) -> membershipChanged(now);
-      case Effect.ReadReady ready -> throw new IllegalStateException("nobody asked to read");
+      case Effect.ReadReady ready -> throw new IllegalStateException("no read was requested");
       case Effect.TransferEnded ended -> {
         // A resulting loss of leadership arrives as RoleChanged.
       }
-      case Effect.Persist persist -> throw new IllegalStateException("the host writes");
-      case Effect.Send send -> throw new IllegalStateException("the host sends");
+      case Effect.Persist persist -> throw new IllegalStateException("RaftHost handles writes");
+      case Effect.Send send -> throw new IllegalStateException("RaftHost handles messages");
     }
   }
 
@@ -295,9 +295,9 @@ public final class Manager implements RaftHost.Application, MemberList {
     }
     leaderKnown = changed.leader().isPresent();
     if (changed.role() != Effect.Role.LEADER) {
-      leaveOffice();
+      stopLeadership();
     }
-    takeOfficeWhenReady();
+    startLeadershipWhenReady();
     daemon.world().listener().leaderChanged(daemon.hostname(), leaderAddress());
   }
 
@@ -342,8 +342,8 @@ public final class Manager implements RaftHost.Application, MemberList {
    * Returns whether this manager knows that its membership is committed. An uncommitted entry that
    * adds it may never reach any other manager.
    */
-  public boolean isSeated() {
-    return seated;
+  public boolean isCommittedMember() {
+    return committedMember;
   }
 
   /** Returns whether this manager has been removed from the Raft configuration. */
@@ -354,7 +354,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   // ---- Leadership
 
   /** Starts the control loops once the leader has applied its whole log, as SwarmKit does. */
-  private void takeOfficeWhenReady() {
+  private void startLeadershipWhenReady() {
     boolean ready =
         raft().role() == Effect.Role.LEADER
             && leadership.isEmpty()
@@ -368,7 +368,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     }
   }
 
-  private void leaveOffice() {
+  private void stopLeadership() {
     Optional<Leadership> left = leadership;
     leadership = Optional.empty();
     left.ifPresent(Leadership::stop);

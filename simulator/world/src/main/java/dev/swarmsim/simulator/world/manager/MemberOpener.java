@@ -28,7 +28,7 @@ public final class MemberOpener {
   }
 
   /** Opens the first member of a new group. */
-  public OpenedMember found(MemberId id, String group, Member self) {
+  public OpenedMember bootstrap(MemberId id, String group, Member self) {
     return open(id, group, state -> DurableState.founding(Configuration.of(List.of(self))));
   }
 
@@ -45,7 +45,7 @@ public final class MemberOpener {
    * @param applied the applied index, which may be ahead of the commit index on disk; 0 if the
    *     member was not running
    */
-  public OpenedMember forceAlone(MemberId id, String group, Member self, long applied) {
+  public OpenedMember forceNewCluster(MemberId id, String group, Member self, long applied) {
     return open(id, group, state -> alone(state, self, applied));
   }
 
@@ -69,7 +69,7 @@ public final class MemberOpener {
    * Returns the member's random stream, which differs after each restart so that timeouts do not
    * repeat.
    */
-  private RandomGenerator dice(MemberId id, DurableState onDisk) {
+  private RandomGenerator random(MemberId id, DurableState onDisk) {
     var streams = daemon.world().streams();
     String time = Long.toString(daemon.world().nowNanos());
     return onDisk.equals(DurableState.EMPTY)
@@ -77,11 +77,11 @@ public final class MemberOpener {
         : streams.stream("raft", daemon.hostname(), id.toString(), time);
   }
 
-  private interface Begin {
+  private interface InitialState {
     DurableState from(DurableState onDisk);
   }
 
-  private OpenedMember open(MemberId id, String group, Begin begin) {
+  private OpenedMember open(MemberId id, String group, InitialState begin) {
     String directory = "raft-" + id;
     WriteAheadLog.Opened opened =
         WriteAheadLog.open(daemon.machine().disk(), directory, WriteAheadLog.Options.DEFAULT);
@@ -100,7 +100,7 @@ public final class MemberOpener {
                   1, Optional.of(state.hardState()), Optional.empty(), changed, true));
       opened.log().sync();
     }
-    RaftNode raft = daemon.world().newMember(id, state, dice(id, onDisk), daemon.nowNanos());
+    RaftNode raft = daemon.world().newMember(id, state, random(id, onDisk), daemon.nowNanos());
     daemon
         .world()
         .listener()

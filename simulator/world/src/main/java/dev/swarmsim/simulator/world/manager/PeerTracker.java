@@ -32,7 +32,7 @@ final class PeerTracker {
     return configuration.members().stream().map(member -> member.id().value()).toList();
   }
 
-  void heardFrom(MemberId member, String address) {
+  void receivedFrom(MemberId member, String address) {
     if (!address.equals(addresses.get(member))) {
       addresses.put(member, address);
     }

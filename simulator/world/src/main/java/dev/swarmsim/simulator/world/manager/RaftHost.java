@@ -48,7 +48,7 @@ final class RaftHost implements EffectPump.Hands {
   private final Application application;
   private final DeadlineTimer timer;
   private boolean stopped;
-  private long underWay;
+  private long pendingWrite;
   private boolean syncing;
 
   RaftHost(
@@ -107,20 +107,20 @@ final class RaftHost implements EffectPump.Hands {
         first = false;
       }
       log.flush();
-      underWay = batch.getLast().number();
+      pendingWrite = batch.getLast().number();
     } catch (DiskException e) {
       fail(e);
       return;
     }
-    long number = underWay;
+    long number = pendingWrite;
     syncing = true;
-    process.afterTrue(disk.syncNanos(), () -> syncEnds(number));
+    process.afterVirtual(disk.syncNanos(), () -> syncEnds(number));
     disk.ills().whenQuick(() -> process.run(() -> syncEnds(number)));
   }
 
   /** Completes a sync when its latency has passed or a slow-disk fault ends, whichever is first. */
   private void syncEnds(long number) {
-    if (syncing && number == underWay) {
+    if (syncing && number == pendingWrite) {
       syncing = false;
       synced();
     }
@@ -140,7 +140,7 @@ final class RaftHost implements EffectPump.Hands {
       fail(e);
       return;
     }
-    application.synced(underWay);
+    application.synced(pendingWrite);
     if (!passes(NodeFault.Point.AFTER_SYNC)) {
       pump.written();
     }

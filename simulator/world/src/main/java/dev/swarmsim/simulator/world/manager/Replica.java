@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 /** A manager's copy of the store. Applies log entries, and takes and restores snapshots. */
 final class Replica {
   private final TransactionCache transactions;
-  private final long usualInterval;
-  private final Consumer<Cluster> clusterKnown;
+  private final long defaultInterval;
+  private final Consumer<Cluster> clusterChanged;
   private Store store = new Store();
   private long snapshotIndex;
   private long snapshotInterval;
@@ -34,13 +34,13 @@ final class Replica {
   Replica(
       TransactionCache transactions,
       long snapshotIndex,
-      long usualInterval,
-      Consumer<Cluster> clusterKnown) {
+      long defaultInterval,
+      Consumer<Cluster> clusterChanged) {
     this.transactions = transactions;
     this.snapshotIndex = snapshotIndex;
-    this.usualInterval = usualInterval;
-    this.snapshotInterval = usualInterval;
-    this.clusterKnown = clusterKnown;
+    this.defaultInterval = defaultInterval;
+    this.snapshotInterval = defaultInterval;
+    this.clusterChanged = clusterChanged;
   }
 
   Store store() {
@@ -70,7 +70,7 @@ final class Replica {
     try {
       store = Store.restore(StoreSnapshot.parseFrom(snapshot.data()));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a snapshot is no store", e);
+      throw new IllegalStateException("cannot parse the store snapshot", e);
     }
     snapshotIndex = snapshot.last().index();
     learnCluster();
@@ -93,7 +93,7 @@ final class Replica {
             .map(Cluster::getSpec)
             .filter(ClusterSpec::hasSnapshotInterval)
             .map(ClusterSpec::getSnapshotInterval)
-            .orElse(usualInterval);
-    cluster.ifPresent(clusterKnown);
+            .orElse(defaultInterval);
+    cluster.ifPresent(clusterChanged);
   }
 }

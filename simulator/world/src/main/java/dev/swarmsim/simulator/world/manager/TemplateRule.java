@@ -12,7 +12,7 @@ final class TemplateRule {
   private TemplateRule() {}
 
   /** Returns the error reply; empty if the request has no invalid template. */
-  static Optional<ControlReply> refusal(ControlRequest request) {
+  static Optional<ControlReply> validate(ControlRequest request) {
     TaskSpec spec =
         request.hasCreateService()
             ? request.getCreateService().getSpec().getTask()

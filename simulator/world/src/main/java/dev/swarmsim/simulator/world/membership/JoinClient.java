@@ -24,17 +24,17 @@ final class JoinClient {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   /** How long Docker retries a failing join before it reports the error (recorded: 10 s). */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long RETRY_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final MembershipContext daemon;
-  private final RaftJoin seating;
+  private final RaftJoin raftJoin;
   private final PendingCalls<SwarmMessage.JoinReply> calls;
 
-  JoinClient(MembershipContext daemon, RaftJoin seating) {
+  JoinClient(MembershipContext daemon, RaftJoin raftJoin) {
     this.daemon = daemon;
-    this.seating = seating;
+    this.raftJoin = raftJoin;
     this.calls = new PendingCalls<>(daemon.process());
   }
 
@@ -42,23 +42,23 @@ final class JoinClient {
    * Joins a swarm. A malformed token or an unknown host fails immediately; remote errors are
    * reported after 10 s.
    */
-  CompletableFuture<NodeSpec.Role> join(SwarmJoin wanted) {
+  CompletableFuture<NodeSpec.Role> join(SwarmJoin request) {
     if (daemon.machine().saved().isPresent()) {
       return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
     }
-    if (!wanted.token().isEmpty() && JoinToken.parse(wanted.token()).isEmpty()) {
+    if (!request.token().isEmpty() && JoinToken.parse(request.token()).isEmpty()) {
       return CompletableFuture.failedFuture(Refusals.invalidToken());
     }
-    String told = wanted.remote();
-    String remote = told.contains(":") ? told : told + ":" + Machine.SWARM_PORT;
+    String given = request.remote();
+    String remote = given.contains(":") ? given : given + ":" + Machine.SWARM_PORT;
     String host = remote.substring(0, remote.lastIndexOf(':'));
     if (!daemon.world().machines().resolves(host)) {
       return CompletableFuture.failedFuture(Refusals.noSuchHost(host));
     }
-    daemon.listen(wanted.listenPort());
+    daemon.listen(request.listenPort());
     long started = daemon.nowNanos();
-    long number = calls.open(PATIENCE_NANOS, () -> Refusals.cannotConnect(remote));
-    CompletableFuture<SwarmMessage.JoinReply> answer = calls.future(number);
+    long number = calls.open(RETRY_PERIOD_NANOS, () -> Refusals.cannotConnect(remote));
+    CompletableFuture<SwarmMessage.JoinReply> result = calls.future(number);
     daemon.send(
         daemon.world().machines().address(remote),
         new NodeMessage.Swarm(
@@ -66,17 +66,17 @@ final class JoinClient {
                 .setJoinRequest(
                     SwarmMessage.JoinRequest.newBuilder()
                         .setRequest(number)
-                        .setToken(wanted.token())
+                        .setToken(request.token())
                         .setHostname(daemon.hostname())
-                        .setAvailability(wanted.availability()))
+                        .setAvailability(request.availability()))
                 .build()));
     var done = new CompletableFuture<NodeSpec.Role>();
     CompletableFuture<?> unused =
-        answer.whenComplete((reply, failure) -> answered(reply, failure, started, done));
+        result.whenComplete((reply, failure) -> onReply(reply, failure, started, done));
     return done;
   }
 
-  private void answered(
+  private void onReply(
       SwarmMessage.JoinReply reply,
       Throwable failure,
       long started,
@@ -84,19 +84,21 @@ final class JoinClient {
     if (failure != null) {
       done.completeExceptionally(failure);
     } else if (reply.hasError()) {
-      long told = started + PATIENCE_NANOS;
-      daemon.process().at(told, () -> done.completeExceptionally(refusal(reply.getError())));
+      long reportNanos = started + RETRY_PERIOD_NANOS;
+      daemon
+          .process()
+          .at(reportNanos, () -> done.completeExceptionally(toException(reply.getError())));
     } else {
       enter(reply, done);
     }
   }
 
   /** Handles the leader's reply. */
-  void answered(SwarmMessage.JoinReply reply) {
-    calls.answer(reply.getRequest(), reply);
+  void onReply(SwarmMessage.JoinReply reply) {
+    calls.reply(reply.getRequest(), reply);
   }
 
-  private static EngineException refusal(ControlError error) {
+  private static EngineException toException(ControlError error) {
     // The joining node compares the digest itself, so this message has no gRPC prefix.
     return error.getMessage().startsWith("remote CA")
         ? new EngineException(500, error.getMessage())
@@ -114,25 +116,25 @@ final class JoinClient {
                     reply.getRole(),
                     reply.getManagersList())));
     if (reply.getRole() == NodeSpec.Role.MANAGER) {
-      seating.want();
+      raftJoin.start();
       daemon.world().changed();
     }
     daemon.startAgent(0);
-    awaitSeat(reply.getRole(), done, daemon.nowNanos() + TIMEOUT_NANOS);
+    awaitMembership(reply.getRole(), done, daemon.nowNanos() + TIMEOUT_NANOS);
   }
 
-  private void awaitSeat(
+  private void awaitMembership(
       NodeSpec.Role role, CompletableFuture<NodeSpec.Role> done, long deadlineNanos) {
-    boolean seated =
+    boolean joined =
         role == NodeSpec.Role.WORKER
-            || (!seating.isWanted()
+            || (!raftJoin.isPending()
                 && daemon.manager().flatMap(Manager::leaderAddress).isPresent());
-    if (seated) {
+    if (joined) {
       done.complete(role);
     } else if (daemon.nowNanos() >= deadlineNanos) {
       done.completeExceptionally(Refusals.joinTimeout());
     } else {
-      daemon.process().after(LOOK_NANOS, () -> awaitSeat(role, done, deadlineNanos));
+      daemon.process().after(POLL_NANOS, () -> awaitMembership(role, done, deadlineNanos));
     }
   }
 }

@@ -17,27 +17,27 @@ import java.util.TreeMap;
 final class JoinProxy {
   private record Origin(String from, long request) {}
 
-  private static final long OTHERS = 1L << 62;
+  private static final long FORWARDED_ID_BASE = 1L << 62;
 
   private final ManagerContext daemon;
-  private final TreeMap<Long, Origin> underWay = new TreeMap<>();
+  private final TreeMap<Long, Origin> forwarded = new TreeMap<>();
   private long last;
 
   JoinProxy(ManagerContext daemon) {
     this.daemon = daemon;
     // Keep these ids distinct from those of the node's own join requests.
-    this.last = OTHERS + daemon.nowNanos();
+    this.last = FORWARDED_ID_BASE + daemon.nowNanos();
   }
 
   void join(String from, SwarmMessage.JoinRequest request) {
     Optional<Manager> manager = daemon.manager();
-    Optional<Leadership> office = manager.flatMap(Manager::leadership);
+    Optional<Leadership> leadership = manager.flatMap(Manager::leadership);
     Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
-    if (office.isPresent()) {
-      office.get().join(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
+    if (leadership.isPresent()) {
+      leadership.get().join(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
     } else if (leader.isPresent()) {
       long number = ++last;
-      underWay.put(number, new Origin(from, request.getRequest()));
+      forwarded.put(number, new Origin(from, request.getRequest()));
       send(
           leader.get(),
           SwarmMessage.newBuilder().setJoinRequest(request.toBuilder().setRequest(number)).build());
@@ -58,8 +58,8 @@ final class JoinProxy {
   }
 
   /** Relays the reply to a forwarded join; returns false if this proxy did not forward it. */
-  boolean answered(SwarmMessage.JoinReply reply) {
-    Origin origin = underWay.remove(reply.getRequest());
+  boolean relayReply(SwarmMessage.JoinReply reply) {
+    Origin origin = forwarded.remove(reply.getRequest());
     if (origin == null) {
       return false;
     }
@@ -71,12 +71,12 @@ final class JoinProxy {
     return true;
   }
 
-  void seat(String from, SwarmMessage.RaftJoinRequest request) {
+  void raftJoin(String from, SwarmMessage.RaftJoinRequest request) {
     Optional<Manager> manager = daemon.manager();
-    Optional<Leadership> office = manager.flatMap(Manager::leadership);
+    Optional<Leadership> leadership = manager.flatMap(Manager::leadership);
     Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
-    if (office.isPresent()) {
-      office.get().raftJoin(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
+    if (leadership.isPresent()) {
+      leadership.get().raftJoin(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
     } else {
       leader.ifPresent(
           address ->
@@ -94,7 +94,7 @@ final class JoinProxy {
   /** Drops the forwarded joins if the peer is the leader; their senders retry or time out. */
   void unreachable(String peer) {
     if (daemon.manager().flatMap(Manager::leaderAddress).equals(Optional.of(peer))) {
-      underWay.clear();
+      forwarded.clear();
     }
   }
 

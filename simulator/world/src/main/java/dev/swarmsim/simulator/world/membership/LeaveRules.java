@@ -11,21 +11,21 @@ final class LeaveRules {
   private LeaveRules() {}
 
   /** Returns the error that prevents leaving; empty if the node may leave. */
-  static Optional<EngineException> refusal(ManagerContext daemon, boolean locked) {
+  static Optional<EngineException> error(ManagerContext daemon, boolean locked) {
     if (daemon.machine().saved().isEmpty()) {
       return Optional.of(Refusals.notPartOfSwarm());
     }
     if (locked) {
       return Optional.of(Refusals.lockedLeaves());
     }
-    return daemon.manager().map(LeaveRules::refusal);
+    return daemon.manager().map(LeaveRules::error);
   }
 
   /**
    * Applies moby's {@code isLastManager} and {@code removingManagerCausesLossOfQuorum}, in that
    * order.
    */
-  private static EngineException refusal(Manager manager) {
+  private static EngineException error(Manager manager) {
     int managers = manager.members().size();
     long reachable = manager.members().stream().filter(member -> member.reachable()).count();
     if (manager.raft().leader().isEmpty()) {

@@ -36,37 +36,39 @@ final class RaftJoin {
   private static final long ROLE_CHANGE_NANOS = TimeUnit.SECONDS.toNanos(32);
 
   private final MembershipContext daemon;
-  private final MemberOpener seats;
-  private boolean wanted;
+  private final MemberOpener opener;
+  private boolean requested;
   private int tries;
 
   /** Fires when a removed manager has waited too long for its demotion. */
-  private Optional<EventQueue.Scheduled> secondWish = Optional.empty();
+  private Optional<EventQueue.Scheduled> rejoinTimer = Optional.empty();
 
   RaftJoin(MembershipContext daemon) {
     this.daemon = daemon;
-    this.seats = new MemberOpener(daemon);
+    this.opener = new MemberOpener(daemon);
   }
 
   /** Returns whether the node is still waiting for its membership to be committed. */
-  boolean isWanted() {
-    return wanted && daemon.isManager() && !daemon.manager().map(Manager::isSeated).orElse(false);
+  boolean isPending() {
+    return requested
+        && daemon.isManager()
+        && !daemon.manager().map(Manager::isCommittedMember).orElse(false);
   }
 
   /** Starts to join, unless the node is already joining or runs a manager. */
-  void want() {
-    if (wanted || daemon.manager().isPresent()) {
+  void start() {
+    if (requested || daemon.manager().isPresent()) {
       return;
     }
-    wanted = true;
-    ask();
+    requested = true;
+    sendRequest();
   }
 
   /** Cancels the join and stops the manager, if one runs. */
-  void giveUp() {
-    wanted = false;
-    secondWish.ifPresent(EventQueue.Scheduled::cancel);
-    secondWish = Optional.empty();
+  void stop() {
+    requested = false;
+    rejoinTimer.ifPresent(EventQueue.Scheduled::cancel);
+    rejoinTimer = Optional.empty();
     daemon.manager().ifPresent(Manager::stop);
     daemon.setManager(Optional.empty());
   }
@@ -81,27 +83,27 @@ final class RaftJoin {
         daemon.machine().saved().filter(known -> known.raftId() == member.value());
     if (saved.isPresent()) {
       daemon.machine().saved(Optional.of(saved.get().withMember(0, "")));
-      giveUp();
-      secondWish = Optional.of(daemon.process().after(ROLE_CHANGE_NANOS, this::want));
+      stop();
+      rejoinTimer = Optional.of(daemon.process().after(ROLE_CHANGE_NANOS, this::start));
       daemon.world().changed();
     }
   }
 
-  private void ask() {
-    if (!isWanted()) {
+  private void sendRequest() {
+    if (!isPending()) {
       return;
     }
     List<Peer> managers = daemon.machine().saved().orElseThrow().managers();
     if (!managers.isEmpty()) {
       String address = managers.get(tries++ % managers.size()).getAddress();
       if (!address.equals(daemon.machine().address())) {
-        ask(address);
+        sendRequest(address);
       }
     }
-    daemon.process().after(RETRY_NANOS, this::ask);
+    daemon.process().after(RETRY_NANOS, this::sendRequest);
   }
 
-  private void ask(String address) {
+  private void sendRequest(String address) {
     daemon.send(
         address,
         new NodeMessage.Swarm(
@@ -120,13 +122,13 @@ final class RaftJoin {
    * second must acknowledge its own addition. Only the leader of a later term can change the id of
    * a running manager, because other senders may use an obsolete one.
    */
-  void takeFor(RaftEnvelope envelope) {
-    if (isWanted()
+  void onRaftMessage(RaftEnvelope envelope) {
+    if (isPending()
         && daemon
             .manager()
-            .map(sitting -> isOfLaterLeader(envelope.message(), sitting.raft().term()))
+            .map(running -> isOfLaterLeader(envelope.message(), running.raft().term()))
             .orElse(true)) {
-      sit(envelope.to());
+      becomeMember(envelope.to());
     }
   }
 
@@ -138,14 +140,14 @@ final class RaftJoin {
   }
 
   /** Handles the leader's reply or a follower's redirect. */
-  void answered(SwarmMessage.RaftJoinReply reply) {
-    if (!isWanted()) {
+  void onReply(SwarmMessage.RaftJoinReply reply) {
+    if (!isPending()) {
       return;
     }
     if (!reply.getLeaderAddress().isEmpty()) {
-      ask(reply.getLeaderAddress());
+      sendRequest(reply.getLeaderAddress());
     } else if (!reply.hasError()) {
-      sit(new MemberId(reply.getRaftId()));
+      becomeMember(new MemberId(reply.getRaftId()));
     }
   }
 
@@ -153,7 +155,7 @@ final class RaftJoin {
    * Starts the manager under this id. The log of a previous id stays on disk, since the group may
    * return to it.
    */
-  private void sit(MemberId id) {
+  private void becomeMember(MemberId id) {
     if (daemon.manager().map(Manager::id).equals(Optional.of(id))) {
       return;
     }
@@ -169,31 +171,31 @@ final class RaftJoin {
    * lost votes or entries is unsafe.
    */
   private void resume(MemberId id, String group) {
-    OpenedMember seat;
+    OpenedMember opened;
     try {
-      seat = seats.resume(id, group);
+      opened = opener.resume(id, group);
     } catch (CorruptLogException | DiskException e) {
-      wanted = false;
+      requested = false;
       daemon.fail(e.getMessage());
       return;
     }
-    manage(seat);
+    startManager(opened);
   }
 
   /** Resumes the manager, or its join, when the daemon starts. */
   void resume(SavedNode saved) {
     if (saved.raftId() == 0) {
-      want();
+      start();
     } else {
       resume(new MemberId(saved.raftId()), saved.group());
-      wanted = true;
-      daemon.process().after(RETRY_NANOS, this::ask);
+      requested = true;
+      daemon.process().after(RETRY_NANOS, this::sendRequest);
     }
   }
 
   /** Starts the manager as the first member of a new group. */
-  void found(MemberId id, String group, SavedNode self) {
-    manage(seats.found(id, group, member(id, self)));
+  void bootstrap(MemberId id, String group, SavedNode self) {
+    startManager(opener.bootstrap(id, group, member(id, self)));
   }
 
   /**
@@ -201,16 +203,16 @@ final class RaftJoin {
    *
    * @param applied the applied index of the previous manager on this node
    */
-  void alone(MemberId id, String group, SavedNode self, long applied) {
-    manage(seats.forceAlone(id, group, member(id, self), applied));
+  void forceNewCluster(MemberId id, String group, SavedNode self, long applied) {
+    startManager(opener.forceNewCluster(id, group, member(id, self), applied));
   }
 
   private Member member(MemberId id, SavedNode self) {
     return new Member(id, daemon.machine().address(), self.nodeId());
   }
 
-  private void manage(OpenedMember seat) {
-    var manager = new Manager(daemon, seat);
+  private void startManager(OpenedMember opened) {
+    var manager = new Manager(daemon, opened);
     daemon.setManager(Optional.of(manager));
     manager.start();
   }

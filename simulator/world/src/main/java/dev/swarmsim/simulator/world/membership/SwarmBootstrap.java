@@ -26,21 +26,21 @@ import java.util.regex.Pattern;
 
 /** Implements {@code docker swarm init}, with and without {@code --force-new-cluster}. */
 public final class SwarmBootstrap {
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final int LEAST_PORT = 1024;
-  private static final int LAST_PORT = 49_151;
-  private static final int LARGEST_SUBNET_SIZE = 29;
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final int MIN_PORT = 1024;
+  private static final int MAX_PORT = 49_151;
+  private static final int MAX_SUBNET_SIZE = 29;
   private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
   private final MembershipContext daemon;
-  private final RaftJoin seating;
+  private final RaftJoin raftJoin;
   private final Runnable leave;
   private SwarmInit request = SwarmInit.DEFAULT;
 
-  SwarmBootstrap(MembershipContext daemon, RaftJoin seating, Runnable leave) {
+  SwarmBootstrap(MembershipContext daemon, RaftJoin raftJoin, Runnable leave) {
     this.leave = leave;
     this.daemon = daemon;
-    this.seating = seating;
+    this.raftJoin = raftJoin;
   }
 
   /** Returns the availability of the first manager. */
@@ -49,7 +49,7 @@ public final class SwarmBootstrap {
   }
 
   /** Returns the initial cluster object. */
-  public Cluster beginning() {
+  public Cluster initialCluster() {
     var cluster =
         Cluster.newBuilder()
             .addAllDefaultAddressPool(request.addressPools())
@@ -60,39 +60,39 @@ public final class SwarmBootstrap {
   }
 
   /** Validates the request as Docker does and creates the swarm; completes with the node id. */
-  CompletableFuture<String> init(SwarmInit wanted) {
+  CompletableFuture<String> init(SwarmInit requested) {
     Optional<SavedNode> saved = daemon.machine().saved();
-    if (saved.isPresent() && !wanted.forceNewCluster()) {
+    if (saved.isPresent() && !requested.forceNewCluster()) {
       return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
     }
     if (saved.isPresent() && !saved.get().manager()) {
       return CompletableFuture.failedFuture(Refusals.worker());
     }
-    Optional<EngineException> refusal = refusal(wanted);
-    if (refusal.isPresent()) {
-      return CompletableFuture.failedFuture(refusal.get());
+    Optional<EngineException> error = error(requested);
+    if (error.isPresent()) {
+      return CompletableFuture.failedFuture(error.get());
     }
-    request = wanted;
-    daemon.machine().advertise(wanted.advertiseAddress().replaceFirst(":\\d+$", ""));
-    daemon.listen(wanted.listenPort());
+    request = requested;
+    daemon.machine().advertise(requested.advertiseAddress().replaceFirst(":\\d+$", ""));
+    daemon.listen(requested.listenPort());
     try {
       if (saved.isPresent()) {
-        alone(saved.get());
+        forceNewCluster(saved.get());
       } else {
-        found();
+        createCluster();
       }
     } catch (CorruptLogException | DiskException e) {
-      giveUp(saved, e.getMessage());
+      rollBack(saved, e.getMessage());
       return CompletableFuture.failedFuture(Refusals.noRaftNode(e.getMessage()));
     }
-    return inOffice().thenCompose(this::applySettings);
+    return awaitLeadership().thenCompose(this::applySettings);
   }
 
   /**
    * Restores the saved state after the new log could not be written. If the node was already in a
    * swarm, its daemon fails, because the old manager has stopped.
    */
-  private void giveUp(Optional<SavedNode> saved, String why) {
+  private void rollBack(Optional<SavedNode> saved, String why) {
     daemon.machine().saved(saved);
     saved.ifPresent(
         node -> {
@@ -101,16 +101,16 @@ public final class SwarmBootstrap {
         });
   }
 
-  private Optional<EngineException> refusal(SwarmInit wanted) {
-    if (!isOwnAddress(wanted.advertiseAddress())) {
+  private Optional<EngineException> error(SwarmInit requested) {
+    if (!isOwnAddress(requested.advertiseAddress())) {
       return Optional.of(Refusals.badAdvertiseAddress());
     }
-    int port = wanted.dataPathPort();
-    if (port != 0 && (port < LEAST_PORT || port > LAST_PORT)) {
+    int port = requested.dataPathPort();
+    if (port != 0 && (port < MIN_PORT || port > MAX_PORT)) {
       return Optional.of(Refusals.badDataPathPort(port));
     }
-    int size = wanted.subnetSize();
-    return size < 0 || size > LARGEST_SUBNET_SIZE
+    int size = requested.subnetSize();
+    return size < 0 || size > MAX_SUBNET_SIZE
         ? Optional.of(Refusals.badSubnetSize(size))
         : Optional.empty();
   }
@@ -127,22 +127,22 @@ public final class SwarmBootstrap {
         || (IPV4.matcher(host).matches() && !host.equals("0.0.0.0"));
   }
 
-  private void found() {
+  private void createCluster() {
     daemon.machine().beginsSwarm();
-    var dice = daemon.machine().random(daemon.world().streams(), "init");
+    var random = daemon.machine().random(daemon.world().streams(), "init");
     MemberId id = daemon.world().groups().newMemberId();
     String group = daemon.world().groups().begin(id);
-    String nodeId = Ids.next(dice);
+    String nodeId = Ids.next(random);
     SavedNode node =
-        SavedNode.admitted(nodeId, Ids.next(dice), NodeSpec.Role.MANAGER, List.of(peer(nodeId)))
+        SavedNode.admitted(nodeId, Ids.next(random), NodeSpec.Role.MANAGER, List.of(peer(nodeId)))
             .withMember(id.value(), group);
     daemon.machine().saved(Optional.of(node));
-    seating.found(id, group, node);
+    raftJoin.bootstrap(id, group, node);
     daemon.world().changed();
     daemon.startAgent(0);
   }
 
-  private void alone(SavedNode saved) {
+  private void forceNewCluster(SavedNode saved) {
     List<Long> others = daemon.manager().map(Manager::otherMembers).orElse(List.of());
     long applied = daemon.manager().map(manager -> manager.raft().appliedIndex()).orElse(0L);
     daemon.manager().ifPresent(Manager::stop);
@@ -157,18 +157,18 @@ public final class SwarmBootstrap {
     // Docker restarts the node's components for this, and its containers with them.
     daemon.stopAgent();
     var unused = daemon.machine().containers().tasks().end(ContainerRuntime.KILLED);
-    seating.alone(id, group, alone, applied);
+    raftJoin.forceNewCluster(id, group, alone, applied);
     daemon.startAgent(ContainerRuntime.KILLED);
   }
 
   /** Completes when this manager is leader and its node object exists. */
-  private CompletableFuture<String> inOffice() {
+  private CompletableFuture<String> awaitLeadership() {
     var done = new CompletableFuture<String>();
-    lookForOffice(done, daemon.nowNanos() + ControlGateway.TIMEOUT_NANOS);
+    pollLeadership(done, daemon.nowNanos() + ControlGateway.TIMEOUT_NANOS);
     return done;
   }
 
-  private void lookForOffice(CompletableFuture<String> done, long deadlineNanos) {
+  private void pollLeadership(CompletableFuture<String> done, long deadlineNanos) {
     boolean there =
         daemon.manager().flatMap(Manager::leadership).isPresent()
             && daemon.manager().get().store().get(ObjectKind.NODE, daemon.nodeId()).isPresent();
@@ -177,7 +177,7 @@ public final class SwarmBootstrap {
     } else if (daemon.nowNanos() >= deadlineNanos) {
       done.completeExceptionally(Refusals.deadlineExceeded());
     } else {
-      daemon.process().after(LOOK_NANOS, () -> lookForOffice(done, deadlineNanos));
+      daemon.process().after(POLL_NANOS, () -> pollLeadership(done, deadlineNanos));
     }
   }
 
@@ -186,20 +186,21 @@ public final class SwarmBootstrap {
     if (request.settings().equals(ClusterSpec.getDefaultInstance())) {
       return CompletableFuture.completedFuture(nodeId);
     }
-    return ask(ControlRequest.newBuilder()
-            .setGetCluster(ControlRequest.GetCluster.getDefaultInstance()))
-        .thenCompose(reply -> ask(merged(reply.getCluster())))
+    return submit(
+            ControlRequest.newBuilder()
+                .setGetCluster(ControlRequest.GetCluster.getDefaultInstance()))
+        .thenCompose(reply -> submit(merged(reply.getCluster())))
         .thenApply(reply -> nodeId)
         .exceptionallyCompose(
             failure -> {
               leave.run();
-              return CompletableFuture.failedFuture(told(failure));
+              return CompletableFuture.failedFuture(settingsError(failure));
             });
   }
 
-  private static Throwable told(Throwable failure) {
+  private static Throwable settingsError(Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return cause instanceof EngineException refusal ? Refusals.settingsRefused(refusal) : cause;
+    return cause instanceof EngineException error ? Refusals.settingsRefused(error) : cause;
   }
 
   private ControlRequest.Builder merged(Cluster cluster) {
@@ -210,7 +211,7 @@ public final class SwarmBootstrap {
                 .setSpec(cluster.getSpec().toBuilder().mergeFrom(request.settings())));
   }
 
-  private CompletableFuture<ControlReply> ask(ControlRequest.Builder control) {
+  private CompletableFuture<ControlReply> submit(ControlRequest.Builder control) {
     return daemon.gateway().submit(control.build());
   }
 

@@ -22,16 +22,16 @@ import java.util.concurrent.TimeUnit;
  * restart, role change, unlock and leave.
  */
 public final class SwarmMembership {
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** How long Docker takes to shut down a node's components (recorded: at least 0.8 s). */
   private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(800);
 
   private final MembershipContext daemon;
-  private final RaftJoin seating;
-  private final SwarmBootstrap founding;
-  private final JoinClient joining;
-  private final JoinProxy relayed;
+  private final RaftJoin raftJoin;
+  private final SwarmBootstrap bootstrap;
+  private final JoinClient joinClient;
+  private final JoinProxy joinProxy;
   private boolean locked;
 
   /** Whether the node was already in a swarm when the daemon started. */
@@ -42,15 +42,15 @@ public final class SwarmMembership {
 
   public SwarmMembership(MembershipContext daemon) {
     this.daemon = daemon;
-    this.seating = new RaftJoin(daemon);
-    this.founding = new SwarmBootstrap(daemon, seating, this::leaveForGood);
-    this.joining = new JoinClient(daemon, seating);
-    this.relayed = new JoinProxy(daemon);
+    this.raftJoin = new RaftJoin(daemon);
+    this.bootstrap = new SwarmBootstrap(daemon, raftJoin, this::leaveSwarm);
+    this.joinClient = new JoinClient(daemon, raftJoin);
+    this.joinProxy = new JoinProxy(daemon);
   }
 
   /** Returns the bootstrap, which holds the options of {@code docker swarm init} on this node. */
-  public SwarmBootstrap founding() {
-    return founding;
+  public SwarmBootstrap bootstrap() {
+    return bootstrap;
   }
 
   // ---- Restart
@@ -66,14 +66,14 @@ public final class SwarmMembership {
               resumed = true;
               locked = saved.manager() && !saved.lock().key().isEmpty();
               if (!locked) {
-                goOn(saved);
+                startComponents(saved);
               }
             });
   }
 
-  private void goOn(SavedNode saved) {
+  private void startComponents(SavedNode saved) {
     if (saved.manager()) {
-      seating.resume(saved);
+      raftJoin.resume(saved);
     }
     daemon.startAgent(lostContainers);
   }
@@ -115,7 +115,7 @@ public final class SwarmMembership {
       return CompletableFuture.failedFuture(Refusals.wrongUnlockKey());
     }
     locked = false;
-    goOn(saved.get());
+    startComponents(saved.get());
     daemon.world().changed();
     var done = new CompletableFuture<Void>();
     awaitLeader(done, daemon.nowNanos() + ControlGateway.TIMEOUT_NANOS);
@@ -128,7 +128,7 @@ public final class SwarmMembership {
         || daemon.nowNanos() >= deadlineNanos) {
       done.complete(null);
     } else {
-      daemon.process().after(LOOK_NANOS, () -> awaitLeader(done, deadlineNanos));
+      daemon.process().after(POLL_NANOS, () -> awaitLeader(done, deadlineNanos));
     }
   }
 
@@ -137,11 +137,11 @@ public final class SwarmMembership {
   public CompletableFuture<String> init(SwarmInit request) {
     return locked && request.forceNewCluster()
         ? CompletableFuture.failedFuture(Refusals.locked())
-        : founding.init(request);
+        : bootstrap.init(request);
   }
 
-  public CompletableFuture<NodeSpec.Role> join(SwarmJoin wanted) {
-    return joining.join(wanted);
+  public CompletableFuture<NodeSpec.Role> join(SwarmJoin request) {
+    return joinClient.join(request);
   }
 
   // ---- Role changes
@@ -154,53 +154,53 @@ public final class SwarmMembership {
     }
     daemon.machine().saved(Optional.of(saved.withRole(role)));
     if (role == NodeSpec.Role.MANAGER) {
-      seating.want();
+      raftJoin.start();
     } else {
-      seating.giveUp();
+      raftJoin.stop();
     }
     daemon.world().changed();
   }
 
   /** Handles another manager's notice that this member was removed from the Raft group. */
   public void removed(MemberId member) {
-    seating.removed(member);
+    raftJoin.removed(member);
   }
 
   /** Returns whether the node is still joining the Raft group. */
   public boolean awaitsSeat() {
-    return seating.isWanted();
+    return raftJoin.isPending();
   }
 
   // ---- Leave
 
   public CompletableFuture<Void> leave(boolean force) {
-    Optional<EngineException> refusal =
-        LeaveRules.refusal(daemon, locked)
+    Optional<EngineException> error =
+        LeaveRules.error(daemon, locked)
             .filter(why -> !force || daemon.machine().saved().isEmpty());
-    if (refusal.isPresent()) {
-      return CompletableFuture.failedFuture(refusal.get());
+    if (error.isPresent()) {
+      return CompletableFuture.failedFuture(error.get());
     }
-    leaveForGood();
+    leaveSwarm();
     return daemon.process().sleep(LEAVE_NANOS);
   }
 
   /** Stops the manager and the agent, and discards the node's swarm state and tasks. */
-  void leaveForGood() {
+  void leaveSwarm() {
     boolean wasManager = daemon.isManager();
     locked = false;
     resumed = false;
-    seating.giveUp();
+    raftJoin.stop();
     daemon.stopAgent();
     daemon.machine().containers().forgetTasks();
     daemon.machine().saved(Optional.empty());
-    daemon.process().after(0, this::hangUp);
+    daemon.process().after(0, this::resetConnections);
     if (wasManager) {
       daemon.world().changed();
     }
   }
 
   /** Resets all swarm connections, so that the other nodes notice immediately. */
-  private void hangUp() {
+  private void resetConnections() {
     for (Machine machine : daemon.world().machines().all()) {
       String other = machine.hostname();
       if (!other.equals(daemon.hostname())) {
@@ -211,31 +211,31 @@ public final class SwarmMembership {
 
   // ---- Messages from other nodes
 
-  public void askedToJoin(String from, SwarmMessage.JoinRequest request) {
-    relayed.join(from, request);
+  public void onJoinRequest(String from, SwarmMessage.JoinRequest request) {
+    joinProxy.join(from, request);
   }
 
-  public void joined(SwarmMessage.JoinReply reply) {
-    if (!relayed.answered(reply)) {
-      joining.answered(reply);
+  public void onJoinReply(SwarmMessage.JoinReply reply) {
+    if (!joinProxy.relayReply(reply)) {
+      joinClient.onReply(reply);
     }
   }
 
-  public void askedForSeat(String from, SwarmMessage.RaftJoinRequest request) {
-    relayed.seat(from, request);
+  public void onRaftJoinRequest(String from, SwarmMessage.RaftJoinRequest request) {
+    joinProxy.raftJoin(from, request);
   }
 
-  public void seated(SwarmMessage.RaftJoinReply reply) {
-    seating.answered(reply);
+  public void onRaftJoinReply(SwarmMessage.RaftJoinReply reply) {
+    raftJoin.onReply(reply);
   }
 
   /** Starts the manager if a Raft message arrives while the node is joining the group. */
-  public void takeSeatFor(RaftEnvelope envelope) {
-    seating.takeFor(envelope);
+  public void onRaftMessage(RaftEnvelope envelope) {
+    raftJoin.onRaftMessage(envelope);
   }
 
   /** Drops the joins forwarded to an unreachable peer; they time out. */
   public void unreachable(String peer) {
-    relayed.unreachable(peer);
+    joinProxy.unreachable(peer);
   }
 }

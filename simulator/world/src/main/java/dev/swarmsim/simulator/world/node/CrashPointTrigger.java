@@ -5,20 +5,20 @@ import java.util.Optional;
 
 /** Fires when a machine's manager reaches a crash point for the n-th time. */
 public final class CrashPointTrigger {
-  private record Wire(NodeFault.Point point, int nth, Runnable trips) {}
+  private record Armed(NodeFault.Point point, int nth, Runnable action) {}
 
-  private Optional<Wire> wire = Optional.empty();
+  private Optional<Armed> armed = Optional.empty();
   private int passed;
 
   /** Arms the trigger, replacing any previous setting. */
-  public void set(NodeFault.Point point, int nth, Runnable trips) {
-    wire = Optional.of(new Wire(point, nth, trips));
+  public void set(NodeFault.Point point, int nth, Runnable action) {
+    armed = Optional.of(new Armed(point, nth, action));
     passed = 0;
   }
 
   /** Disarms the trigger. */
   public void clear() {
-    wire = Optional.empty();
+    armed = Optional.empty();
   }
 
   /** Returns how often the point was reached since the trigger was armed. */
@@ -32,16 +32,16 @@ public final class CrashPointTrigger {
    * @return true if the trigger fired and the manager must stop
    */
   public boolean passes(NodeFault.Point point) {
-    if (wire.isEmpty() || wire.get().point() != point) {
+    if (armed.isEmpty() || armed.get().point() != point) {
       return false;
     }
     passed++;
-    if (passed < wire.get().nth()) {
+    if (passed < armed.get().nth()) {
       return false;
     }
-    Runnable trips = wire.get().trips();
-    wire = Optional.empty();
-    trips.run();
+    Runnable action = armed.get().action();
+    armed = Optional.empty();
+    action.run();
     return true;
   }
 }

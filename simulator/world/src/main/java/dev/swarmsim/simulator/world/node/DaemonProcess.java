@@ -44,7 +44,7 @@ public final class DaemonProcess implements VirtualClock {
   }
 
   /** Registers a timer to be rescheduled when the clock changes. */
-  void timed(DeadlineTimer timer) {
+  void register(DeadlineTimer timer) {
     timers.add(timer);
   }
 
@@ -67,7 +67,7 @@ public final class DaemonProcess implements VirtualClock {
   /**
    * Like {@link #after}, but measures the delay in virtual time instead of on the machine's clock.
    */
-  public EventQueue.Scheduled afterTrue(long delayNanos, Runnable task) {
+  public EventQueue.Scheduled afterVirtual(long delayNanos, Runnable task) {
     return queue.after(delayNanos, () -> gate.enter(task));
   }
 

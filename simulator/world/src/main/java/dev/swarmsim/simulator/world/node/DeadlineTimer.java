@@ -15,7 +15,7 @@ public final class DeadlineTimer {
   public DeadlineTimer(DaemonProcess process, Runnable due) {
     this.process = process;
     this.due = due;
-    process.timed(this);
+    process.register(this);
   }
 
   /** Sets the deadline; {@link Long#MAX_VALUE} for none. */

@@ -33,12 +33,12 @@ public final class Gossip {
   /** A task and its machine in a node's view. */
   public record Known(Task task, Machine owner) {}
 
-  private record Standing(boolean up, long sinceNanos) {}
+  private record Status(boolean up, long sinceNanos) {}
 
   private final Machines machines;
   private final SimNetwork network;
   private final VirtualClock clock;
-  private final TreeMap<String, Standing> standings = new TreeMap<>();
+  private final TreeMap<String, Status> statuses = new TreeMap<>();
 
   public Gossip(Machines machines, SimNetwork network, VirtualClock clock) {
     this.machines = machines;
@@ -47,13 +47,13 @@ public final class Gossip {
   }
 
   /** Records which machines have gone up or down since the last call. */
-  public void look() {
+  public void refresh() {
     for (Machine machine : machines.all()) {
       String name = machine.hostname();
       boolean up = machine.up();
-      Standing known = standings.get(name);
+      Status known = statuses.get(name);
       if (known == null || known.up() != up) {
-        standings.put(name, new Standing(up, known == null ? 0 : clock.nowNanos()));
+        statuses.put(name, new Status(up, known == null ? 0 : clock.nowNanos()));
       }
     }
   }
@@ -62,14 +62,14 @@ public final class Gossip {
   public List<Known> known(Machine viewer) {
     var known = new ArrayList<Known>();
     for (Machine owner : machines.all()) {
-      for (Task task : owner == viewer ? serving(owner) : heard(viewer, owner)) {
+      for (Task task : owner == viewer ? serving(owner) : remoteTasks(viewer, owner)) {
         known.add(new Known(task, owner));
       }
     }
     return known;
   }
 
-  private List<Task> heard(Machine viewer, Machine owner) {
+  private List<Task> remoteTasks(Machine viewer, Machine owner) {
     OptionalLong cut = cut(viewer, owner);
     if (cut.isEmpty()) {
       return serving(owner).stream()
@@ -87,8 +87,8 @@ public final class Gossip {
     long since = Long.MAX_VALUE;
     for (Machine machine : List.of(viewer, owner)) {
       if (!machine.up()) {
-        Standing standing = standings.get(machine.hostname());
-        since = Math.min(since, standing == null ? 0 : standing.sinceNanos());
+        Status status = statuses.get(machine.hostname());
+        since = Math.min(since, status == null ? 0 : status.sinceNanos());
       }
     }
     String a = viewer.hostname();
@@ -128,13 +128,13 @@ public final class Gossip {
     if (!machine.powered()) {
       return List.of();
     }
-    Map<String, Task> told = new TreeMap<>();
+    Map<String, Task> assigned = new TreeMap<>();
     machine
         .agentState()
-        .ifPresent(state -> state.tasks().forEach(task -> told.put(task.getId(), task)));
+        .ifPresent(state -> state.tasks().forEach(task -> assigned.put(task.getId(), task)));
     var serving = new ArrayList<Task>();
     for (Container container : machine.containers().tasks().all()) {
-      Task task = told.get(container.task().getId());
+      Task task = assigned.get(container.task().getId());
       if (container.state() == Container.State.RUNNING && task != null && serves(task)) {
         serving.add(task);
       }

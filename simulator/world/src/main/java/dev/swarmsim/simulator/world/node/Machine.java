@@ -92,9 +92,9 @@ public final class Machine {
   }
 
   /** Sets the swarm port, which survives a restart of the daemon. */
-  public final void listensOn(int wanted) {
-    port = wanted;
-    address = plan.name() + ":" + wanted;
+  public final void listensOn(int newPort) {
+    port = newPort;
+    address = plan.name() + ":" + newPort;
   }
 
   public int port() {

@@ -37,13 +37,13 @@ public final class Machines {
   }
 
   /** Replaces an advertised host in a {@code host:port} with the name of its machine. */
-  public String address(String told) {
-    int port = told.lastIndexOf(':');
+  public String address(String advertised) {
+    int port = advertised.lastIndexOf(':');
     return machines.values().stream()
-        .filter(machine -> machine.advertised().equals(told.substring(0, port)))
+        .filter(machine -> machine.advertised().equals(advertised.substring(0, port)))
         .findFirst()
-        .map(machine -> machine.hostname() + told.substring(port))
-        .orElse(told);
+        .map(machine -> machine.hostname() + advertised.substring(port))
+        .orElse(advertised);
   }
 
   /** Returns whether a host can be resolved; an IP address always can. */

@@ -47,7 +47,7 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
       swarm.writeTo(bytes);
       bytes.flush();
     } catch (IOException e) {
-      throw new IllegalStateException("a message is longer than it said", e);
+      throw new IllegalStateException("message exceeds its computed size", e);
     }
     out.writerIndex(out.writerIndex() + length);
   }
@@ -59,7 +59,7 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
       case RAFT -> new NodeMessage.Raft(raft.decode(in));
       case SWARM -> new NodeMessage.Swarm(read(in));
       case REMOVED -> new NodeMessage.Removed(new MemberId(in.readLong()));
-      default -> throw new CorruptFrameException("no protocol has the number " + protocol);
+      default -> throw new CorruptFrameException("unknown protocol " + protocol);
     };
   }
 
@@ -69,7 +69,7 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
     try {
       return SwarmMessage.parseFrom(CodedInputStream.newInstance(bytes));
     } catch (IOException e) {
-      throw new CorruptFrameException("the bytes are no message of the swarm", e);
+      throw new CorruptFrameException("cannot parse the swarm message", e);
     }
   }
 

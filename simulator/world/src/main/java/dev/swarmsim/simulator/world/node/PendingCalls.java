@@ -28,7 +28,7 @@ public final class PendingCalls<T> {
    * @param timeoutError supplies the error for a timeout
    * @return the call's id, for {@link #future}
    */
-  public long open(long timeoutNanos, Supplier<EngineException> late) {
+  public long open(long timeoutNanos, Supplier<EngineException> timeoutError) {
     long number = ++last;
     var future = new CompletableFuture<T>();
     waiting.put(number, future);
@@ -36,7 +36,7 @@ public final class PendingCalls<T> {
         timeoutNanos,
         () -> {
           if (waiting.remove(number) != null) {
-            future.completeExceptionally(late.get());
+            future.completeExceptionally(timeoutError.get());
           }
         });
     return number;
@@ -48,10 +48,10 @@ public final class PendingCalls<T> {
   }
 
   /** Completes a call; a reply to a call that has ended is dropped. */
-  public void answer(long number, T answer) {
+  public void reply(long number, T reply) {
     CompletableFuture<T> future = waiting.remove(number);
     if (future != null) {
-      future.complete(answer);
+      future.complete(reply);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
  * safe.
  */
 public final class TransactionCache {
-  private static final int KEPT = 20_000;
+  private static final int MAX_ENTRIES = 20_000;
 
   /** Looked up only, never iterated. */
   private final Map<ByteString, StoreActions> known = new HashMap<>();
@@ -37,7 +37,7 @@ public final class TransactionCache {
   }
 
   private void keep(ByteString entry, StoreActions actions) {
-    if (known.size() == KEPT) {
+    if (known.size() == MAX_ENTRIES) {
       known.clear();
     }
     known.put(entry, actions);
@@ -47,7 +47,7 @@ public final class TransactionCache {
     try {
       return StoreActions.parseFrom(entry);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a committed entry is no transaction", e);
+      throw new IllegalStateException("cannot parse a committed entry", e);
     }
   }
 }

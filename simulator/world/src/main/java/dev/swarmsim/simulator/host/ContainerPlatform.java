@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** The services that a machine provides to its containers. */
-public interface Grounds {
+public interface ContainerPlatform {
   /**
    * Creates the environment for a group of containers.
    *
@@ -20,7 +20,7 @@ public interface Grounds {
    * @param payloads supplies the files to put into a container before it starts, as contents by
    *     path
    */
-  Ground ground(
+  Ground containerHost(
       Consumer<ContainerEvent> events,
       Consumer<Task> runs,
       Function<Task, Map<String, String>> payloads);
@@ -35,5 +35,5 @@ public interface Grounds {
   EventQueue.Scheduled after(long nanos, Runnable action);
 
   /** Creates a random stream for one purpose. */
-  RandomGenerator dice(String purpose);
+  RandomGenerator randomStream(String purpose);
 }
