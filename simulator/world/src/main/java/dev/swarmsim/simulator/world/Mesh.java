@@ -146,7 +146,7 @@ public final class Mesh {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "no container of " + asker + " runs on " + node + " to ask from"));
+                        "no container of " + asker + " runs on " + node + " to resolve the name"));
     return Dns.resolve(gossip.known(machine).stream().map(Gossip.Known::task).toList(), task, name);
   }
 }

@@ -42,13 +42,13 @@ final class RunLogWriter {
   void roleChanged(long timeNanos, String node, Effect.RoleChanged changed, String leader) {
     Effect.Role before = roles.put(node, changed.role());
     switch (changed.role()) {
-      case LEADER -> raft(timeNanos, node, "leads term " + changed.term());
-      case CANDIDATE -> raft(timeNanos, node, "stands for election in term " + changed.term());
+      case LEADER -> raft(timeNanos, node, "becomes leader in term " + changed.term());
+      case CANDIDATE -> raft(timeNanos, node, "starts an election for term " + changed.term());
       case PRE_CANDIDATE ->
-          raft(timeNanos, node, "asks whether it could win term " + (changed.term() + 1));
+          raft(timeNanos, node, "starts a pre-vote for term " + (changed.term() + 1));
       case FOLLOWER -> {
         if (before == Effect.Role.LEADER) {
-          raft(timeNanos, node, "leads no more (term " + changed.term() + ")");
+          raft(timeNanos, node, "steps down as leader (term " + changed.term() + ")");
         } else if (!leader.isEmpty() && changed.leader().isPresent()) {
           raft(timeNanos, node, "follows " + leader + " in term " + changed.term());
         }
@@ -136,7 +136,7 @@ final class RunLogWriter {
     } else if (now == TaskState.PENDING
         && !error.isEmpty()
         && !event.before().map(task -> task.getStatus().getErr()).equals(Optional.of(error))) {
-      log(timeNanos, Topic.TASK, "", taskName(after, store) + " waits: " + error);
+      log(timeNanos, Topic.TASK, "", taskName(after, store) + " is pending: " + error);
     }
   }
 
