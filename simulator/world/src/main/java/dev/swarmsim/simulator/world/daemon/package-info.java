@@ -1,8 +1,11 @@
 /**
  * The dockerd process of a machine, assembled from its parts.
- * 
- * <p>Start with {@link Daemon}, which routes messages from other nodes to the manager, the agent ({@link AgentHost}) and the swarm membership. {@link NodeEngine} serves Engine calls. {@link Daemons} starts and kills the processes.
- * 
- * <p>The parts are in the packages {@code engine}, {@code manager} and {@code membership}; they see the daemon through interfaces only.
+ *
+ * <p>Start with {@link Daemon}, which routes messages from other nodes to the manager, the agent
+ * ({@link AgentHost}) and the swarm membership. {@link NodeEngine} serves Engine calls. {@link
+ * Daemons} starts and kills the processes.
+ *
+ * <p>The parts are in the packages {@code engine}, {@code manager} and {@code membership}; they see
+ * the daemon through interfaces only.
  */
 package dev.swarmsim.simulator.world.daemon;

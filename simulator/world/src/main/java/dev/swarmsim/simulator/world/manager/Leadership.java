@@ -81,6 +81,7 @@ public final class Leadership {
     this.manager = manager;
     this.term = manager.raft().term();
     this.timer = new DeadlineTimer(daemon.process(), this::wake);
+    // The name seeds the stream, so changing it would change every run.
     var stream = daemon.machine().random(daemon.world().streams(), "office", Long.toString(term));
     var loops = new ArrayList<LoopFactory>();
     loops.add(

@@ -143,7 +143,7 @@ public final class SwarmBootstrap {
   }
 
   private void forceNewCluster(SavedNode saved) {
-    List<Long> others = daemon.manager().map(Manager::otherMembers).orElse(List.of());
+    List<Long> dropped = daemon.manager().map(Manager::otherMembers).orElse(List.of());
     long applied = daemon.manager().map(manager -> manager.raft().appliedIndex()).orElse(0L);
     daemon.manager().ifPresent(Manager::stop);
     var id = new MemberId(saved.raftId());
@@ -152,7 +152,7 @@ public final class SwarmBootstrap {
         saved
             .withMember(id.value(), group)
             .withManagers(List.of(peer(saved.nodeId())))
-            .withRemoved(others);
+            .withRemoved(dropped);
     daemon.machine().saved(Optional.of(alone));
     // Docker restarts the node's components for this, and its containers with them.
     daemon.stopAgent();
