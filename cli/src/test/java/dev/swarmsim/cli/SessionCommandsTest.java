@@ -48,7 +48,7 @@ class SessionCommandsTest {
     answers.forEach(answer -> assertEquals(0, answer.exitCode(), answer.err()));
     assertEquals("time stands still", answers.get(0).lastLine());
     assertEquals("crash m2", answers.get(1).lastLine());
-    assertTrue(answers.get(4).out().contains("stands for"), answers.get(4).out());
+    assertTrue(answers.get(4).out().contains("starts an election"), answers.get(4).out());
     assertTrue(answers.get(7).out().contains("m2     manager  down"), answers.get(7).out());
     assertTrue(served.out().contains("page:    http://127.0.0.1:"), served.out());
     assertEquals("recorded 6 requests", served.line("recorded"));
