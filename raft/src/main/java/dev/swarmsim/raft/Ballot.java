@@ -4,11 +4,11 @@ import java.util.Optional;
 
 /** Current term and vote of a member. Every change is persisted (figure 2). */
 final class Ballot {
-  private final Outbox outbox;
+  private final EffectBuffer outbox;
   private long term;
   private Optional<MemberId> vote;
 
-  Ballot(HardState found, Outbox outbox) {
+  Ballot(HardState found, EffectBuffer outbox) {
     this.term = found.term();
     this.vote = found.vote();
     this.outbox = outbox;

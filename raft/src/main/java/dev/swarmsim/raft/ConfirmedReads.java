@@ -31,7 +31,7 @@ final class ConfirmedReads {
   /**
    * Rejects reads beyond the commit index when the leader is lost: their index may never commit.
    */
-  void refuseBehind(long commitIndex, Outbox outbox) {
+  void rejectAfter(long commitIndex, EffectBuffer outbox) {
     for (Iterator<Effect.ReadReady> it = waiting.iterator(); it.hasNext(); ) {
       Effect.ReadReady read = it.next();
       if (read.index() > commitIndex) {
@@ -42,7 +42,7 @@ final class ConfirmedReads {
   }
 
   /** Emits the reads whose index has been applied. */
-  void tell(long appliedIndex, Outbox outbox) {
+  void emitReady(long appliedIndex, EffectBuffer outbox) {
     for (Iterator<Effect.ReadReady> it = waiting.iterator(); it.hasNext(); ) {
       Effect.ReadReady read = it.next();
       if (read.index() <= appliedIndex) {

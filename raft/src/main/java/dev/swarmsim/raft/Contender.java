@@ -8,7 +8,7 @@ import java.util.Optional;
  * Common behavior of candidates and pre-candidates: they collect votes, have no leader, and become
  * followers on a message from a leader of their term (§5.2).
  */
-sealed interface Contender extends RoleBehavior permits PreCandidate, Candidate {
+sealed interface Contender extends RoleBehavior permits PreCandidateRole, CandidateRole {
   @Override
   default Optional<MemberId> leader() {
     return Optional.empty();
@@ -21,17 +21,17 @@ sealed interface Contender extends RoleBehavior permits PreCandidate, Candidate 
 
   @Override
   default RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
-    return Follower.of(state(), from).onAppendRequest(from, request);
+    return FollowerRole.of(state(), from).onAppendRequest(from, request);
   }
 
   @Override
   default RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
-    return Follower.of(state(), from).onHeartbeat(from, heartbeat);
+    return FollowerRole.of(state(), from).onHeartbeat(from, heartbeat);
   }
 
   @Override
   default RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
-    return Follower.of(state(), from).onSnapshotChunk(from, chunk);
+    return FollowerRole.of(state(), from).onSnapshotChunk(from, chunk);
   }
 
   /** Returns the next role after winning the vote. */
@@ -42,13 +42,13 @@ sealed interface Contender extends RoleBehavior permits PreCandidate, Candidate 
     VoteResult result = count.result(state().config.quorumRule(), state().configuration());
     return switch (result) {
       case WON -> won();
-      case LOST -> Follower.waiting(state());
+      case LOST -> FollowerRole.waiting(state());
       case PENDING -> this;
     };
   }
 
   /** Returns all voters except this member. */
-  static List<MemberId> electorate(MemberState state) {
+  static List<MemberId> otherVoters(MemberState state) {
     return state.configuration().members().stream()
         .map(Member::id)
         .filter(id -> !id.equals(state.id) && state.configuration().votes(id))

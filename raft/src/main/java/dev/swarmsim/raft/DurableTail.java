@@ -18,7 +18,7 @@ final class DurableTail {
     }
   }
 
-  private final Deque<Write> underWay = new ArrayDeque<>();
+  private final Deque<Write> inFlight = new ArrayDeque<>();
   private long index;
 
   DurableTail(long index) {
@@ -31,19 +31,19 @@ final class DurableTail {
   }
 
   void writing(long number, long lastIndex) {
-    underWay.addLast(new Write(number, lastIndex));
+    inFlight.addLast(new Write(number, lastIndex));
   }
 
   void persisted(long number) {
-    while (!underWay.isEmpty() && underWay.peekFirst().number <= number) {
-      index = Math.max(index, underWay.removeFirst().lastIndex);
+    while (!inFlight.isEmpty() && inFlight.peekFirst().number <= number) {
+      index = Math.max(index, inFlight.removeFirst().lastIndex);
     }
   }
 
   /** Records that the entries from this index on were removed. */
   void truncatedFrom(long from) {
     index = Math.min(index, from - 1);
-    for (Write write : underWay) {
+    for (Write write : inFlight) {
       write.lastIndex = Math.min(write.lastIndex, from - 1);
     }
   }

@@ -9,11 +9,11 @@ import java.util.Deque;
  * arrives between two heartbeats.
  */
 final class FollowerReads {
-  private record Asked(long request, long number) {}
+  private record PendingRead(long request, long number) {}
 
   private final MemberState state;
-  private final Deque<Asked> waiting = new ArrayDeque<>();
-  private boolean underWay;
+  private final Deque<PendingRead> waiting = new ArrayDeque<>();
+  private boolean inFlight;
 
   /** Whether a heartbeat has arrived since the request in flight was sent. */
   private boolean overdue;
@@ -22,47 +22,47 @@ final class FollowerReads {
     this.state = state;
   }
 
-  void ask(long request, MemberId leader) {
-    waiting.addLast(new Asked(request, state.reads.nextNumber()));
-    if (!underWay) {
-      askLeader(leader);
+  void add(long request, MemberId leader) {
+    waiting.addLast(new PendingRead(request, state.reads.nextNumber()));
+    if (!inFlight) {
+      requestReadIndex(leader);
     }
   }
 
   /** Handles a heartbeat: resends the request if it is overdue. */
   void heartbeat(MemberId leader) {
-    if (underWay && overdue) {
-      askLeader(leader);
+    if (inFlight && overdue) {
+      requestReadIndex(leader);
     } else {
       overdue = true;
     }
   }
 
-  void answered(Message.ReadReply reply, MemberId leader) {
+  void onReply(Message.ReadReply reply, MemberId leader) {
     if (waiting.isEmpty() || reply.number() > waiting.getLast().number()) {
       return; // Reply to a request from before a restart.
     }
-    underWay = false;
+    inFlight = false;
     while (!waiting.isEmpty() && waiting.getFirst().number() <= reply.number()) {
       state.reads.confirmed(waiting.removeFirst().request(), reply.index());
     }
     if (!waiting.isEmpty()) {
-      askLeader(leader);
+      requestReadIndex(leader);
     }
   }
 
   /** Rejects pending reads because the leader was lost or changed. Clients must retry. */
-  void refuseAll() {
-    underWay = false;
+  void rejectAll() {
+    inFlight = false;
     while (!waiting.isEmpty()) {
       state.outbox.add(
           new Effect.Refused(waiting.removeFirst().request(), Effect.Refusal.NOT_LEADER));
     }
-    state.reads.refuseBehind(state.log.commitIndex(), state.outbox);
+    state.reads.rejectAfter(state.log.commitIndex(), state.outbox);
   }
 
-  private void askLeader(MemberId leader) {
-    underWay = true;
+  private void requestReadIndex(MemberId leader) {
+    inFlight = true;
     overdue = false;
     state.outbox.send(leader, new Message.ReadRequest(state.term(), waiting.getLast().number()));
   }

@@ -60,7 +60,7 @@ final class InflightWindow {
   }
 
   /** Removes the appends that the match index acknowledges. */
-  void answered(long match) {
+  void acknowledged(long match) {
     while (size > 0 && lastIndexes[head] <= match) {
       sumBytes -= bytes[head];
       head = (head + 1) % lastIndexes.length;
@@ -70,7 +70,7 @@ final class InflightWindow {
   }
 
   /** Clears and halves the window after a rejection: the other appends in flight will fail too. */
-  void refused() {
+  void rejected() {
     clear();
     width = Math.max(1, width / 2);
   }

@@ -11,16 +11,17 @@ import java.util.OptionalLong;
 final class LeaderChanges {
   private final MemberState state;
   private final Replicator replicator;
-  private final Office office;
+  private final LeaderHeartbeats heartbeats;
   private final long firstOwnIndex;
 
   /** The change in progress, until {@link Effect.Accepted} is emitted for it. */
   private OptionalLong request = OptionalLong.empty();
 
-  LeaderChanges(MemberState state, Replicator replicator, Office office, long firstOwnIndex) {
+  LeaderChanges(
+      MemberState state, Replicator replicator, LeaderHeartbeats heartbeats, long firstOwnIndex) {
     this.state = state;
     this.replicator = replicator;
-    this.office = office;
+    this.heartbeats = heartbeats;
     this.firstOwnIndex = firstOwnIndex;
   }
 
@@ -29,9 +30,9 @@ final class LeaderChanges {
    *
    * @param changed the resulting configuration; empty if the change is invalid
    */
-  Optional<Refusal> refusal(MembershipChange change, Optional<Configuration> changed) {
+  Optional<Refusal> rejection(MembershipChange change, Optional<Configuration> changed) {
     boolean committedInOwnTerm = state.log.commitIndex() >= firstOwnIndex;
-    boolean settled = state.log.configurationCommitted() && mayFollowOnPresent(change);
+    boolean settled = state.log.configurationCommitted() && fitsJointState(change);
     if (!state.rules.mayChangeMembership(committedInOwnTerm, settled)) {
       return Optional.of(Refusal.CHANGE_PENDING);
     }
@@ -42,7 +43,7 @@ final class LeaderChanges {
       return Optional.of(Refusal.NOT_CAUGHT_UP);
     }
     return state.config.guardRemovals() && removesVoter(changed.get())
-        ? guarded(changed.get())
+        ? checkRemainingQuorum(changed.get())
         : Optional.empty();
   }
 
@@ -51,14 +52,14 @@ final class LeaderChanges {
    * manager. A new leader cannot rule this out during its first E ticks, because silent members may
    * still reply.
    */
-  private Optional<Refusal> guarded(Configuration changed) {
-    if (office.quorumHeardOf(changed.voters())) {
+  private Optional<Refusal> checkRemainingQuorum(Configuration changed) {
+    if (heartbeats.quorumActive(changed.voters())) {
       return Optional.empty();
     }
-    return Optional.of(office.isNew() ? Refusal.CHANGE_PENDING : Refusal.WOULD_LOSE_QUORUM);
+    return Optional.of(heartbeats.isNew() ? Refusal.CHANGE_PENDING : Refusal.WOULD_LOSE_QUORUM);
   }
 
-  void taken(long changeRequest) {
+  void started(long changeRequest) {
     request = OptionalLong.of(changeRequest);
   }
 
@@ -66,7 +67,7 @@ final class LeaderChanges {
    * Accepts the change once its final configuration is appended. A joint configuration that ends
    * automatically is not final: the outgoing voters are needed until it ends.
    */
-  void placed(LogPosition position) {
+  void appended(LogPosition position) {
     if (request.isPresent() && !leavesByItself()) {
       state.outbox.add(new Effect.Accepted(request.getAsLong(), position, 1));
       request = OptionalLong.empty();
@@ -81,7 +82,7 @@ final class LeaderChanges {
   }
 
   /** Allows only one change to a joint configuration: leaving it, unless that is automatic. */
-  private boolean mayFollowOnPresent(MembershipChange change) {
+  private boolean fitsJointState(MembershipChange change) {
     return !state.configuration().joint()
         || (change instanceof MembershipChange.LeaveJoint && !leavesByItself());
   }
@@ -94,7 +95,7 @@ final class LeaderChanges {
     for (Member learner : state.configuration().learners()) {
       boolean promoted = changed.votes(learner.id());
       Optional<Progress> progress = replicator.follower(learner.id());
-      if (promoted && !state.rules.mayPromote(progress.filter(office::caughtUp).isPresent())) {
+      if (promoted && !state.rules.mayPromote(progress.filter(heartbeats::caughtUp).isPresent())) {
         return false;
       }
     }

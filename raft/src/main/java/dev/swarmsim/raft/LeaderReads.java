@@ -14,36 +14,36 @@ import java.util.Optional;
  */
 final class LeaderReads {
   /** A pending read; {@code requester} is empty for a local one. */
-  private record Asked(Optional<MemberId> asker, long number) {}
+  private record PendingRead(Optional<MemberId> requester, long number) {}
 
-  private record Round(long number, long index, List<Asked> reads) {}
+  private record Round(long number, long index, List<PendingRead> reads) {}
 
   private final MemberState state;
-  private final Office office;
+  private final LeaderHeartbeats heartbeats;
   private final long firstOwnIndex;
-  private List<Asked> waiting = new ArrayList<>();
-  private Optional<Round> underWay = Optional.empty();
+  private List<PendingRead> waiting = new ArrayList<>();
+  private Optional<Round> inFlight = Optional.empty();
 
-  LeaderReads(MemberState state, Office office, long firstOwnIndex) {
+  LeaderReads(MemberState state, LeaderHeartbeats heartbeats, long firstOwnIndex) {
     this.state = state;
-    this.office = office;
+    this.heartbeats = heartbeats;
     this.firstOwnIndex = firstOwnIndex;
   }
 
-  void ask(long request) {
-    take(new Asked(Optional.empty(), request));
+  void add(long request) {
+    submit(new PendingRead(Optional.empty(), request));
   }
 
   /** Adds a follower's read request, which supersedes its earlier ones. */
-  void ask(MemberId asker, long number) {
-    var asked = Optional.of(asker);
-    waiting.removeIf(read -> read.asker().equals(asked));
-    take(new Asked(asked, number));
+  void add(MemberId requester, long number) {
+    var asked = Optional.of(requester);
+    waiting.removeIf(read -> read.requester().equals(asked));
+    submit(new PendingRead(asked, number));
   }
 
-  private void take(Asked read) {
-    if (mayAnswer() && office.holdsLease()) {
-      answer(read, state.log.commitIndex());
+  private void submit(PendingRead read) {
+    if (mayServe() && heartbeats.holdsLease()) {
+      complete(read, state.log.commitIndex());
       return;
     }
     waiting.add(read);
@@ -53,45 +53,45 @@ final class LeaderReads {
   /** Completes confirmed reads and starts the next round, after a commit or a heartbeat reply. */
   void advance() {
     while (true) {
-      if (underWay.isPresent()) {
-        if (!state.rules.readConfirmed(office.confirmedRound(), underWay.get().number())) {
+      if (inFlight.isPresent()) {
+        if (!state.rules.readConfirmed(heartbeats.confirmedRound(), inFlight.get().number())) {
           return;
         }
-        Round confirmed = underWay.get();
-        underWay = Optional.empty();
-        confirmed.reads().forEach(read -> answer(read, confirmed.index()));
+        Round confirmed = inFlight.get();
+        inFlight = Optional.empty();
+        confirmed.reads().forEach(read -> complete(read, confirmed.index()));
       }
-      if (waiting.isEmpty() || !mayAnswer()) {
+      if (waiting.isEmpty() || !mayServe()) {
         return;
       }
-      List<Asked> reads = waiting;
+      List<PendingRead> reads = waiting;
       waiting = new ArrayList<>();
-      underWay = Optional.of(new Round(office.beat(), state.log.commitIndex(), reads));
+      inFlight = Optional.of(new Round(heartbeats.startRound(), state.log.commitIndex(), reads));
     }
   }
 
   /** Rejects pending reads when leadership is lost. */
-  void refuseAll() {
-    underWay.ifPresent(round -> round.reads().forEach(this::refuse));
-    waiting.forEach(this::refuse);
+  void rejectAll() {
+    inFlight.ifPresent(round -> round.reads().forEach(this::reject));
+    waiting.forEach(this::reject);
   }
 
-  private boolean mayAnswer() {
-    return state.rules.mayAnswerReads(state.log.commitIndex(), firstOwnIndex);
+  private boolean mayServe() {
+    return state.rules.mayServeReads(state.log.commitIndex(), firstOwnIndex);
   }
 
-  private void answer(Asked read, long index) {
-    if (read.asker().isPresent()) {
+  private void complete(PendingRead read, long index) {
+    if (read.requester().isPresent()) {
       state.outbox.send(
-          read.asker().get(), new Message.ReadReply(state.term(), read.number(), index));
+          read.requester().get(), new Message.ReadReply(state.term(), read.number(), index));
     } else {
       state.reads.confirmed(read.number(), index);
     }
   }
 
   /** Rejects a local read. Followers detect the change of leader themselves. */
-  private void refuse(Asked read) {
-    if (read.asker().isEmpty()) {
+  private void reject(PendingRead read) {
+    if (read.requester().isEmpty()) {
       state.outbox.add(new Effect.Refused(read.number(), Effect.Refusal.NOT_LEADER));
     }
   }

@@ -5,30 +5,30 @@ import java.util.Optional;
 
 /** Leadership transfer (dissertation §3.10). */
 final class LeaderTransfer {
-  private record UnderWay(long request, MemberId to, long endNanos) {}
+  private record ActiveTransfer(long request, MemberId to, long endNanos) {}
 
   private final MemberState state;
   private final Replicator replicator;
-  private final Office office;
+  private final LeaderHeartbeats heartbeats;
   private final long ownTerm;
-  private Optional<UnderWay> underWay = Optional.empty();
+  private Optional<ActiveTransfer> inProgress = Optional.empty();
 
-  LeaderTransfer(MemberState state, Replicator replicator, Office office) {
+  LeaderTransfer(MemberState state, Replicator replicator, LeaderHeartbeats heartbeats) {
     this.state = state;
     this.replicator = replicator;
-    this.office = office;
+    this.heartbeats = heartbeats;
     this.ownTerm = state.term();
   }
 
   /**
    * Returns whether a transfer is in progress; proposals are blocked so the target can catch up.
    */
-  boolean underWay() {
-    return underWay.isPresent();
+  boolean inProgress() {
+    return inProgress.isPresent();
   }
 
   long deadlineNanos() {
-    return underWay.map(UnderWay::endNanos).orElse(Long.MAX_VALUE);
+    return inProgress.map(ActiveTransfer::endNanos).orElse(Long.MAX_VALUE);
   }
 
   void onDeadline() {
@@ -47,20 +47,20 @@ final class LeaderTransfer {
       state.outbox.add(new Effect.TransferEnded(request.request(), TransferOutcome.CALLED_OFF));
       return;
     }
-    Optional<Progress> heir = replicator.follower(to);
-    if (heir.isEmpty() || !state.configuration().votes(to)) {
+    Optional<Progress> target = replicator.follower(to);
+    if (target.isEmpty() || !state.configuration().votes(to)) {
       state.outbox.add(new Effect.Refused(request.request(), Effect.Refusal.INVALID_CHANGE));
       return;
     }
-    if (underWay.isPresent() && underWay.get().to().equals(to)) {
+    if (inProgress.isPresent() && inProgress.get().to().equals(to)) {
       state.outbox.add(new Effect.Refused(request.request(), Effect.Refusal.TRANSFERRING));
       return;
     }
     end(TransferOutcome.CALLED_OFF);
     long endNanos = state.grid.electionInterval(state.nowNanos);
-    underWay = Optional.of(new UnderWay(request.request(), to, endNanos));
-    if (!handOver(heir.get())) {
-      replicator.sendProbe(heir.get());
+    inProgress = Optional.of(new ActiveTransfer(request.request(), to, endNanos));
+    if (!handOver(target.get())) {
+      replicator.sendProbe(target.get());
     }
   }
 
@@ -72,11 +72,11 @@ final class LeaderTransfer {
    */
   boolean handOver(Progress follower) {
     boolean ready =
-        underWay.isPresent()
-            && underWay.get().to().equals(follower.id())
+        inProgress.isPresent()
+            && inProgress.get().to().equals(follower.id())
             && state.rules.mayHandOver(follower.match(), state.log.lastIndex());
     if (ready) {
-      office.endLease();
+      heartbeats.endLease();
       state.outbox.send(follower.id(), new Message.TimeoutNow(state.term()));
     }
     return ready;
@@ -84,7 +84,7 @@ final class LeaderTransfer {
 
   /** Cancels the transfer if the target is no longer a voter. */
   void membershipChanged() {
-    if (underWay.isPresent() && !state.configuration().votes(underWay.get().to())) {
+    if (inProgress.isPresent() && !state.configuration().votes(inProgress.get().to())) {
       end(TransferOutcome.CALLED_OFF);
     }
   }
@@ -95,8 +95,8 @@ final class LeaderTransfer {
   }
 
   private void end(TransferOutcome outcome) {
-    underWay.ifPresent(
+    inProgress.ifPresent(
         ended -> state.outbox.add(new Effect.TransferEnded(ended.request(), outcome)));
-    underWay = Optional.empty();
+    inProgress = Optional.empty();
   }
 }

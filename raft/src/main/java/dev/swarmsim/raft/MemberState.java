@@ -8,7 +8,7 @@ final class MemberState {
   final RaftConfig config;
   final SafetyRules rules;
   final TickGrid grid;
-  final Outbox outbox;
+  final EffectBuffer outbox;
   final Ballot ballot;
   final RaftLog log;
   final ConfirmedReads reads;
@@ -36,7 +36,7 @@ final class MemberState {
     this.grid = new TickGrid(config, random, nowNanos);
     this.reads = new ConfirmedReads(random);
     this.log = new RaftLog(found);
-    this.outbox = new Outbox(rules, log.commitIndex());
+    this.outbox = new EffectBuffer(rules, log.commitIndex());
     this.ballot = new Ballot(found.hardState(), outbox);
   }
 
@@ -64,7 +64,7 @@ final class MemberState {
    * restore. A member whose removal is not known to be committed may too, without counting its own
    * vote, because it may be the only one with a long enough log (dissertation §4.2.2).
    */
-  boolean mayStand() {
+  boolean mayCampaign() {
     return (votes() || log.committedConfiguration().votes(id)) && !log.restorePending();
   }
 
@@ -86,6 +86,6 @@ final class MemberState {
 
   /** Starts an election, with a pre-vote if configured. */
   RoleBehavior campaign() {
-    return config.preVote() ? PreCandidate.start(this) : Candidate.start(this, false);
+    return config.preVote() ? PreCandidateRole.start(this) : CandidateRole.start(this, false);
   }
 }

@@ -25,20 +25,20 @@ final class Progress {
   /** Whether the follower has sent a message since the last quorum check. */
   private boolean active;
 
-  private long heardNanos;
+  private long lastContactNanos;
 
   /** Whether there was any contact; until then the last contact time is that of the election. */
   private boolean known;
 
   private long confirmedRound;
-  private final ClockWatch clock = new ClockWatch();
+  private final ClockDriftDetector clock = new ClockDriftDetector();
 
   private Optional<Snapshot> snapshot = Optional.empty();
   private int checksum;
   private long offset;
 
   /** The latest heartbeat round at the time the current chunk was sent. */
-  private long pieceRound;
+  private long chunkRound;
 
   /**
    * Creates the state for a follower whose log is unknown.
@@ -58,12 +58,12 @@ final class Progress {
     this.window = window;
     this.active = active;
     this.rules = rules;
-    this.heardNanos = nowNanos;
+    this.lastContactNanos = nowNanos;
     this.known = active;
   }
 
   FollowerStatus status() {
-    return new FollowerStatus(id, mode, match, next, window.size(), heardNanos);
+    return new FollowerStatus(id, mode, match, next, window.size(), lastContactNanos);
   }
 
   MemberId id() {
@@ -87,7 +87,7 @@ final class Progress {
   }
 
   /** Returns the number of appends in flight. */
-  int unanswered() {
+  int inFlight() {
     return window.size();
   }
 
@@ -95,18 +95,18 @@ final class Progress {
     return active;
   }
 
-  void setActive(boolean heard) {
-    active = heard;
+  void setActive(boolean recordContact) {
+    active = recordContact;
   }
 
-  void heard(long nowNanos) {
+  void recordContact(long nowNanos) {
     active = true;
     known = true;
-    heardNanos = nowNanos;
+    lastContactNanos = nowNanos;
   }
 
-  boolean heardSince(long nanos) {
-    return known && heardNanos >= nanos;
+  boolean activeSince(long nanos) {
+    return known && lastContactNanos >= nanos;
   }
 
   /** Returns the latest heartbeat round that the follower acknowledged, or 0. */
@@ -118,7 +118,7 @@ final class Progress {
     confirmedRound = Math.max(confirmedRound, round);
   }
 
-  ClockWatch clock() {
+  ClockDriftDetector clock() {
     return clock;
   }
 
@@ -147,15 +147,15 @@ final class Progress {
    * @return whether the state changed
    */
   boolean accepted(long index) {
-    window.answered(index);
-    boolean news = index > match;
+    window.acknowledged(index);
+    boolean advanced = index > match;
     match = Math.max(match, index);
     next = Math.max(next, match + 1);
     if (mode == Sending.PROBE && index >= match) {
       replicate();
       return true;
     }
-    return news;
+    return advanced;
   }
 
   /**
@@ -165,19 +165,19 @@ final class Progress {
    * @return false if the reply is stale
    */
   boolean rejected(long previous, long mayAgree) {
-    boolean toThePoint =
+    boolean current =
         switch (mode) {
           case PROBE -> previous == next - 1;
           case REPLICATE -> previous > match;
           case SNAPSHOT -> false;
         };
-    if (toThePoint) {
+    if (current) {
       if (mode == Sending.REPLICATE) {
-        window.refused();
+        window.rejected();
       }
       probe(Math.min(previous, mayAgree + 1));
     }
-    return toThePoint;
+    return current;
   }
 
   /** Returns to probing, because messages in flight may be lost. */
@@ -224,8 +224,8 @@ final class Progress {
     offset = nextOffset;
   }
 
-  void pieceSent(long round) {
-    pieceRound = round;
+  void chunkSent(long round) {
+    chunkRound = round;
   }
 
   /**
@@ -233,8 +233,8 @@ final class Progress {
    * heartbeat round after it. One round is not enough, because the reply to a chunk may wait for a
    * write.
    */
-  boolean pieceLost(long answeredRound) {
-    return answeredRound > pieceRound + 1;
+  boolean chunkLost(long acknowledgedRound) {
+    return acknowledgedRound > chunkRound + 1;
   }
 
   /** Resumes replication once the follower has the snapshot or no longer needs it. */

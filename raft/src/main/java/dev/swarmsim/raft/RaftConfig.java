@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *     so that members of lower rank try first. It affects only timeouts and does not guarantee the
  *     winner
  * @param preVote whether a pre-vote precedes each election (dissertation §9.6)
- * @param checkQuorum whether a leader steps down after E ticks without contact to a quorum, and
+ * @param checkQuorum whether a leader steps down after E ticks without contact with a quorum, and
  *     members ignore vote requests for E ticks after contact with a leader (dissertation §6.2 and
  *     §4.2.3)
  * @param maxMessageBytes maximum entry bytes per message; a single entry may exceed it
@@ -80,31 +80,34 @@ public record RaftConfig(
   public RaftConfig {
     require(
         tickNanos >= TimeUnit.MILLISECONDS.toNanos(1) && tickNanos <= TimeUnit.HOURS.toNanos(1),
-        "a tick lasts from 1 ms to 1 h, not " + tickNanos + " ns");
-    require(heartbeatTicks >= 1, "heartbeatTicks is 1 or more, not " + heartbeatTicks);
+        "a tick must be from 1 ms to 1 h, not " + tickNanos + " ns");
+    require(heartbeatTicks >= 1, "heartbeatTicks must be at least 1, not " + heartbeatTicks);
     require(
         electionTicks > heartbeatTicks,
         "electionTicks (%d) must be more than heartbeatTicks (%d)"
             .formatted(electionTicks, heartbeatTicks));
     require(
         electionTicks <= MAX_ELECTION_TICKS,
-        "electionTicks is at most %d, not %d".formatted(MAX_ELECTION_TICKS, electionTicks));
+        "electionTicks must be at most %d, not %d".formatted(MAX_ELECTION_TICKS, electionTicks));
     require(
         electionRank >= 0 && electionRank <= MAX_ELECTION_RANK,
-        "electionRank is from 0 to %d, not %d".formatted(MAX_ELECTION_RANK, electionRank));
-    require(maxMessageBytes >= 1, "maxMessageBytes is 1 or more, not " + maxMessageBytes);
-    require(maxInflight >= 1, "maxInflight is 1 or more, not " + maxInflight);
-    require(maxInflightBytes >= 1, "maxInflightBytes is 1 or more, not " + maxInflightBytes);
-    require(gatherBytes >= 0, "gatherBytes is 0 or more, not " + gatherBytes);
+        "electionRank must be from 0 to %d, not %d".formatted(MAX_ELECTION_RANK, electionRank));
+    require(maxMessageBytes >= 1, "maxMessageBytes must be at least 1, not " + maxMessageBytes);
+    require(maxInflight >= 1, "maxInflight must be at least 1, not " + maxInflight);
+    require(maxInflightBytes >= 1, "maxInflightBytes must be at least 1, not " + maxInflightBytes);
+    require(gatherBytes >= 0, "gatherBytes must be at least 0, not " + gatherBytes);
     require(
-        maxUncommittedBytes >= 0, "maxUncommittedBytes is 0 or more, not " + maxUncommittedBytes);
+        maxUncommittedBytes >= 0,
+        "maxUncommittedBytes must be at least 0, not " + maxUncommittedBytes);
     require(
         entriesForSlowFollowers >= 0,
-        "entriesForSlowFollowers is 0 or more, not " + entriesForSlowFollowers);
-    require(snapshotChunkBytes >= 1, "snapshotChunkBytes is 1 or more, not " + snapshotChunkBytes);
+        "entriesForSlowFollowers must be at least 0, not " + entriesForSlowFollowers);
+    require(
+        snapshotChunkBytes >= 1,
+        "snapshotChunkBytes must be at least 1, not " + snapshotChunkBytes);
     require(
         clockDriftPerMille >= 0 && clockDriftPerMille <= 999,
-        "clockDriftPerMille is from 0 to 999, not " + clockDriftPerMille);
+        "clockDriftPerMille must be from 0 to 999, not " + clockDriftPerMille);
     require(
         reads != Reads.LEASE || checkQuorum,
         "reads by lease need checkQuorum: without it a quorum may elect another leader at any"

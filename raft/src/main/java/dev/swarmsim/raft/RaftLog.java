@@ -16,7 +16,7 @@ final class RaftLog implements LogView {
   private static final int ENTRY_BYTES = 16;
 
   private final EntryBuffer entries;
-  private final Memberships memberships;
+  private final ConfigurationHistory memberships;
   private final DurableTail durable;
 
   /** Position just before the first retained entry. */
@@ -33,9 +33,9 @@ final class RaftLog implements LogView {
     base = snapshot.map(Snapshot::last).orElse(LogPosition.ORIGIN);
     entries = new EntryBuffer(base.index() + 1);
     memberships =
-        new Memberships(
+        new ConfigurationHistory(
             base.index(), snapshot.map(Snapshot::configuration).orElse(Configuration.EMPTY));
-    takeUp(found.entries());
+    load(found.entries());
     durable = new DurableTail(lastIndex());
     commitIndex = Math.max(base.index(), Math.min(found.hardState().commit(), lastIndex()));
   }
@@ -134,7 +134,7 @@ final class RaftLog implements LogView {
    * Loads the recovered entries that follow the snapshot. Stops at the first entry that conflicts
    * with it: the rest belongs to a log that the snapshot replaced.
    */
-  private void takeUp(List<Entry> found) {
+  private void load(List<Entry> found) {
     for (Entry entry : found) {
       if (entry.index() == base.index() && entry.term() != base.term()) {
         return;
@@ -145,7 +145,7 @@ final class RaftLog implements LogView {
         }
         if (entry.index() != lastIndex() + 1) {
           throw new IllegalArgumentException(
-              "the log that was found has entry %d, but not entry %d before it; a member cannot go on without it"
+              "cannot start: the recovered log has entry %d, but not entry %d before it"
                   .formatted(entry.index(), lastIndex() + 1));
         }
         append(entry);
@@ -271,15 +271,15 @@ final class RaftLog implements LogView {
    * Returns whether the entries starting at {@code from} reach the given size. True for compacted
    * entries, which are sent as a snapshot.
    */
-  boolean hasBytes(long from, long wanted) {
+  boolean hasBytes(long from, long minBytes) {
     if (from < firstIndex()) {
       return true;
     }
     long bytes = 0;
-    for (long i = from; i <= lastIndex() && bytes < wanted; i++) {
+    for (long i = from; i <= lastIndex() && bytes < minBytes; i++) {
       bytes += ENTRY_BYTES + bytes(entries.get(i));
     }
-    return bytes >= wanted;
+    return bytes >= minBytes;
   }
 
   /** Returns the size of an entry's command, or 0 if it has none. */

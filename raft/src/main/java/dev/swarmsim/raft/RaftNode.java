@@ -15,8 +15,8 @@ public final class RaftNode {
   /** Maximum command size: 1.5 MiB, SwarmKit's limit for one transaction. */
   public static final int MAX_COMMAND_BYTES = 3 << 19;
 
-  private record Told(Effect.Role role, long term, Optional<MemberId> leader) {
-    boolean holdsFor(Effect.Role nowRole, long nowTerm, Optional<MemberId> nowLeader) {
+  private record RoleStatus(Effect.Role role, long term, Optional<MemberId> leader) {
+    boolean matches(Effect.Role nowRole, long nowTerm, Optional<MemberId> nowLeader) {
       return role == nowRole && term == nowTerm && leader.equals(nowLeader);
     }
   }
@@ -26,8 +26,8 @@ public final class RaftNode {
   private final long startNanos;
   private RoleBehavior role;
   private boolean started;
-  private Told told;
-  private Configuration toldConfiguration;
+  private RoleStatus published;
+  private Configuration publishedConfiguration;
 
   /**
    * Creates a member from its recovered state. The first step emits the snapshot and the entries
@@ -58,9 +58,9 @@ public final class RaftNode {
     startNanos = nowNanos;
     // The member may have granted a lease before a restart.
     state.grantLease();
-    role = Follower.waiting(state);
-    told = standing();
-    toldConfiguration = state.configuration();
+    role = FollowerRole.waiting(state);
+    published = roleStatus();
+    publishedConfiguration = state.configuration();
   }
 
   /**
@@ -74,20 +74,20 @@ public final class RaftNode {
   public List<Effect> step(long nowNanos, Input input) {
     if (nowNanos < state.nowNanos) {
       throw new IllegalArgumentException(
-          "the time goes back, from %d to %d ns; a member needs a clock that never does"
+          "time went backwards from %d to %d ns; use a monotonic clock"
               .formatted(state.nowNanos, nowNanos));
     }
     state.nowNanos = nowNanos;
     if (!started) {
       start();
     }
-    RoleBehavior next = take(input);
+    RoleBehavior next = handle(input);
     if (next != role) {
-      role.left();
+      role.onExit();
       role = next;
     }
-    tellChanges();
-    handOverCommitted();
+    publishChanges();
+    emitCommitted();
     return state.outbox.flush(state.ballot, state.log);
   }
 
@@ -166,7 +166,7 @@ public final class RaftNode {
     }
   }
 
-  private RoleBehavior take(Input input) {
+  private RoleBehavior handle(Input input) {
     return switch (input) {
       case Input.Woken() -> state.nowNanos >= role.deadlineNanos() ? role.onDeadline() : role;
       // Ignore messages that claim to come from this member.
@@ -227,21 +227,22 @@ public final class RaftNode {
   }
 
   @SuppressWarnings("ReferenceEquality") // A shortcut; equals() follows.
-  private void tellChanges() {
-    if (!told.holdsFor(role.role(), state.term(), role.leader())) {
-      told = standing();
-      state.outbox.add(new Effect.RoleChanged(told.role(), told.term(), told.leader()));
+  private void publishChanges() {
+    if (!published.matches(role.role(), state.term(), role.leader())) {
+      published = roleStatus();
+      state.outbox.add(
+          new Effect.RoleChanged(published.role(), published.term(), published.leader()));
     }
     Configuration configuration = state.configuration();
     // Most steps do not change the configuration, and comparing members is slow.
-    if (configuration != toldConfiguration && !configuration.equals(toldConfiguration)) {
+    if (configuration != publishedConfiguration && !configuration.equals(publishedConfiguration)) {
       state.outbox.add(new Effect.MembershipChanged(configuration));
     }
-    toldConfiguration = configuration;
+    publishedConfiguration = configuration;
   }
 
   /** Emits the snapshot, entries and reads that are committed and locally durable. */
-  private void handOverCommitted() {
+  private void emitCommitted() {
     state
         .log
         .takeRestorable()
@@ -250,10 +251,10 @@ public final class RaftNode {
     if (!applicable.isEmpty()) {
       state.outbox.add(new Effect.Apply(applicable));
     }
-    state.reads.tell(state.log.appliedIndex(), state.outbox);
+    state.reads.emitReady(state.log.appliedIndex(), state.outbox);
   }
 
-  private Told standing() {
-    return new Told(role.role(), state.term(), role.leader());
+  private RoleStatus roleStatus() {
+    return new RoleStatus(role.role(), state.term(), role.leader());
   }
 }

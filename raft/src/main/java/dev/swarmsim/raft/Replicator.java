@@ -64,7 +64,7 @@ final class Replicator {
 
   /** Sends entries, or just a new commit index, as far as flow control allows. */
   void send(Progress follower) {
-    while (follower.maySend() && hasNews(follower) && !gathers(follower)) {
+    while (follower.maySend() && hasUnsent(follower) && !waitsForBatch(follower)) {
       if (!sendAppend(follower, state.config.maxMessageBytes())) {
         return;
       }
@@ -72,7 +72,7 @@ final class Replicator {
   }
 
   /** Sends the commit index immediately, because a read on the follower waits for it. */
-  void tellCommit(Progress follower) {
+  void sendCommit(Progress follower) {
     if (follower.maySend() && follower.commitSent() < state.log.commitIndex()) {
       sendAppend(follower, state.config.maxMessageBytes());
     }
@@ -88,7 +88,7 @@ final class Replicator {
   }
 
   /** Sends the current snapshot chunk. */
-  void sendPiece(Progress follower) {
+  void sendChunk(Progress follower) {
     Snapshot snapshot = follower.snapshot();
     ByteString data = snapshot.data();
     int from = (int) follower.offset();
@@ -103,16 +103,16 @@ final class Replicator {
             to == data.size(),
             follower.checksum());
     state.outbox.send(follower.id(), chunk);
-    follower.pieceSent(round);
+    follower.chunkSent(round);
   }
 
   /** Resends messages that appear lost, after the follower acknowledged a heartbeat round. */
-  void livesOn(Progress follower, long answeredRound) {
+  void retransmit(Progress follower, long acknowledgedRound) {
     follower.resume();
     switch (follower.mode()) {
       case SNAPSHOT -> {
-        if (follower.pieceLost(answeredRound)) {
-          sendPiece(follower);
+        if (follower.chunkLost(acknowledgedRound)) {
+          sendChunk(follower);
         }
       }
       case PROBE -> sendProbe(follower);
@@ -152,16 +152,16 @@ final class Replicator {
    * Returns whether batching delays the next append: it would carry only a commit index, which
    * heartbeats also deliver, or too few entries while another append is in flight.
    */
-  private boolean gathers(Progress follower) {
+  private boolean waitsForBatch(Progress follower) {
     int enough = state.config.gatherBytes();
     if (enough == 0) {
       return false;
     }
     return follower.next() > state.log.lastIndex()
-        || (follower.unanswered() > 0 && !state.log.hasBytes(follower.next(), enough));
+        || (follower.inFlight() > 0 && !state.log.hasBytes(follower.next(), enough));
   }
 
-  private boolean hasNews(Progress follower) {
+  private boolean hasUnsent(Progress follower) {
     return follower.next() <= state.log.lastIndex()
         || follower.commitSent() < state.log.commitIndex();
   }
@@ -213,7 +213,7 @@ final class Replicator {
       return; // Snapshots are large. Retry when the follower responds again.
     }
     follower.startSnapshot(state.log.snapshot().orElseThrow());
-    sendPiece(follower);
+    sendChunk(follower);
   }
 
   private Progress find(MemberId id) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * <p>Messages have passed {@link TermRules} and carry the member's current term, except pre-vote
  * requests and granting replies, which carry a later one.
  */
-sealed interface RoleBehavior permits Follower, Contender, Leader {
+sealed interface RoleBehavior permits FollowerRole, Contender, LeaderRole {
   MemberState state();
 
   Effect.Role role();
@@ -32,7 +32,7 @@ sealed interface RoleBehavior permits Follower, Contender, Leader {
   }
 
   /** Called when the member leaves this role; rejects the role's pending requests. */
-  default void left() {}
+  default void onExit() {}
 
   RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request);
 
@@ -41,12 +41,12 @@ sealed interface RoleBehavior permits Follower, Contender, Leader {
   RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk);
 
   default RoleBehavior onPreVoteRequest(MemberId from, Message.PreVoteRequest request) {
-    Voting.answer(state(), from, request);
+    Voting.reply(state(), from, request);
     return this;
   }
 
   default RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
-    Voting.answer(state(), leader(), from, request);
+    Voting.reply(state(), leader(), from, request);
     return this;
   }
 
@@ -84,7 +84,7 @@ sealed interface RoleBehavior permits Follower, Contender, Leader {
 
   /** Starts an election without a pre-vote, if this member is eligible. */
   default RoleBehavior onTimeoutNow(MemberId from) {
-    return state().mayStand() ? Candidate.start(state(), true) : this;
+    return state().mayCampaign() ? CandidateRole.start(state(), true) : this;
   }
 
   /** Called when more writes have become durable. */
@@ -104,25 +104,25 @@ sealed interface RoleBehavior permits Follower, Contender, Leader {
     if (!proposal.commands().isEmpty()) {
       state()
           .outbox
-          .refuse(proposal.request(), Effect.Refusal.NOT_LEADER, proposal.commands().size());
+          .reject(proposal.request(), Effect.Refusal.NOT_LEADER, proposal.commands().size());
     }
     return this;
   }
 
   default RoleBehavior onRead(Input.Read read) {
-    return refuse(read.request());
+    return reject(read.request());
   }
 
   default RoleBehavior onChange(Input.Change change) {
-    return refuse(change.request());
+    return reject(change.request());
   }
 
   default RoleBehavior onTransferLeadership(Input.TransferLeadership transfer) {
-    return refuse(transfer.request());
+    return reject(transfer.request());
   }
 
-  private RoleBehavior refuse(long request) {
-    state().outbox.refuse(request, Effect.Refusal.NOT_LEADER, 1);
+  private RoleBehavior reject(long request) {
+    state().outbox.reject(request, Effect.Refusal.NOT_LEADER, 1);
     return this;
   }
 }

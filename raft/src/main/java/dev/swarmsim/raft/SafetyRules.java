@@ -50,7 +50,7 @@ class SafetyRules {
   }
 
   /** A configuration is rolled back when its entry is truncated (dissertation §4.1). */
-  long membershipsGoFrom(long truncatedFrom) {
+  long rollBackMembershipsFrom(long truncatedFrom) {
     return truncatedFrom;
   }
 
@@ -60,8 +60,8 @@ class SafetyRules {
   }
 
   /** A leader never backs off below a follower's match index (§5.3). */
-  long resumeAt(long wanted, long match) {
-    return Math.max(wanted, match + 1);
+  long resumeAt(long requested, long match) {
+    return Math.max(requested, match + 1);
   }
 
   /** Only voters count towards a commit; learners do not (dissertation §4.2.1). */
@@ -109,7 +109,7 @@ class SafetyRules {
   }
 
   /** A leader serves no read before it has committed in its own term (dissertation §6.4). */
-  boolean mayAnswerReads(long commitIndex, long firstOwnIndex) {
+  boolean mayServeReads(long commitIndex, long firstOwnIndex) {
     return commitIndex >= firstOwnIndex;
   }
 
@@ -127,13 +127,13 @@ class SafetyRules {
    * A member with an active leader or a granted lease ignores vote requests, except those of a
    * leadership transfer (dissertation §4.2.3, §6.4.1).
    */
-  boolean mayHearCandidate(boolean leaderHeard, boolean transfer) {
-    return !leaderHeard || transfer;
+  boolean mayConsiderCandidate(boolean leaderActive, boolean transfer) {
+    return !leaderActive || transfer;
   }
 
-  /** A leader without contact to a quorum steps down (dissertation §6.2). */
-  boolean keepsOffice(VoteResult heard) {
-    return heard == VoteResult.WON;
+  /** A leader without contact with a quorum steps down (dissertation §6.2). */
+  boolean keepsLeadership(VoteResult activeVotes) {
+    return activeVotes == VoteResult.WON;
   }
 
   /** A transfer target starts its election only once it has the whole log (dissertation §3.10). */
@@ -142,7 +142,7 @@ class SafetyRules {
   }
 
   /** Only a granted vote resets the voter's election timer (§5.2). */
-  boolean voteResetsWait(boolean granted) {
+  boolean voteResetsTimer(boolean granted) {
     return granted;
   }
 }

@@ -8,20 +8,20 @@ final class SnapshotAssembly {
   private LogPosition last = LogPosition.ORIGIN;
   private int checksum;
   private ByteString data = ByteString.EMPTY;
-  private boolean spoilt;
+  private boolean corrupt;
 
   /**
    * Adds a chunk, or ignores it if it is not at the expected offset.
    *
    * @return the snapshot, if this chunk completed it
    */
-  Optional<Snapshot> take(Message.SnapshotChunk chunk) {
+  Optional<Snapshot> add(Message.SnapshotChunk chunk) {
     if (!chunk.last().equals(last) || chunk.checksum() != checksum) {
       last = chunk.last();
       checksum = chunk.checksum();
       data = ByteString.EMPTY;
     }
-    spoilt = false;
+    corrupt = false;
     if (chunk.offset() != data.size()) {
       return Optional.empty();
     }
@@ -32,7 +32,7 @@ final class SnapshotAssembly {
     var whole = new Snapshot(last, chunk.configuration(), data);
     if (whole.checksum() != checksum) {
       data = ByteString.EMPTY;
-      spoilt = true;
+      corrupt = true;
       return Optional.empty();
     }
     return Optional.of(whole);
@@ -42,8 +42,8 @@ final class SnapshotAssembly {
    * Returns whether the assembled snapshot failed its checksum. All chunks are then discarded, and
    * the sender must start over.
    */
-  boolean spoilt() {
-    return spoilt;
+  boolean corrupt() {
+    return corrupt;
   }
 
   /** Returns the offset of the next expected chunk. */

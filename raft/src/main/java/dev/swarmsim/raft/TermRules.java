@@ -17,14 +17,14 @@ final class TermRules {
    */
   Optional<RoleBehavior> admit(RoleBehavior role, MemberId from, Message message) {
     if (message instanceof Message.VoteRequest request
-        && !state.rules.mayHearCandidate(state.leaseGranted(), request.transfer())) {
+        && !state.rules.mayConsiderCandidate(state.leaseGranted(), request.transfer())) {
       return Optional.empty();
     }
     if (message.term() > state.term()) {
       return later(role, from, message);
     }
     if (state.rules.stale(message, state.term())) {
-      answerStale(from, message);
+      replyToStale(from, message);
       return Optional.empty();
     }
     return Optional.of(role);
@@ -37,7 +37,7 @@ final class TermRules {
           protectedByLease ? Optional.empty() : Optional.of(role);
       case Message.PreVoteReply reply when reply.granted() -> Optional.of(role);
       case Message.VoteRequest request -> {
-        if (!state.rules.mayHearCandidate(protectedByLease, request.transfer())) {
+        if (!state.rules.mayConsiderCandidate(protectedByLease, request.transfer())) {
           yield Optional.empty();
         }
         yield Optional.of(enter(message.term(), waiting(role)));
@@ -63,14 +63,14 @@ final class TermRules {
   }
 
   private RoleBehavior enterFollowing(long term, MemberId leader) {
-    return enter(term, Follower.of(state, leader));
+    return enter(term, FollowerRole.of(state, leader));
   }
 
   /** Keeps the election timer running: the sender of a later term may be unable to win (§5.2). */
   private RoleBehavior waiting(RoleBehavior role) {
     return role.role() == Effect.Role.LEADER
-        ? Follower.waiting(state)
-        : Follower.goingOnWaiting(state, role.deadlineNanos());
+        ? FollowerRole.waiting(state)
+        : FollowerRole.withDeadline(state, role.deadlineNanos());
   }
 
   /**
@@ -78,7 +78,7 @@ final class TermRules {
    * older term needs this reply: otherwise its followers' leases would lock out a member with a
    * higher term forever.
    */
-  private void answerStale(MemberId from, Message message) {
+  private void replyToStale(MemberId from, Message message) {
     long term = state.term();
     switch (message) {
       case Message.PreVoteRequest request ->

@@ -39,7 +39,7 @@ final class TickGrid {
    * Returns a new election deadline: uniformly E to 2E-1 ticks from now (§5.2), plus E ticks per
    * rank.
    */
-  long electionWait(long nowNanos) {
+  long electionDeadline(long nowNanos) {
     return after(nowNanos, rankTicks + electionTicks + random.nextInt(electionTicks));
   }
 }

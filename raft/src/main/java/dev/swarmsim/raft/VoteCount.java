@@ -9,10 +9,10 @@ import java.util.TreeMap;
 
 /** Tally of one election. Only the first reply of each voter counts. */
 final class VoteCount {
-  private final SortedMap<MemberId, Boolean> answers = new TreeMap<>();
+  private final SortedMap<MemberId, Boolean> votes = new TreeMap<>();
 
-  void answered(MemberId voter, boolean granted) {
-    answers.putIfAbsent(voter, granted);
+  void add(MemberId voter, boolean granted) {
+    votes.putIfAbsent(voter, granted);
   }
 
   /** Returns the result so far; a joint configuration needs a quorum in both halves (§6). */
@@ -22,18 +22,18 @@ final class VoteCount {
 
   private VoteResult result(QuorumRule rule, List<Member> voters) {
     int granted = 0;
-    int refused = 0;
+    int denied = 0;
     for (Member voter : voters) {
-      Boolean answer = answers.get(voter.id());
-      if (answer == null) {
+      Boolean vote = votes.get(voter.id());
+      if (vote == null) {
         continue;
       }
-      if (answer) {
+      if (vote) {
         granted++;
       } else {
-        refused++;
+        denied++;
       }
     }
-    return Quorums.votes(rule, voters.size(), granted, refused);
+    return Quorums.votes(rule, voters.size(), granted, denied);
   }
 }

@@ -11,7 +11,7 @@ final class Voting {
    *
    * @return whether the vote was granted
    */
-  static boolean answer(
+  static boolean reply(
       MemberState state,
       Optional<MemberId> leader,
       MemberId candidate,
@@ -23,7 +23,7 @@ final class Voting {
       state.ballot.voteFor(candidate);
     }
     // The vote must be durable before it is sent: a vote lost in a crash could be given twice.
-    state.outbox.promise(candidate, new Message.VoteReply(state.term(), granted));
+    state.outbox.sendWhenDurable(candidate, new Message.VoteReply(state.term(), granted));
     return granted;
   }
 
@@ -31,7 +31,7 @@ final class Voting {
    * Replies to a pre-vote request without changing any state (dissertation §9.6). Only a later term
    * can be granted.
    */
-  static void answer(MemberState state, MemberId candidate, Message.PreVoteRequest request) {
+  static void reply(MemberState state, MemberId candidate, Message.PreVoteRequest request) {
     boolean granted =
         request.term() > state.term() && state.rules.upToDate(request.tip(), state.log.last());
     long term = granted ? request.term() : state.term();

@@ -10,7 +10,7 @@
  *
  * <ol>
  *   <li>Recover a {@link dev.swarmsim.raft.DurableState} from the disk. On an empty disk, use
- *       {@link dev.swarmsim.raft.DurableState#initial} for each initial member of a new group, or
+ *       {@link dev.swarmsim.raft.DurableState#founding} for each initial member of a new group, or
  *       {@link dev.swarmsim.raft.DurableState#EMPTY} for a member that a leader will add. Create
  *       the node and pass it {@link dev.swarmsim.raft.Input.Woken}. Get the peers from {@link
  *       dev.swarmsim.raft.RaftNode#configuration()} and later from {@link
@@ -39,12 +39,12 @@
  * <h2>Structure</h2>
  *
  * <p>{@code RaftNode} dispatches inputs and {@code TermRules} checks terms. Each role ({@code
- * Follower}, {@code PreCandidate}, {@code Candidate}, {@code Leader}) is a class with one method
- * per message. The leader delegates to {@code Intake} (proposals), {@code Replicator}
- * (replication), {@code Office} (heartbeats, check-quorum, lease), {@code LeaderReads}, {@code
- * LeaderChanges} and {@code LeaderTransfer}. {@code RaftLog} is the log, {@code Progress} is the
- * replication state of one follower, and {@code SafetyRules} holds the rules that safety depends
- * on.
+ * FollowerRole}, {@code PreCandidateRole}, {@code CandidateRole}, {@code LeaderRole}) is a class
+ * with one method per message. The leader delegates to {@code ProposalAppender} (proposals), {@code
+ * Replicator} (replication), {@code LeaderHeartbeats} (heartbeats, check-quorum, lease), {@code
+ * LeaderReads}, {@code LeaderChanges} and {@code LeaderTransfer}. {@code RaftLog} is the log,
+ * {@code Progress} is the replication state of one follower, and {@code SafetyRules} holds the
+ * rules that safety depends on.
  *
  * <h2>Design choices, compared with etcd/raft</h2>
  *

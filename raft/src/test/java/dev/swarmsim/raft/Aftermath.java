@@ -63,7 +63,7 @@ final class Aftermath {
     }
   }
 
-  /** A slow heir takes over, or the old leader stays: a transfer never leaves a gap. */
+  /** A slow transfer takes over, or the old leader stays: a transfer never leaves a gap. */
   private void checkTakeOver() {
     RaftNode before = leader();
     long term = before.term();

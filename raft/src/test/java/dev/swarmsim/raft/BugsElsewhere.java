@@ -9,18 +9,18 @@ final class BugsElsewhere {
 
     ## Planted elsewhere
 
-    | bug | what is done wrong | caught by |
+    | bug | mutation | caught by |
     | --- | --- | --- |
-    | M43 | a corrupt record in the middle of the log is taken for its end | `storage.PlantedLogBugTest`: what was synced is missing after a start, for every record but the last |
-    | M44 | a torn last record is an error, or stays where the next one is written | `storage.PlantedLogBugTest`: the log does not open after a crash, or not after the next one |
+    | M43 | a corrupt record in the middle of the log is treated as its end | `storage.PlantedLogBugTest`: synced data is missing after a restart, for every record but the last |
+    | M44 | a torn last record causes an error, or is not truncated | `storage.PlantedLogBugTest`: the log does not open after a crash, or not after the next one |
 
     ## Not applicable
 
     | bug | why |
     | --- | --- |
-    | M31, second half (a voter is added before it has caught up) | allowed by the design: `AddVoter` of a newcomer is the operator's choice; only the promotion of a learner is held back |
-    | M48 (a vote counts after the election is over) | the count lives in the `Candidate` object, which is gone with the role; there is nothing to count it in |
-    | M49, second half (the old leader takes proposals during a transfer) | then the heir never has the whole log and the transfer times out, which is an outcome of its own: nothing breaks |
+    | M31, second half (a voter is added before it has caught up) | allowed by design: `AddVoter` for a new member is the operator's choice; only the promotion of a learner is checked |
+    | M48 (a vote counts after the election is over) | the tally belongs to the `CandidateRole` object, which is discarded when the role changes |
+    | M49, second half (the old leader accepts proposals during a transfer) | the target never catches up and the transfer times out, which is a valid outcome |
     """;
   }
 }

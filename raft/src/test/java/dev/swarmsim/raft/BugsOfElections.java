@@ -40,14 +40,14 @@ final class BugsOfElections {
             LEADER_COMPLETENESS),
         PlantedBug.of(
             "M10",
-            "a vote is given though another has it",
+            "a member votes for two candidates in one term",
             "paper §5.2; CCF 3810",
             Profile.faults(),
             Plant.in(member -> new VotesTwice()),
             ELECTION_SAFETY),
         PlantedBug.of(
             "M11",
-            "a vote is given whatever log the candidate has",
+            "a vote is granted without comparing logs",
             "paper §5.4.1",
             Profile.divergence(),
             Plant.in(member -> new VotesForAnyLog()),
@@ -77,42 +77,42 @@ final class BugsOfElections {
             STABILITY),
         PlantedBug.of(
             "M18",
-            "every request for a vote makes a voter wait anew",
+            "every vote request resets the election timer",
             "Students' Guide to Raft; paper §5.2",
             Profile.oddClocks(),
             Plant.in(member -> new WaitsAnewEachTime()),
             LIVENESS),
         PlantedBug.of(
             "M19",
-            "all members draw the same waits",
+            "all members draw the same election timeouts",
             "paper §5.2, §9.3",
             Profile.recovery().named("equal start").voters(3, 3).rounds(1).preVote(false),
             Plant.inHost(SameWaits::new),
             LIVENESS),
         PlantedBug.of(
             "M23",
-            "a leader that reaches no majority stays",
+            "a leader without a quorum does not step down",
             "KAFKA-15489, KAFKA-13621; etcd check-quorum",
             Profile.recovery().checkQuorum(true),
             Plant.in(member -> new KeepsOffice()),
             LIVENESS),
         PlantedBug.of(
             "M24",
-            "voters that hear any leader refuse, and a leader that reaches one follower stays",
+            "voters with a leader deny votes, and one follower keeps a leader from stepping down",
             "openraft 2080; cockroach 107060; Cloudflare 2020-11; etcd 8334",
             Profile.recovery().named("bridge").checkQuorum(true).often(Fault.LEADER_KEEPS_ONE, 20),
             Plant.in(KeepsOfficeByOne::new),
             LIVENESS),
         PlantedBug.of(
             "M25",
-            "with check-quorum, messages of older terms are dropped without an answer",
+            "with check-quorum, messages from older terms are dropped without a reply",
             "etcd 8501; raft-rs 3012d3c",
             Profile.recovery().rounds(80).checkQuorum(true),
             Plant.inHost(DropsOldSilently::new),
             LIVENESS),
         PlantedBug.of(
             "M33",
-            "a removed member that goes on standing for election is listened to",
+            "vote requests from a removed member disrupt the leader",
             "dissertation §4.2.3; hashicorp 99125f5; etcd 8499",
             Profile.churn().preVote(false),
             Plant.in(member -> new HearsEverybody()),
@@ -136,15 +136,15 @@ final class BugsOfElections {
             LIVENESS),
         PlantedBug.of(
             "M49",
-            "the heir is told to stand before it has the whole log",
+            "a transfer target starts its election before it has the whole log",
             "etcd transfer tests; hashicorp 581; Ratis 1817",
-            Profile.recovery().named("slow heir").checkQuorum(true).takesOver(),
+            Profile.recovery().named("slow transfer").checkQuorum(true).takesOver(),
             Plant.in(member -> new HandsOverTooEarly()),
             STABILITY,
             LIVENESS),
         PlantedBug.of(
             "M22a",
-            "a lease is longer than the voters' promise",
+            "a lease lasts longer than the voters withhold their votes",
             "etcd 6005; tikv 964; nebula 2723; yugabyte 16",
             Profile.lease(),
             Plant.in(member -> new LongLease()).withStepsWatched(),
@@ -213,14 +213,14 @@ final class BugsOfElections {
 
   private static final class WaitsAnewEachTime extends SafetyRules {
     @Override
-    boolean voteResetsWait(boolean granted) {
+    boolean voteResetsTimer(boolean granted) {
       return true;
     }
   }
 
   private static final class KeepsOffice extends SafetyRules {
     @Override
-    boolean keepsOffice(VoteResult heard) {
+    boolean keepsLeadership(VoteResult heard) {
       return true;
     }
   }
@@ -234,7 +234,7 @@ final class BugsOfElections {
     }
 
     @Override
-    boolean keepsOffice(VoteResult heard) {
+    boolean keepsLeadership(VoteResult heard) {
       for (SimMember other : self.group().members()) {
         if (other != self
             && other.up()
@@ -248,7 +248,7 @@ final class BugsOfElections {
 
   private static final class HearsEverybody extends SafetyRules {
     @Override
-    boolean mayHearCandidate(boolean leaderHeard, boolean transfer) {
+    boolean mayConsiderCandidate(boolean leaderHeard, boolean transfer) {
       return true;
     }
   }

@@ -20,7 +20,7 @@ final class BugsOfHosts {
     return List.of(
         PlantedBug.of(
             "M02",
-            "a vote leaves before it is durable",
+            "a vote is sent before it is durable",
             "SOFAJRaft 1241, 1245; nodedb 161; paper figure 2",
             Profile.blinks(),
             Plant.inHost(() -> new LeavesEarly(Message.VoteReply.class)),
@@ -29,7 +29,7 @@ final class BugsOfHosts {
             MONOTONIC),
         PlantedBug.of(
             "M03",
-            "a candidate asks for votes before its own is durable",
+            "a candidate requests votes before its own vote is durable",
             "SOFAJRaft 1245; hashicorp 901ac15",
             Profile.blinks(),
             Plant.inHost(() -> new LeavesEarly(Message.VoteRequest.class)).withStepsWatched(),
@@ -39,7 +39,7 @@ final class BugsOfHosts {
             MONOTONIC),
         PlantedBug.of(
             "M04",
-            "a vote is given though its write failed",
+            "a vote is granted although its write failed",
             "SOFAJRaft 1241, 1243",
             Profile.blinks().named("bad disks").often(Fault.WRITE_ERROR, 80),
             Plant.inHost(BelievesFailedVote::new).withStepsWatched(),
@@ -48,7 +48,7 @@ final class BugsOfHosts {
             LEADER_COMPLETENESS),
         PlantedBug.of(
             "M05",
-            "what is in the page cache counts as durable",
+            "data in the page cache counts as durable",
             "robustmq 2039; tikv 994; dragonboat 201",
             Profile.faults().often(Fault.POWER_LOSS, 5),
             Plant.inHost(NeverSyncs::new),
@@ -67,7 +67,7 @@ final class BugsOfHosts {
             DURABILITY),
         PlantedBug.of(
             "M36",
-            "the log before a snapshot goes before the snapshot is durable",
+            "the log is compacted before the snapshot is durable",
             "SOFAJRaft 227; paper §7",
             Profile.crashes().often(Fault.SNAPSHOT, 20),
             Plant.inHost(DropsLogEarly::new),
@@ -78,7 +78,7 @@ final class BugsOfHosts {
             Invariants.LIVENESS),
         PlantedBug.of(
             "M37",
-            "the application keeps its state over a restart but not how far it went",
+            "the application's state survives a restart, but its applied index does not",
             "etcd 3.5 data inconsistency (2022)",
             Profile.faults(),
             Plant.inHost(AppliesAgain::new),
@@ -86,14 +86,14 @@ final class BugsOfHosts {
             ONCE),
         PlantedBug.of(
             "M38",
-            "a command that is sent again is executed again",
+            "a retried command is executed twice",
             "paper §8; curvine 676; khepri 250; cockroach 10602, 39064; etcd 18424",
             Profile.faults(),
             Plant.inHost(KnowsNoSessions::new),
             ONCE),
         PlantedBug.of(
             "M39",
-            "a client is answered when its command is appended",
+            "a command is acknowledged when it is appended",
             "Redis-Raft analysis 2020",
             Profile.divergence(),
             Plant.inHost(AnswersEarly::new),
@@ -101,7 +101,7 @@ final class BugsOfHosts {
             LINEARIZABILITY),
         PlantedBug.of(
             "M40",
-            "whoever waits at an index is answered by whatever is applied there",
+            "a pending command is completed by any entry applied at its index",
             "Students' Guide; MIT lab notes",
             Profile.divergence(),
             Plant.inHost(AnswersByIndex::new),

@@ -32,7 +32,7 @@ final class BugsOfTheLog {
     return List.of(
         PlantedBug.of(
             "M01",
-            "what a majority has is committed, whatever its term",
+            "an entry on a majority is committed regardless of its term",
             "paper §5.4.2; logcabin 44; PySyncObj 169; canonical/raft 220; async-raft 108",
             Profile.figure8(),
             Plant.in(member -> new CommitsOldTerms()).withStepsWatched(),
@@ -41,7 +41,7 @@ final class BugsOfTheLog {
             STATE_MACHINE_SAFETY),
         PlantedBug.of(
             "M07",
-            "an append of an older term is taken",
+            "an append from an older term is accepted",
             "paper figure 2; etcd TestOldMessages; nebula 685",
             Profile.figure8().late().named("late figure 8"),
             Plant.in(member -> new BugsOfElections.HearsOld(Message.AppendRequest.class))
@@ -54,7 +54,7 @@ final class BugsOfTheLog {
             Invariants.APPEND_ONLY),
         PlantedBug.of(
             "M13",
-            "everything after the previous entry goes, then the new ones are added",
+            "every append truncates the log after its previous entry",
             "hashicorp 113; akka-raft 66; redpanda 17895; openraft 9540c904",
             Profile.lateness(),
             Plant.in(member -> new TruncatesAlways()),
@@ -64,7 +64,7 @@ final class BugsOfTheLog {
             QUORUM_HOLDS),
         PlantedBug.of(
             "M14",
-            "what conflicts is overwritten in place and the tail stays",
+            "conflicting entries are overwritten, but the tail is kept",
             "mofa 1151; paper §5.3",
             Profile.divergence(),
             Plant.inHost(KeepsTail::new),
@@ -73,7 +73,7 @@ final class BugsOfTheLog {
             QUORUM_HOLDS),
         PlantedBug.of(
             "M15",
-            "an append attaches to any log that is long enough",
+            "an append is accepted without checking the previous entry's term",
             "paper §5.3",
             Profile.divergence(),
             Plant.in(member -> new AttachesAnywhere()),
@@ -81,7 +81,7 @@ final class BugsOfTheLog {
             STATE_MACHINE_SAFETY),
         PlantedBug.of(
             "M16",
-            "a follower commits as far as the leader has, beyond what the append covered",
+            "a follower commits beyond the entries that the append covered",
             "copycat 110, 265; camunda 30354",
             Profile.haste(),
             Plant.in(member -> new CommitsUnverified()).withStepsWatched(),
@@ -89,14 +89,14 @@ final class BugsOfTheLog {
             STATE_MACHINE_SAFETY),
         PlantedBug.of(
             "M20",
-            "a new leader answers reads before it has committed in its term",
+            "a new leader serves reads before it has committed in its term",
             "etcd 7331; tikv 1634, 6340; redisraft 22; dissertation §6.4",
             Profile.readers(),
             Plant.in(member -> new ReadsAtOnce()),
             LINEARIZABILITY),
         PlantedBug.of(
             "M21",
-            "a leader answers reads without asking a quorum",
+            "a leader serves reads without confirming its quorum",
             "Jepsen: etcd and Consul 2014, Redis-Raft 2020",
             Profile.readers(),
             Plant.in(member -> new ReadsAlone()),
@@ -113,14 +113,14 @@ final class BugsOfTheLog {
             STATE_MACHINE_SAFETY),
         PlantedBug.of(
             "M42",
-            "a rejection moves a leader back behind what the follower has",
+            "a rejection moves the next index back to or below the match index",
             "openraft 1501; etcd reordered-message test",
             Profile.lateness(),
             Plant.in(member -> new GoesBack()),
             MONOTONIC),
         PlantedBug.of(
             "M46",
-            "a quorum is one of those now connected",
+            "the quorum is computed from the connected members only",
             "rapid-relayer 38",
             Profile.faults(),
             Plant.in(CountsConnected::new),
@@ -137,7 +137,7 @@ final class BugsOfTheLog {
             LEADER_COMPLETENESS),
         PlantedBug.of(
             "M51",
-            "an entry too large for the batch is left out and the next one taken",
+            "an entry too large for the batch is skipped",
             "logcabin 160",
             Profile.faults().named("mixed sizes").longCommands(),
             Plant.inHost(LeavesOutLarge::new),
@@ -160,7 +160,7 @@ final class BugsOfTheLog {
             Invariants.ELECTION_SAFETY),
         PlantedBug.of(
             "M27",
-            "a second change is taken while the first is not committed",
+            "a second membership change is accepted before the first is committed",
             "paper §6; etcd pending index",
             Profile.quickChurn(),
             Plant.in(member -> new ChangesTwice()),
@@ -169,7 +169,7 @@ final class BugsOfTheLog {
             STATE_MACHINE_SAFETY),
         PlantedBug.of(
             "M28",
-            "a membership stays when its entry is truncated",
+            "a membership is not rolled back when its entry is truncated",
             "camunda 57393; canonical/raft 250, 354",
             Profile.quickChurn(),
             Plant.in(member -> new KeepsMembership()),
@@ -215,14 +215,14 @@ final class BugsOfTheLog {
             LEADER_COMPLETENESS),
         PlantedBug.of(
             "M32",
-            "one that does not know yet that it is a voter gives no vote",
+            "a new voter does not vote until it has its own membership entry",
             "raft-rs 57; etcd 10998",
             Profile.quickChurn(),
             Plant.inHost(LearnerIsDeaf::new),
             LIVENESS),
         PlantedBug.of(
             "M34",
-            "a snapshot of what the log has drops what follows, too",
+            "a snapshot of a log prefix also removes the entries after it",
             "camunda 6092",
             Profile.lateSnapshots(),
             Plant.in(member -> new DropsSuffix()).withStepsWatched(),
@@ -232,7 +232,7 @@ final class BugsOfTheLog {
             DURABILITY),
         PlantedBug.of(
             "M35",
-            "a snapshot leaves entries that contradict it",
+            "entries that conflict with a snapshot are kept",
             "openraft 559, 753; RedisLabs/raft 49; dissertation §5",
             Profile.snapshots(),
             Plant.in(member -> new KeepsConflicting()),
@@ -270,7 +270,7 @@ final class BugsOfTheLog {
 
   private static final class ReadsAtOnce extends SafetyRules {
     @Override
-    boolean mayAnswerReads(long commitIndex, long firstOwnIndex) {
+    boolean mayServeReads(long commitIndex, long firstOwnIndex) {
       return true;
     }
   }
@@ -334,7 +334,7 @@ final class BugsOfTheLog {
 
   private static final class KeepsMembership extends SafetyRules {
     @Override
-    long membershipsGoFrom(long truncatedFrom) {
+    long rollBackMembershipsFrom(long truncatedFrom) {
       return Long.MAX_VALUE;
     }
   }

@@ -29,7 +29,7 @@ final class Control {
         Profile.gathering(),
         Profile.readers(),
         Profile.oddClocks(),
-        Profile.recovery().named("slow heir").checkQuorum(true).takesOver());
+        Profile.recovery().named("slow transfer").checkQuorum(true).takesOver());
   }
 
   /** How many of these seeds alarm; tells of the first few. */

@@ -101,7 +101,7 @@ class ElectionRulesTest {
     int[] over = new int[21];
 
     for (int i = 0; i < 10_000; i++) {
-      long boundaries = Math.ceilDiv(grid.electionWait(0), TICK);
+      long boundaries = Math.ceilDiv(grid.electionDeadline(0), TICK);
       for (int ticks = 0; ticks <= 20; ticks++) {
         if (boundaries <= ticks) {
           over[ticks]++;

@@ -45,7 +45,7 @@ class ElectionTest {
     var grid = new TickGrid(Harness.PLAIN, new SplittableRandom(1), 0);
 
     for (int i = 0; i < 500; i++) {
-      long wait = grid.electionWait(i * 7L);
+      long wait = grid.electionDeadline(i * 7L);
       waits.add(Math.ceilDiv(wait - i * 7L, TICK));
     }
 

@@ -199,7 +199,7 @@ class FlowControlTest {
     for (int i = 1; i <= 10; i++) {
       window.sent(i, 1);
     }
-    window.answered(7);
+    window.acknowledged(7);
     for (int i = 11; i <= 47; i++) {
       window.sent(i, 1);
     }
@@ -207,9 +207,9 @@ class FlowControlTest {
     assertEquals(40, window.size());
     assertTrue(window.full());
     assertThrows(IllegalStateException.class, () -> window.sent(48, 1));
-    window.answered(46);
+    window.acknowledged(46);
     assertEquals(1, window.size());
-    window.answered(99);
+    window.acknowledged(99);
     assertEquals(0, window.size());
   }
 
@@ -220,7 +220,7 @@ class FlowControlTest {
     window.sent(1, 60);
     window.sent(2, 60);
     assertTrue(window.full());
-    window.answered(1);
+    window.acknowledged(1);
     assertFalse(window.full());
     window.sent(3, 40);
     assertTrue(window.full());

@@ -32,7 +32,7 @@ final class Invariants {
   static final String DURABILITY = "acknowledged writes survive";
   static final String LINEARIZABILITY = "linearizability";
   static final String ONCE = "once only";
-  static final String LIVENESS = "it goes on";
+  static final String LIVENESS = "liveness";
   static final String STABILITY = "a good leader stays";
   static final String STEPS = "each step is allowed";
 

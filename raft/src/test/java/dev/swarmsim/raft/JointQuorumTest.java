@@ -221,7 +221,7 @@ class JointQuorumTest {
           int no = 0;
           for (int id = 1; id <= MEMBERS; id++) {
             if (digit(answers, id) != 0) {
-              count.answered(new MemberId(id), digit(answers, id) == 1);
+              count.add(new MemberId(id), digit(answers, id) == 1);
             }
             yes |= digit(answers, id) == 1 ? 1 << id : 0;
             no |= digit(answers, id) == 2 ? 1 << id : 0;

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** For each planted bug a seed that shows it, in a file that {@code .ci/planted-bugs} rewrites. */
+/**
+ * For each planted bug a seed that shows it, in a file that {@code scripts/planted-bugs} rewrites.
+ */
 final class KnownSeeds {
   private static final String FILE = "/planted-bugs.txt";
 

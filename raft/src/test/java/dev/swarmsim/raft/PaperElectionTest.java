@@ -171,7 +171,7 @@ class PaperElectionTest {
       long now = round * TICK;
       long[] ticks =
           grids.stream()
-              .mapToLong(grid -> (grid.electionWait(now) - now) / TICK)
+              .mapToLong(grid -> (grid.electionDeadline(now) - now) / TICK)
               .sorted()
               .toArray();
       if (ticks[0] == ticks[1]) {

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each bug of the catalogue is noticed by the check that is there for it, under a seed that {@code
- * .ci/planted-bugs} found. How fast it goes over many seeds is in docs/planted-bugs.md.
+ * scripts/planted-bugs} found. How fast it goes over many seeds is in
+ * docs/generated/planted-bugs.md.
  */
 class PlantedBugTest {
   private static final Map<String, Long> SEEDS = KnownSeeds.read();
@@ -36,7 +37,7 @@ class PlantedBugTest {
 
     assertTrue(
         found.isPresent(),
-        "seed %d shows %s no more; if the core has changed, run .ci/planted-bugs"
+        "seed %d shows %s no more; if the core has changed, run scripts/planted-bugs"
             .formatted(seed, id));
     assertTrue(bug.checks().contains(found.get().property), found.get().getMessage());
     assertEquals(

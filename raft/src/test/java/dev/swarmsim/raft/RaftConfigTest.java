@@ -37,22 +37,24 @@ class RaftConfigTest {
 
   @Test
   void whatIsOutOfRangeIsRefusedWithItsName() {
-    refused("a tick lasts from 1 ms to 1 h, not 999999 ns", knobs -> knobs.tickNanos(999_999));
+    refused("a tick must be from 1 ms to 1 h, not 999999 ns", knobs -> knobs.tickNanos(999_999));
     refused(
-        "a tick lasts from 1 ms to 1 h, not 3600000000001 ns",
+        "a tick must be from 1 ms to 1 h, not 3600000000001 ns",
         knobs -> knobs.tickNanos(3_600_000_000_001L));
-    refused("heartbeatTicks is 1 or more, not 0", knobs -> knobs.heartbeatTicks(0));
+    refused("heartbeatTicks must be at least 1, not 0", knobs -> knobs.heartbeatTicks(0));
     refused(
         "electionTicks (1) must be more than heartbeatTicks (1)", knobs -> knobs.electionTicks(1));
-    refused("electionRank is from 0 to 1000, not -1", knobs -> knobs.electionRank(-1));
-    refused("maxMessageBytes is 1 or more, not 0", knobs -> knobs.maxMessageBytes(0));
-    refused("maxInflight is 1 or more, not 0", knobs -> knobs.maxInflight(0));
-    refused("maxInflightBytes is 1 or more, not 0", knobs -> knobs.maxInflightBytes(0));
-    refused("snapshotChunkBytes is 1 or more, not 0", knobs -> knobs.snapshotChunkBytes(0));
+    refused("electionRank must be from 0 to 1000, not -1", knobs -> knobs.electionRank(-1));
+    refused("maxMessageBytes must be at least 1, not 0", knobs -> knobs.maxMessageBytes(0));
+    refused("maxInflight must be at least 1, not 0", knobs -> knobs.maxInflight(0));
+    refused("maxInflightBytes must be at least 1, not 0", knobs -> knobs.maxInflightBytes(0));
+    refused("snapshotChunkBytes must be at least 1, not 0", knobs -> knobs.snapshotChunkBytes(0));
     refused(
-        "entriesForSlowFollowers is 0 or more, not -1", knobs -> knobs.entriesForSlowFollowers(-1));
+        "entriesForSlowFollowers must be at least 0, not -1",
+        knobs -> knobs.entriesForSlowFollowers(-1));
     refused(
-        "clockDriftPerMille is from 0 to 999, not 1000", knobs -> knobs.clockDriftPerMille(1000));
+        "clockDriftPerMille must be from 0 to 999, not 1000",
+        knobs -> knobs.clockDriftPerMille(1000));
   }
 
   private static void refused(String message, UnaryOperator<RaftConfigBuilder> turned) {

@@ -217,7 +217,7 @@ class RaftLogTest {
 
   @Test
   void eachPlaceHasTheMembershipOfTheLatestChangeBeforeIt() {
-    var memberships = new Memberships(0, Configuration.EMPTY);
+    var memberships = new ConfigurationHistory(0, Configuration.EMPTY);
     memberships.appended(1, THREE);
     memberships.appended(5, Harness.configuration(4));
     memberships.appended(9, Harness.configuration(5));

@@ -227,7 +227,7 @@ class RestartTest {
         assertThrows(
             IllegalArgumentException.class, () -> member.host().step(new Input.Persisted(1)));
 
-    assertEquals("write 1 is reported durable, but only 0 were asked for", error.getMessage());
+    assertEquals("write 1 is reported durable, but only 0 were requested", error.getMessage());
   }
 
   @Test
@@ -253,8 +253,7 @@ class RestartTest {
             IllegalArgumentException.class, () -> start(4, 1, Optional.empty(), first, noop(3, 4)));
 
     assertEquals(
-        "the log that was found has entry 3, but not entry 2 before it; a member cannot go on"
-            + " without it",
+        "cannot start: the recovered log has entry 3, but not entry 2 before it",
         error.getMessage());
   }
 }

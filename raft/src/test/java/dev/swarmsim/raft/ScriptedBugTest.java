@@ -29,7 +29,7 @@ class ScriptedBugTest {
           .clockDriftPerMille(300)
           .build();
 
-  // ---- M34: a snapshot of what the log has drops what follows, too
+  // ---- M34: a snapshot of a log prefix also removes the entries after it
 
   @Test
   void aLateSnapshotTakesNothingFromALogThatGoesBeyondIt() {
@@ -161,7 +161,7 @@ class ScriptedBugTest {
         new LeaseCourse(
             new SafetyRules() {
               @Override
-              boolean mayHearCandidate(boolean leaderHeard, boolean transfer) {
+              boolean mayConsiderCandidate(boolean leaderHeard, boolean transfer) {
                 return true;
               }
             });

@@ -173,11 +173,11 @@ class StepWatchTest {
   @Test
   void aLeaderThatHearsNobodyAndStays() {
     assertNamed(
-        "leads term 4 though it has heard no quorum for 21 ticks (dissertation §6.2)",
+        "still leads term 4 after 21 ticks without contact with a quorum (dissertation §6.2)",
         Harness.config(false, true),
         new SafetyRules() {
           @Override
-          boolean keepsOffice(VoteResult heard) {
+          boolean keepsLeadership(VoteResult heard) {
             return true;
           }
         },
@@ -190,11 +190,12 @@ class StepWatchTest {
   @Test
   void aVoteWhileALeaderMayCountOnTheVoter() {
     assertNamed(
-        "gives a vote 2 ticks after it heard a leader that may count on 9 (dissertation §6.4.1)",
+        "grants a vote 2 ticks after contact with a leader whose lease lasts 9 (dissertation"
+            + " §6.4.1)",
         BY_LEASE,
         new SafetyRules() {
           @Override
-          boolean mayHearCandidate(boolean leaderHeard, boolean transfer) {
+          boolean mayConsiderCandidate(boolean leaderHeard, boolean transfer) {
             return true;
           }
         },
@@ -209,8 +210,7 @@ class StepWatchTest {
   @Test
   void aReadAnsweredByALeaseThatHasRunOut() {
     assertNamed(
-        "answers a read at once though it has heard no quorum for a lease of 720 ms"
-            + " (dissertation §6.4.1)",
+        "serves a lease read after 720 ms without contact with a quorum" + " (dissertation §6.4.1)",
         BY_LEASE,
         new SafetyRules() {
           @Override

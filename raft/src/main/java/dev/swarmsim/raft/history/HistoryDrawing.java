@@ -19,7 +19,7 @@ final class HistoryDrawing {
   private static final int BAR = 18;
   private static final int LEFT = 84;
   private static final int TOP = 20;
-  private static final int LEAST_BAR = 6;
+  private static final int MIN_BAR = 6;
   private static final int CHARACTER = 7;
 
   private final String key;
@@ -67,8 +67,8 @@ final class HistoryDrawing {
       }
     }
     int column = 0;
-    for (var moment : columns.entrySet()) {
-      moment.setValue(column++);
+    for (var time : columns.entrySet()) {
+      time.setValue(column++);
     }
     int row = 0;
     for (var client : rows.entrySet()) {
@@ -133,7 +133,7 @@ final class HistoryDrawing {
 
   private void bar(StringBuilder svg, Bar bar) {
     int from = x(bar.fromNanos());
-    int width = Math.max(LEAST_BAR, x(bar.toNanos()) - from);
+    int width = Math.max(MIN_BAR, x(bar.toNanos()) - from);
     String look = isCulprit(bar) ? "culprit" : bar.look().name().toLowerCase(Locale.ROOT);
     svg.append(
         String.format(

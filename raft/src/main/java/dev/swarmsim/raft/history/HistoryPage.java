@@ -92,7 +92,7 @@ public final class HistoryPage {
         .append("</h1>\n");
     switch (verdict) {
       case Verdict.Linearizable(long steps) ->
-          html.append("<p class=\"good\">There is an order that explains every answer.</p>\n");
+          html.append("<p class=\"good\">The history is linearizable.</p>\n");
       case Verdict.GaveUp gaveUp ->
           html.append("<p class=\"unsure\">Not decided: ")
               .append(escaped(gaveUp.toString()))
@@ -105,7 +105,7 @@ public final class HistoryPage {
   }
 
   private void first(StringBuilder html, Verdict.Broken broken) {
-    html.append("<p class=\"bad\">No order explains the answer to client ")
+    html.append("<p class=\"bad\">No order explains the response to client ")
         .append(broken.culprit().client())
         .append(" about ")
         .append(escaped(broken.key()))
@@ -113,7 +113,7 @@ public final class HistoryPage {
         .append(escaped(broken.culprit().toString()))
         .append("</b>, at ")
         .append(seconds(broken.culprit().answeredNanos()))
-        .append(". It may have held ")
+        .append(". Possible states: ")
         .append(escaped(broken.states()))
         .append(". <a href=\"#first-error\">Jump to it</a></p>\n");
     draw(html, broken.key(), keys.getOrDefault(broken.key(), List.of()), broken);
@@ -178,10 +178,10 @@ public final class HistoryPage {
 
   private static final String LEGEND =
       """
-      <p class="key"><i style="background:#cfe3f7"></i>answered<i style="background:#eee"></i>\
-      failed without effect, or not judged<i style="background:#fde7bd"></i>nobody answered: it may have \
-      happened, or may still<i style="background:#f8c9c9"></i>the first answer that nothing \
-      explains. The green line is the order that came furthest. Moments stand side by side; how long it \
-      was between them is not to scale: point at a bar for its times.</p>
+      <p class="key"><i style="background:#cfe3f7"></i>completed<i style="background:#eee"></i>\
+      failed without effect, or not checked<i style="background:#fde7bd"></i>no response: it may have \
+      happened, or may still<i style="background:#f8c9c9"></i>the first response that no order \
+      explains. The green line is the longest partial linearization. The time axis \
+      is not to scale: hover over a bar for its times.</p>
       """;
 }

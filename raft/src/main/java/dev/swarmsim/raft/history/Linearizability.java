@@ -29,7 +29,7 @@ public final class Linearizability {
   public static <S, C, A> Verdict check(
       Model<S, C, A> model, List<Operation<C, A>> history, long budget) {
     if (budget < 1) {
-      throw new IllegalArgumentException("budget is 1 or more, not " + budget);
+      throw new IllegalArgumentException("budget must be at least 1, not " + budget);
     }
     SortedMap<String, List<Operation<C, A>>> byKey = new TreeMap<>();
     for (Operation<C, A> operation : history) {
@@ -38,7 +38,7 @@ public final class Linearizability {
     long steps = 0;
     Optional<Verdict> undecided = Optional.empty();
     for (var entry : byKey.entrySet()) {
-      var search = new Search<>(model, new Timeline<>(entry.getValue()), budget);
+      var search = new LinearizationSearch<>(model, new Timeline<>(entry.getValue()), budget);
       switch (search.verdict(entry.getKey())) {
         case Verdict.Linearizable(long taken) -> steps += taken;
         case Verdict.GaveUp gaveUp -> undecided = Optional.of(undecided.orElse(gaveUp));

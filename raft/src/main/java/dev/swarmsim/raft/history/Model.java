@@ -18,7 +18,7 @@ public interface Model<S, C, A> {
    * Returns whether a call with this response never changes the state. True speeds up the search,
    * but makes it unsound if the claim is false.
    */
-  default boolean onlyReads(C call, A answer) {
+  default boolean onlyReads(C call, A response) {
     return false;
   }
 

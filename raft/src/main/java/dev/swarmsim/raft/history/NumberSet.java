@@ -36,12 +36,12 @@ final class NumberSet {
         : new NumberSet(Arrays.copyOfRange(ascending, 1, ascending.length));
   }
 
-  boolean containsAll(NumberSet others) {
-    if (others.ascending.length > ascending.length) {
+  boolean containsAll(NumberSet subset) {
+    if (subset.ascending.length > ascending.length) {
       return false;
     }
     int mine = 0;
-    for (int other : others.ascending) {
+    for (int other : subset.ascending) {
       while (mine < ascending.length && ascending[mine] < other) {
         mine++;
       }

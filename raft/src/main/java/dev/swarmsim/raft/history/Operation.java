@@ -25,12 +25,12 @@ public record Operation<C, A>(
   public Operation {
     if (answer.isEmpty() != (answeredNanos == NEVER)) {
       throw new IllegalArgumentException(
-          "%s of client %d: an answer and its time come together, or neither does"
+          "%s of client %d: a response and its time must both be present or both absent"
               .formatted(call, client));
     }
     if (answeredNanos < calledNanos) {
       throw new IllegalArgumentException(
-          "%s of client %d was answered at %d ns, before it was asked at %d ns"
+          "%s of client %d completed at %d ns, before it was called at %d ns"
               .formatted(call, client, answeredNanos, calledNanos));
     }
   }
@@ -49,6 +49,6 @@ public record Operation<C, A>(
 
   @Override
   public String toString() {
-    return call + " -> " + answer.map(Object::toString).orElse("no answer");
+    return call + " -> " + answer.map(Object::toString).orElse("no response");
   }
 }

@@ -37,8 +37,8 @@ public final class Recorder<C, A> {
     private final String key;
     private final C what;
     private final long calledNanos;
-    private Optional<A> answer = Optional.empty();
-    private long answeredNanos = Operation.NEVER;
+    private Optional<A> response = Optional.empty();
+    private long completedNanos = Operation.NEVER;
     private boolean withoutEffect;
 
     private Call(int client, String key, C what, long calledNanos) {
@@ -51,8 +51,8 @@ public final class Recorder<C, A> {
     /** Records the response at the current time. */
     public void answered(A what) {
       synchronized (Recorder.this) {
-        answer = Optional.of(what);
-        answeredNanos = clock.getAsLong();
+        response = Optional.of(what);
+        completedNanos = clock.getAsLong();
       }
     }
 
@@ -64,7 +64,7 @@ public final class Recorder<C, A> {
     }
 
     private Operation<C, A> operation() {
-      return new Operation<>(client, key, what, answer, calledNanos, answeredNanos);
+      return new Operation<>(client, key, what, response, calledNanos, completedNanos);
     }
   }
 }

@@ -74,8 +74,8 @@ public record Register<V>(V initial) implements Model<V, Register.Call<V>, Regis
   }
 
   @Override
-  public boolean onlyReads(Call<V> call, Answer<V> answer) {
-    return switch (answer) {
+  public boolean onlyReads(Call<V> call, Answer<V> response) {
+    return switch (response) {
       case Holds<V> holds -> true;
       case NotAsExpected<V> notAsExpected -> true;
       case Written<V> written -> false;

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 final class Timeline<C, A> {
   private final List<Operation<C, A>> operations;
-  private final int answers;
+  private final int responses;
 
   /** For each response, the operations called before it and completed after it. */
   private final int[][] open;
@@ -34,39 +34,39 @@ final class Timeline<C, A> {
     this.operations.sort(
         Comparator.<Operation<C, A>>comparingLong(Operation::answeredNanos)
             .thenComparingLong(Operation::calledNanos));
-    answers = (int) operations.stream().filter(each -> each.answer().isPresent()).count();
-    open = new int[answers][];
+    responses = (int) operations.stream().filter(each -> each.answer().isPresent()).count();
+    open = new int[responses][];
     kinds = kinds();
-    kindsCalled = new int[answers];
+    kindsCalled = new int[responses];
     sweep();
   }
 
   private List<List<Integer>> kinds() {
     Map<C, List<Integer>> byCall = new LinkedHashMap<>();
-    for (int number = answers; number < operations.size(); number++) {
+    for (int number = responses; number < operations.size(); number++) {
       byCall.computeIfAbsent(operation(number).call(), call -> new ArrayList<>()).add(number);
     }
     return List.copyOf(byCall.values());
   }
 
   private void sweep() {
-    Integer[] byCall = new Integer[answers];
+    Integer[] byCall = new Integer[responses];
     Arrays.setAll(byCall, number -> number);
     Arrays.sort(byCall, Comparator.comparingLong(number -> operation(number).calledNanos()));
     SortedSet<Integer> called = new TreeSet<>();
     int next = 0;
     int kind = 0;
-    for (int answer = 0; answer < answers; answer++) {
-      long nanos = operation(answer).answeredNanos();
-      while (next < answers && operation(byCall[next]).calledNanos() <= nanos) {
+    for (int response = 0; response < responses; response++) {
+      long nanos = operation(response).answeredNanos();
+      while (next < responses && operation(byCall[next]).calledNanos() <= nanos) {
         called.add(byCall[next++]);
       }
       while (kind < kinds.size() && operation(kinds.get(kind).getFirst()).calledNanos() <= nanos) {
         kind++;
       }
-      called.remove(answer);
-      open[answer] = called.stream().mapToInt(Integer::intValue).toArray();
-      kindsCalled[answer] = kind;
+      called.remove(response);
+      open[response] = called.stream().mapToInt(Integer::intValue).toArray();
+      kindsCalled[response] = kind;
     }
   }
 
@@ -79,18 +79,18 @@ final class Timeline<C, A> {
   }
 
   /** Returns the number of completed operations. */
-  int answers() {
-    return answers;
+  int responses() {
+    return responses;
   }
 
   /** Returns the operations called before this response and completed after it. */
-  int[] open(int answer) {
-    return open[answer];
+  int[] open(int response) {
+    return open[response];
   }
 
   /** Returns how many completed operations can be linearized just before this response, at most. */
-  int candidates(int answer) {
-    return 1 + open[answer].length;
+  int candidates(int response) {
+    return 1 + open[response].length;
   }
 
   /**
@@ -98,19 +98,19 @@ final class Timeline<C, A> {
    *
    * @return its number, or -1 if it is already linearized
    */
-  int candidate(Configuration<?> here, int which) {
+  int candidate(SearchState<?> here, int which) {
     if (which == 0) {
-      return here.answer();
+      return here.response();
     }
-    int other = open[here.answer()][which - 1];
+    int other = open[here.response()][which - 1];
     return here.ahead().contains(other) ? -1 : other;
   }
 
   /** Returns the next usable operation without a response from each group. */
-  List<Integer> unanswered(Configuration<?> here) {
-    long nanos = operation(here.answer()).answeredNanos();
+  List<Integer> incomplete(SearchState<?> here) {
+    long nanos = operation(here.response()).answeredNanos();
     List<Integer> next = new ArrayList<>();
-    for (List<Integer> kind : kinds.subList(0, kindsCalled[here.answer()])) {
+    for (List<Integer> kind : kinds.subList(0, kindsCalled[here.response()])) {
       kind.stream()
           .filter(number -> !here.spent().contains(number))
           .findFirst()

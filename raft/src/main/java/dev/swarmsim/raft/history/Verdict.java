@@ -46,7 +46,7 @@ public sealed interface Verdict {
   record GaveUp(String key, long steps) implements Verdict {
     @Override
     public String toString() {
-      return "key %s: gave up after %d steps; give more, or record fewer calls at once per key"
+      return "key %s: gave up after %d steps; raise the budget or use fewer concurrent calls per key"
           .formatted(key, steps);
     }
   }

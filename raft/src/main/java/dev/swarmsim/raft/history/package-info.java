@@ -12,11 +12,11 @@
  *
  * <h2>Algorithm</h2>
  *
- * <p>{@code Search} visits the responses in time order. At each response its operation must have
- * taken effect. The search tries which other operations took effect before it, fewest first, and
- * backtracks at dead ends. A {@code Configuration} holds the model's state and the operations
- * linearized so far. It is skipped if it was visited before, or differs from a visited one only by
- * using more operations without a response. Sources: Wing and Gong, "Testing and Verifying
- * Concurrent Objects"; Lowe, "Testing for Linearizability" (just-in-time linearization).
+ * <p>{@code LinearizationSearch} visits the responses in time order. At each response its operation
+ * must have taken effect. The search tries which other operations took effect before it, fewest
+ * first, and backtracks at dead ends. A {@code SearchState} holds the model's state and the
+ * operations linearized so far. It is skipped if it was visited before, or differs from a visited
+ * one only by using more operations without a response. Sources: Wing and Gong, "Testing and
+ * Verifying Concurrent Objects"; Lowe, "Testing for Linearizability" (just-in-time linearization).
  */
 package dev.swarmsim.raft.history;

@@ -46,21 +46,21 @@ public final class EffectPump {
   }
 
   private final RaftNode raft;
-  private final Hands hands;
+  private final Hands handler;
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
   private final TreeMap<Long, List<Effect.Send>> held = new TreeMap<>();
   private List<Effect.Persist> unwritten = new ArrayList<>();
   private long durable;
-  private long underWay;
+  private long inFlight;
   private boolean mustWrite;
   private boolean writing;
   private boolean stepping;
   private boolean stopped;
 
   /** Creates a pump for a member that has not taken its first step. */
-  public EffectPump(RaftNode raft, Hands hands) {
+  public EffectPump(RaftNode raft, Hands handler) {
     this.raft = raft;
-    this.hands = hands;
+    this.handler = handler;
   }
 
   /** Returns the member. */
@@ -81,8 +81,8 @@ public final class EffectPump {
     try {
       while (!inputs.isEmpty() && !stopped) {
         Input next = inputs.poll();
-        List<Effect> effects = raft.step(hands.nowNanos(), next);
-        hands.stepped(next, effects);
+        List<Effect> effects = raft.step(handler.nowNanos(), next);
+        handler.stepped(next, effects);
         for (Effect effect : effects) {
           if (stopped) {
             return;
@@ -94,7 +94,7 @@ public final class EffectPump {
       stepping = false;
     }
     if (!stopped) {
-      hands.wakeAt(raft.deadlineNanos());
+      handler.wakeAt(raft.deadlineNanos());
     }
   }
 
@@ -104,7 +104,7 @@ public final class EffectPump {
       return;
     }
     writing = false;
-    durable = underWay;
+    durable = inFlight;
     release();
     input(new Input.Persisted(durable));
     writeBatch();
@@ -117,7 +117,7 @@ public final class EffectPump {
     held.clear();
     unwritten.clear();
     mustWrite = false;
-    hands.wakeAt(Long.MAX_VALUE);
+    handler.wakeAt(Long.MAX_VALUE);
   }
 
   private void perform(Effect effect) {
@@ -129,19 +129,19 @@ public final class EffectPump {
       }
       case Effect.Send send -> {
         if (send.afterPersist() <= durable) {
-          hands.send(send.to(), send.message());
+          handler.send(send.to(), send.message());
         } else {
           held.computeIfAbsent(send.afterPersist(), number -> new ArrayList<>()).add(send);
         }
       }
-      case Effect.Apply apply -> hands.perform(apply);
-      case Effect.Restore restore -> hands.perform(restore);
-      case Effect.Accepted accepted -> hands.perform(accepted);
-      case Effect.Refused refused -> hands.perform(refused);
-      case Effect.ReadReady ready -> hands.perform(ready);
-      case Effect.TransferEnded ended -> hands.perform(ended);
-      case Effect.RoleChanged changed -> hands.perform(changed);
-      case Effect.MembershipChanged changed -> hands.perform(changed);
+      case Effect.Apply apply -> handler.perform(apply);
+      case Effect.Restore restore -> handler.perform(restore);
+      case Effect.Accepted accepted -> handler.perform(accepted);
+      case Effect.Refused rejected -> handler.perform(rejected);
+      case Effect.ReadReady ready -> handler.perform(ready);
+      case Effect.TransferEnded ended -> handler.perform(ended);
+      case Effect.RoleChanged changed -> handler.perform(changed);
+      case Effect.MembershipChanged changed -> handler.perform(changed);
     }
   }
 
@@ -152,15 +152,15 @@ public final class EffectPump {
     List<Effect.Persist> batch = unwritten;
     unwritten = new ArrayList<>();
     mustWrite = false;
-    underWay = batch.getLast().number();
+    inFlight = batch.getLast().number();
     writing = true;
-    hands.write(batch);
+    handler.write(batch);
   }
 
   private void release() {
     while (!held.isEmpty() && held.firstKey() <= durable) {
       for (Effect.Send send : held.pollFirstEntry().getValue()) {
-        hands.send(send.to(), send.message());
+        handler.send(send.to(), send.message());
       }
     }
   }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * <pre>{@code
  * try (var group = LocalGroup.start(3, Optional.empty(), CountingMachine::new)) {
  *   RaftServer leader = group.awaitLeader(10, TimeUnit.SECONDS);
- *   ByteString answer = leader.propose(ByteString.copyFromUtf8("hello")).get();
+ *   ByteString result = leader.propose(ByteString.copyFromUtf8("hello")).get();
  * }
  * }</pre>
  */
@@ -123,7 +123,7 @@ public final class LocalGroup implements AutoCloseable {
     Optional<RaftServer> leader = leader();
     while (leader.isEmpty()) {
       if (System.nanoTime() > end) {
-        throw new TimeoutException("no member leads after %d %s".formatted(timeout, unit));
+        throw new TimeoutException("no leader after %d %s".formatted(timeout, unit));
       }
       TimeUnit.MILLISECONDS.sleep(1);
       leader = leader();
@@ -151,7 +151,7 @@ public final class LocalGroup implements AutoCloseable {
   /** Creates members on free loopback ports. */
   private static Configuration founders(int size) {
     if (size < 1) {
-      throw new IllegalArgumentException("a group has 1 member or more, not " + size);
+      throw new IllegalArgumentException("a group needs at least 1 member, not " + size);
     }
     List<Member> members = new ArrayList<>();
     for (int id = 1; id <= size; id++) {

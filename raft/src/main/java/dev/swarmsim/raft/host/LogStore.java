@@ -39,13 +39,13 @@ interface LogStore extends AutoCloseable {
    */
   static LogStore open(RaftSettings settings) {
     return switch (settings.storage()) {
-      case Storage.Memory() -> new InMemory(founding(settings.founders()));
+      case Storage.Memory() -> new InMemory(initialState(settings.founders()));
       case Storage.Files(var directory) -> OnDisk.open(FileDisk.open(directory), settings);
       case Storage.OnDisk(var disk) -> OnDisk.open(disk, settings);
     };
   }
 
-  private static DurableState founding(Configuration founders) {
+  private static DurableState initialState(Configuration founders) {
     return founders.voters().isEmpty() ? DurableState.EMPTY : DurableState.founding(founders);
   }
 
@@ -83,7 +83,7 @@ interface LogStore extends AutoCloseable {
         var opened = WriteAheadLog.open(disk, DIRECTORY, WriteAheadLog.Options.DEFAULT);
         DurableState found = opened.state();
         if (found.equals(DurableState.EMPTY) && !founders.voters().isEmpty()) {
-          found = founding(founders);
+          found = initialState(founders);
           opened.log().write(firstWrite(found));
           opened.log().sync();
         }

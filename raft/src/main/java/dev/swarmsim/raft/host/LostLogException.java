@@ -11,8 +11,8 @@ public final class LostLogException extends RuntimeException {
 
   LostLogException(MemberId member, long known, long held) {
     super(
-        ("member %s has lost its log: it had stored everything up to index %d, and holds %d;"
-                + " remove it from the group, empty its storage and add it under a new id")
+        ("member %s has lost its log: it acknowledged entries up to index %d, but its log ends at"
+                + " %d; remove it from the group, empty its storage and add it under a new id")
             .formatted(member, known, held));
   }
 }

@@ -16,48 +16,48 @@ import java.util.function.Consumer;
  * @param <T> message type
  */
 final class Mailbox<T> {
-  private final Queue<T> letters = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean called = new AtomicBoolean();
+  private final Queue<T> messages = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Executor reader;
   private final Consumer<List<T>> delivery;
-  private final Consumer<List<T>> returns;
-  private final int most;
+  private final Consumer<List<T>> rejected;
+  private final int maxBatch;
 
   /**
    * Creates an empty mailbox.
    *
    * @param reader executor that runs {@code delivery}
-   * @param most maximum batch size
-   * @param returns receives undeliverable messages, on the sender's thread
+   * @param maxBatch maximum batch size
+   * @param rejected receives undeliverable messages, on the sender's thread
    */
-  Mailbox(Executor reader, int most, Consumer<List<T>> delivery, Consumer<List<T>> returns) {
+  Mailbox(Executor reader, int maxBatch, Consumer<List<T>> delivery, Consumer<List<T>> rejected) {
     this.reader = reader;
-    this.most = most;
+    this.maxBatch = maxBatch;
     this.delivery = delivery;
-    this.returns = returns;
+    this.rejected = rejected;
   }
 
-  void post(T letter) {
-    letters.add(letter);
-    call();
+  void post(T message) {
+    messages.add(message);
+    schedule();
   }
 
-  private void call() {
-    if (!called.get() && called.compareAndSet(false, true)) {
+  private void schedule() {
+    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
       try {
         reader.execute(this::deliver);
       } catch (RejectedExecutionException gone) {
-        called.set(false);
-        returns.accept(collect(Integer.MAX_VALUE));
+        scheduled.set(false);
+        rejected.accept(collect(Integer.MAX_VALUE));
       }
     }
   }
 
   private void deliver() {
-    called.set(false);
-    List<T> batch = collect(most);
-    if (!letters.isEmpty()) {
-      call();
+    scheduled.set(false);
+    List<T> batch = collect(maxBatch);
+    if (!messages.isEmpty()) {
+      schedule();
     }
     if (!batch.isEmpty()) {
       delivery.accept(batch);
@@ -66,10 +66,10 @@ final class Mailbox<T> {
 
   private List<T> collect(int limit) {
     List<T> batch = new ArrayList<>();
-    T next = letters.poll();
+    T next = messages.poll();
     while (next != null) {
       batch.add(next);
-      next = batch.size() < limit ? letters.poll() : null;
+      next = batch.size() < limit ? messages.poll() : null;
     }
     return batch;
   }

@@ -26,46 +26,55 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 
-/** What happens on a member's own thread: the hands of its pump, and the ear of its transport. */
+/**
+ * Runs a {@link RaftNode} on its event loop: passes requests, messages and timeouts to it, and
+ * performs its effects.
+ *
+ * <p>Only {@link #listen}, {@link #status}, {@link #reject} and {@link #stop} may be called from
+ * other threads.
+ */
 final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvelope> {
   private final RaftSettings settings;
   private final EventLoop loop;
   private final LogStore store;
   private final EffectPump pump;
-  private final Application application;
-  private final Requests requests;
+  private final StateMachineDriver application;
+  private final PendingClientRequests requests;
   private final NettyTransport<RaftEnvelope> transport;
 
-  /** Where the others are: by the membership, or by where they spoke from. Looked up only. */
+  /**
+   * Addresses of the other members, from the group's configuration or, for a member that is not in
+   * it yet, from its first message. Never iterated, because the order is undefined.
+   */
   private final Map<MemberId, String> addresses = new HashMap<>();
 
   private final LoopAlarm alarm;
-  private boolean leads;
+  private boolean leading;
   private boolean stopped;
 
-  /** What others may look at. */
-  private final StatusBoard board;
+  /** Status that other threads can read. */
+  private final StatusPublisher board;
 
   MemberHost(RaftSettings settings, StateMachine machine, Wiring wiring, LogStore store) {
     this(settings, machine, wiring, store, new SplittableRandom(new SecureRandom().nextLong()));
   }
 
-  /** A member whose dice are given, so that what it does can be repeated. */
+  /** Creates a member with a given random generator, for reproducible tests. */
   MemberHost(
       RaftSettings settings,
       StateMachine machine,
       Wiring wiring,
       LogStore store,
-      RandomGenerator dice) {
+      RandomGenerator random) {
     this.settings = settings;
     this.loop = wiring.loop();
     this.store = store;
-    this.board = new StatusBoard(settings.id());
+    this.board = new StatusPublisher(settings.id());
     this.alarm = new LoopAlarm(loop, this::onAlarm);
-    var raft = new RaftNode(settings.id(), settings.raft(), store.found(), dice, nowNanos());
+    var raft = new RaftNode(settings.id(), settings.raft(), store.found(), random, nowNanos());
     this.pump = new EffectPump(raft, this);
-    this.requests = new Requests(pump::input, this::leader);
-    this.application = new Application(settings, machine, requests, store.found());
+    this.requests = new PendingClientRequests(pump::input, this::leader);
+    this.application = new StateMachineDriver(settings, machine, requests, store.found());
     this.transport =
         new NettyTransport<>(
             wiring,
@@ -77,14 +86,14 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     membershipChanged(raft.configuration());
   }
 
-  /** Begins to listen, and then to live. */
+  /** Opens the port, then starts the Raft node. */
   ChannelFuture listen() {
     return transport
         .listen()
         .addListener(
             listening -> {
               if (listening.isSuccess()) {
-                guarded(() -> pump.input(new Input.Woken()));
+                stopOnError(() -> pump.input(new Input.Woken()));
               }
             });
   }
@@ -93,25 +102,26 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     return board.read();
   }
 
-  // ---- What comes in
+  // ---- Input
 
-  /** Takes what was asked of the member since its last turn. */
-  void take(List<Request> batch) {
+  /** Processes requests from the mailbox. */
+  void process(List<Request> batch) {
     if (!stopped) {
       settings.metrics().proposed(batch.size());
-      guarded(() -> requests.take(batch));
+      stopOnError(() -> requests.take(batch));
     }
     if (stopped) {
-      // What was taken before the member stopped is answered already.
-      turnAway(batch);
+      // Also if processing this batch stopped the member; failing a request twice is harmless.
+      reject(batch);
     }
   }
 
-  /** Answers requests that come too late. */
-  void turnAway(List<Request> batch) {
-    var why =
-        new RaftException.Stopped("this member has stopped", board.read().failure().orElse(null));
-    batch.forEach(request -> request.fail(why));
+  /** Fails requests that arrive after the member has stopped. */
+  void reject(List<Request> batch) {
+    var stoppedException =
+        new RaftException.Stopped(
+            "member %s has stopped".formatted(settings.id()), board.read().failure().orElse(null));
+    batch.forEach(request -> request.fail(stoppedException));
   }
 
   @Override
@@ -120,27 +130,32 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
       return;
     }
     addresses.putIfAbsent(envelope.from(), from);
-    guarded(
+    stopOnError(
         () -> {
           pump.input(new Input.Received(envelope.from(), envelope.message()));
           if (envelope.message() instanceof Message.Heartbeat heartbeat) {
-            checkMemory(envelope.from(), heartbeat);
+            checkLogComplete(envelope.from(), heartbeat);
           }
         });
   }
 
-  /** A leader tells in its heartbeats only of what this member has said to be on its disk. */
-  private void checkMemory(MemberId from, Message.Heartbeat heartbeat) {
+  /**
+   * Detects a lost log. The commit index in a heartbeat never exceeds what this member has
+   * acknowledged as durable, so a shorter log means that entries have disappeared from the disk.
+   *
+   * @throws LostLogException if the log ends before the commit index
+   */
+  private void checkLogComplete(MemberId from, Message.Heartbeat heartbeat) {
     RaftNode raft = pump.raft();
-    boolean believed = heartbeat.term() == raft.term() && raft.leader().equals(Optional.of(from));
-    if (believed && heartbeat.commit() > raft.log().lastIndex()) {
+    boolean fromLeader = heartbeat.term() == raft.term() && raft.leader().equals(Optional.of(from));
+    if (fromLeader && heartbeat.commit() > raft.log().lastIndex()) {
       throw new LostLogException(raft.id(), heartbeat.commit(), raft.log().lastIndex());
     }
   }
 
   @Override
   public void reachable(String peer) {
-    // The next message will tell.
+    // Nothing to do: RaftNode learns it from the peer's next message.
   }
 
   @Override
@@ -148,7 +163,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     if (stopped) {
       return;
     }
-    guarded(
+    stopOnError(
         () -> {
           for (Member member : pump.raft().configuration().members()) {
             if (member.address().equals(peer)) {
@@ -160,11 +175,11 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
 
   private void onAlarm() {
     if (!stopped) {
-      guarded(() -> pump.input(new Input.Woken()));
+      stopOnError(() -> pump.input(new Input.Woken()));
     }
   }
 
-  // ---- What goes out
+  // ---- Effects
 
   @Override
   public long nowNanos() {
@@ -173,18 +188,18 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
 
   @Override
   public void stepped(Input input, List<Effect> effects) {
-    // Everything that matters comes as an effect of its own.
+    // Nothing to do: each effect is performed separately.
   }
 
   @Override
   public void write(List<Effect.Persist> batch) {
-    long begun = nowNanos();
+    long startNanos = nowNanos();
     store.write(
         batch,
         () ->
             onLoop(
                 () -> {
-                  settings.metrics().written(batch.size(), nowNanos() - begun);
+                  settings.metrics().written(batch.size(), nowNanos() - startNanos);
                   pump.written();
                 }),
         cause -> onLoop(() -> fail(cause)));
@@ -204,29 +219,30 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
       case Effect.Apply(List<Entry> entries) -> application.apply(entries).ifPresent(pump::input);
       case Effect.Restore(var snapshot) -> application.restore(snapshot);
       case Effect.Accepted accepted -> requests.accepted(accepted);
-      case Effect.Refused refused -> requests.refused(refused);
+      case Effect.Refused rejected -> requests.rejected(rejected);
       case Effect.ReadReady ready -> requests.readReady(ready);
       case Effect.TransferEnded ended -> requests.transferEnded(ended);
       case Effect.RoleChanged changed -> roleChanged(changed);
       case Effect.MembershipChanged(var configuration) -> membershipChanged(configuration);
-      case Effect.Persist persist -> throw new IllegalStateException("the pump writes");
-      case Effect.Send send -> throw new IllegalStateException("the pump sends");
+      case Effect.Persist persist ->
+          throw new IllegalStateException("EffectPump handles Persist itself");
+      case Effect.Send send -> throw new IllegalStateException("EffectPump handles Send itself");
     }
   }
 
   @Override
   public void wakeAt(long deadlineNanos) {
     alarm.setNoLaterThan(deadlineNanos);
-    board.tellProgress(pump.raft(), application.appliedIndex());
+    board.publishProgress(pump.raft(), application.appliedIndex());
   }
 
   private void roleChanged(Effect.RoleChanged changed) {
-    boolean led = leads;
-    leads = changed.role() == Effect.Role.LEADER;
-    if (led && !leads) {
-      requests.officeLost(pump.raft().commitIndex());
+    boolean wasLeading = leading;
+    leading = changed.role() == Effect.Role.LEADER;
+    if (wasLeading && !leading) {
+      requests.leadershipLost(pump.raft().commitIndex());
     }
-    tellStanding();
+    publishStatus();
     settings.metrics().roleChanged(changed.role(), changed.term(), changed.leader());
   }
 
@@ -234,7 +250,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     for (Member member : configuration.members()) {
       addresses.put(member.id(), member.address());
     }
-    tellStanding();
+    publishStatus();
   }
 
   private Optional<Member> leader() {
@@ -242,54 +258,61 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     return raft.leader().flatMap(id -> raft.configuration().member(id));
   }
 
-  private void tellStanding() {
-    board.tellAll(pump.raft(), application.appliedIndex());
+  private void publishStatus() {
+    board.publish(pump.raft(), application.appliedIndex());
   }
 
-  // ---- The end
+  // ---- Shutdown
 
-  /** The member can go on no more: its disk or its application failed, or it is our own mistake. */
+  /** Stops the member after a fatal error: a failed disk, a failed application or a bug. */
   private void fail(Throwable cause) {
     if (!stopped) {
-      end("this member has stopped: " + cause.getMessage(), cause);
+      shutDown("member %s has stopped: %s".formatted(settings.id(), cause.getMessage()), cause);
       settings.metrics().failed(cause);
     }
   }
 
-  /** Stops the member; done when its files are closed and its port is free. */
-  CompletableFuture<Void> stop(String why) {
-    var ended = new CompletableFuture<Void>();
+  /**
+   * Stops the member.
+   *
+   * @param reason passed to the callers of pending requests
+   * @return completes when the port is free and the log files are closed
+   */
+  CompletableFuture<Void> stop(String reason) {
+    var transportClosed = new CompletableFuture<Void>();
     try {
       loop.execute(
           () -> {
             if (!stopped) {
-              end(why, null);
+              shutDown(reason, null);
             }
-            transport.closed().addListener(closed -> ended.complete(null));
+            transport.closed().addListener(closed -> transportClosed.complete(null));
           });
-    } catch (RejectedExecutionException loopEnded) {
-      ended.complete(null); // And with the loop every channel, and every request, has ended.
+    } catch (RejectedExecutionException loopStopped) {
+      // The event loop has already stopped, and all channels and requests with it.
+      transportClosed.complete(null);
     }
-    return ended.thenRunAsync(store::close);
+    return transportClosed.thenRunAsync(store::close);
   }
 
-  private void end(String why, Throwable cause) {
+  private void shutDown(String reason, Throwable cause) {
     stopped = true;
     pump.stop();
-    board.tellEnd(Optional.ofNullable(cause));
-    requests.stopped(why, cause);
+    board.publishStopped(Optional.ofNullable(cause));
+    requests.stopped(reason, cause);
     transport.close();
   }
 
   private void onLoop(Runnable task) {
     if (loop.inEventLoop()) {
-      guarded(task);
+      stopOnError(task);
     } else {
-      loop.execute(() -> guarded(task));
+      loop.execute(() -> stopOnError(task));
     }
   }
 
-  private void guarded(Runnable task) {
+  /** Runs a task; stops the member if it throws. */
+  private void stopOnError(Runnable task) {
     try {
       task.run();
     } catch (RuntimeException | Error e) {

@@ -31,7 +31,7 @@ final class OwnerMark {
     String marked = new String(disk.read(PATH), StandardCharsets.UTF_8);
     if (!marked.equals(owner)) {
       throw new IllegalArgumentException(
-          "%s: the storage is that of %s, not of %s; start it with its own directory, or delete the file if this is the right one and the file is damaged"
+          "%s: the storage belongs to %s, not to %s; use this member's own directory, or delete the file if the directory is correct and the file is damaged"
               .formatted(PATH, marked, owner));
     }
   }

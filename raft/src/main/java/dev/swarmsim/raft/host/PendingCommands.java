@@ -13,25 +13,25 @@ import java.util.concurrent.CompletableFuture;
  * that the command was lost. A command covered by a snapshot has an unknown outcome.
  */
 final class PendingCommands {
-  private record Pending(long index, long term, CompletableFuture<ByteString> answer) {}
+  private record Pending(long index, long term, CompletableFuture<ByteString> result) {}
 
   private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
 
-  void accepted(long index, long term, CompletableFuture<ByteString> answer) {
-    waiting.addLast(new Pending(index, term, answer));
+  void accepted(long index, long term, CompletableFuture<ByteString> result) {
+    waiting.addLast(new Pending(index, term, result));
   }
 
   /** Completes the command at an applied entry's index, or fails it if the term differs. */
-  void applied(Entry entry, ByteString answer) {
+  void applied(Entry entry, ByteString result) {
     coveredThrough(entry.index() - 1);
     if (waiting.isEmpty() || waiting.getFirst().index() > entry.index()) {
       return;
     }
     Pending pending = waiting.removeFirst();
     if (pending.term() == entry.term()) {
-      pending.answer().complete(answer);
+      pending.result().complete(result);
     } else {
-      pending.answer().completeExceptionally(new RaftException.Refused(Effect.Refusal.NOT_LEADER));
+      pending.result().completeExceptionally(new RaftException.Refused(Effect.Refusal.NOT_LEADER));
     }
   }
 
@@ -40,16 +40,16 @@ final class PendingCommands {
     while (!waiting.isEmpty() && waiting.getFirst().index() <= index) {
       waiting
           .removeFirst()
-          .answer()
+          .result()
           .completeExceptionally(
-              new RaftException.OutcomeUnknown("a snapshot took the place of the log", null));
+              new RaftException.OutcomeUnknown("a snapshot replaced the log", null));
     }
   }
 
   /** Fails the commands after the index; earlier ones will still be applied. */
-  void failBehind(long index, RaftException why) {
+  void failAfter(long index, RaftException why) {
     while (!waiting.isEmpty() && waiting.getLast().index() > index) {
-      waiting.removeLast().answer().completeExceptionally(why);
+      waiting.removeLast().result().completeExceptionally(why);
     }
   }
 }

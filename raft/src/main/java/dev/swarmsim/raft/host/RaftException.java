@@ -24,8 +24,8 @@ public abstract sealed class RaftException extends RuntimeException {
     NotLeader(Optional<Member> leader) {
       super(
           leader
-              .map(known -> "member %s leads, at %s".formatted(known.id(), known.address()))
-              .orElse("no leader is known; ask again a little later"),
+              .map(known -> "the leader is member %s at %s".formatted(known.id(), known.address()))
+              .orElse("no leader is known; retry later"),
           null);
       this.leader = leader;
     }
@@ -43,7 +43,7 @@ public abstract sealed class RaftException extends RuntimeException {
     private final Effect.Refusal reason;
 
     Refused(Effect.Refusal reason) {
-      super("refused: " + words(reason), null);
+      super("rejected: " + words(reason), null);
       this.reason = reason;
     }
 
@@ -54,20 +54,20 @@ public abstract sealed class RaftException extends RuntimeException {
 
     private static String words(Effect.Refusal reason) {
       return switch (reason) {
-        case NOT_LEADER -> "this member does not lead";
-        case TRANSFERRING -> "the leader is handing over its office; ask again a little later";
+        case NOT_LEADER -> "this member is not the leader";
+        case TRANSFERRING -> "a leadership transfer is in progress; retry later";
         case CHANGE_PENDING ->
-            "an earlier change of the membership is not settled, or the leader is new and has not"
-                + " heard of enough of those who would remain; ask again a little later";
+            "an earlier membership change is still pending, or the leader is new and has not"
+                + " reached enough of the remaining voters; retry later";
         case INVALID_CHANGE ->
-            "the change names no member that it could apply to, or would leave no voter";
-        case NOT_CAUGHT_UP -> "the learner has not caught up yet; ask again a little later";
+            "the change names an unknown or ineligible member, or would leave no voter";
+        case NOT_CAUGHT_UP -> "the learner has not caught up yet; retry later";
         case WOULD_LOSE_QUORUM ->
-            "those who would remain and were heard of lately make no quorum; bring members back"
+            "too few of the remaining voters are reachable for a quorum; bring members back"
                 + " first";
         case TOO_MANY_UNCOMMITTED ->
-            "too much waits for a quorum already; ask again when some of it is answered";
-        case TOO_LARGE -> "the command is larger than a member takes";
+            "too many uncommitted commands; retry when some have completed";
+        case TOO_LARGE -> "the command exceeds the size limit of 1.5 MiB";
       };
     }
   }
@@ -91,7 +91,7 @@ public abstract sealed class RaftException extends RuntimeException {
     private final Effect.TransferOutcome outcome;
 
     NotHandedOver(Effect.TransferOutcome outcome) {
-      super("the office was not handed over: " + words(outcome), null);
+      super("leadership transfer failed: " + words(outcome), null);
       this.outcome = outcome;
     }
 
@@ -102,10 +102,10 @@ public abstract sealed class RaftException extends RuntimeException {
 
     private static String words(Effect.TransferOutcome outcome) {
       return switch (outcome) {
-        case LEFT_OFFICE -> "another leads";
-        case STEPPED_DOWN -> "the leader stepped down before";
-        case TIMED_OUT -> "the heir did not take over in time, and the leader leads on";
-        case CALLED_OFF -> "it was called off, and the leader leads on";
+        case LEFT_OFFICE -> "a later term has begun";
+        case STEPPED_DOWN -> "the leader stepped down before it completed";
+        case TIMED_OUT -> "the target did not take over in time; the leader is unchanged";
+        case CALLED_OFF -> "it was cancelled; the leader is unchanged";
       };
     }
   }

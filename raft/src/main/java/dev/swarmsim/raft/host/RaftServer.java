@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * or the leader steps down: within two election timeouts with {@code checkQuorum}.
  */
 public final class RaftServer implements AutoCloseable {
-  private static final int MOST_REQUESTS_IN_A_TURN = 4096;
+  private static final int MAX_REQUEST_BATCH = 4096;
 
   private final EventLoop loop;
   private final Optional<TcpWiring> ownWiring;
@@ -36,7 +36,7 @@ public final class RaftServer implements AutoCloseable {
     this.host = host;
     this.loop = loop;
     this.ownWiring = ownWiring;
-    this.requests = new Mailbox<>(loop, MOST_REQUESTS_IN_A_TURN, host::take, host::turnAway);
+    this.requests = new Mailbox<>(loop, MAX_REQUEST_BATCH, host::process, host::reject);
   }
 
   /**
@@ -92,9 +92,9 @@ public final class RaftServer implements AutoCloseable {
    * @return the state machine's result, once the command is committed and applied on this member
    */
   public CompletableFuture<ByteString> propose(ByteString command) {
-    var answer = new CompletableFuture<ByteString>();
-    requests.post(new Request.Propose(Objects.requireNonNull(command, "command"), answer));
-    return answer;
+    var result = new CompletableFuture<ByteString>();
+    requests.post(new Request.Propose(Objects.requireNonNull(command, "command"), result));
+    return result;
   }
 
   /**
@@ -105,18 +105,18 @@ public final class RaftServer implements AutoCloseable {
    */
   public <T> CompletableFuture<T> read(Supplier<T> query) {
     Objects.requireNonNull(query, "query");
-    var answer = new CompletableFuture<T>();
+    var result = new CompletableFuture<T>();
     requests.post(
         new Request.Read(
             () -> {
               try {
-                answer.complete(query.get());
+                result.complete(query.get());
               } catch (RuntimeException | Error e) {
-                answer.completeExceptionally(e);
+                result.completeExceptionally(e);
               }
             },
-            answer::completeExceptionally));
-    return answer;
+            result::completeExceptionally));
+    return result;
   }
 
   /**
@@ -125,16 +125,16 @@ public final class RaftServer implements AutoCloseable {
    */
   public CompletableFuture<Void> change(MembershipChange change) {
     Objects.requireNonNull(change, "change");
-    var answer = new CompletableFuture<ByteString>();
-    requests.post(new Request.Place(request -> new Input.Change(request, change), answer));
-    return answer.thenApply(nothing -> null);
+    var result = new CompletableFuture<ByteString>();
+    requests.post(new Request.Place(request -> new Input.Change(request, change), result));
+    return result.thenApply(nothing -> null);
   }
 
   /** Transfers leadership; completes when this member is no longer the leader. */
   public CompletableFuture<Void> transferLeadership(MemberId to) {
-    var answer = new CompletableFuture<Void>();
-    requests.post(new Request.Transfer(Objects.requireNonNull(to, "to"), answer));
-    return answer;
+    var result = new CompletableFuture<Void>();
+    requests.post(new Request.Transfer(Objects.requireNonNull(to, "to"), result));
+    return result;
   }
 
   /** Returns the member's current status. */

@@ -47,7 +47,7 @@ public record RaftSettings(
   public RaftSettings {
     if (snapshotEveryEntries < 1) {
       throw new IllegalArgumentException(
-          "snapshotEveryEntries is 1 or more, not " + snapshotEveryEntries);
+          "snapshotEveryEntries must be at least 1, not " + snapshotEveryEntries);
     }
     int largest =
         Math.max(
@@ -71,7 +71,7 @@ public record RaftSettings(
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "member %s is not among the founders %s"
+                        "member %s is not among the initial members %s"
                             .formatted(id, founders.members())));
     return of(id, self.address(), cluster, founders, storage);
   }

@@ -29,10 +29,10 @@ sealed interface Request {
   /** Fails the request. */
   default void fail(RaftException why) {
     switch (this) {
-      case Propose(var command, var answer) -> answer.completeExceptionally(why);
-      case Place(var input, var answer) -> answer.completeExceptionally(why);
+      case Propose(var command, var result) -> result.completeExceptionally(why);
+      case Place(var input, var result) -> result.completeExceptionally(why);
       case Read(var query, var failed) -> failed.accept(why);
-      case Transfer(var to, var answer) -> answer.completeExceptionally(why);
+      case Transfer(var to, var result) -> result.completeExceptionally(why);
     }
   }
 }

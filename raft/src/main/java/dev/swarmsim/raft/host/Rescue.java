@@ -40,7 +40,7 @@ public final class Rescue {
     return switch (storage) {
       case Storage.Memory() ->
           throw new IllegalArgumentException(
-              "a member that keeps its log in memory leaves nothing to go on from");
+              "cannot recover a member that keeps its log in memory");
       case Storage.Files(var directory) -> {
         Disk disk = FileDisk.open(directory);
         try {
@@ -59,8 +59,7 @@ public final class Rescue {
       DurableState found = opened.state();
       if (found.equals(DurableState.EMPTY)) {
         throw new IllegalArgumentException(
-            "there is no log of member %s to go on from; is it the right directory?"
-                .formatted(self.id()));
+            "found no log of member %s to recover from; check the directory".formatted(self.id()));
       }
       long term = found.hardState().term() + 1;
       var last = new LogPosition(lastIndex(found) + 1, term);

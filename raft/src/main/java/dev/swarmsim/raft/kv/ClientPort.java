@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Listener for the line-based client protocol: one response per request, in order. */
 final class ClientPort implements AutoCloseable {
-  private static final int LONGEST_LINE_BYTES = 1 << 20;
-  private static final int MOST_UNANSWERED = 1024;
+  private static final int MAX_LINE_BYTES = 1 << 20;
+  private static final int MAX_PENDING_REQUESTS = 1024;
 
   private final Channel listening;
 
@@ -36,9 +36,9 @@ final class ClientPort implements AutoCloseable {
                   protected void initChannel(Channel channel) {
                     channel
                         .pipeline()
-                        .addLast(new LineBasedFrameDecoder(LONGEST_LINE_BYTES))
+                        .addLast(new LineBasedFrameDecoder(MAX_LINE_BYTES))
                         .addLast(new StringDecoder(StandardCharsets.UTF_8))
-                        .addLast(new Conversation(service));
+                        .addLast(new ClientHandler(service));
                   }
                 })
             .bind(wiring.address().apply(address))
@@ -58,12 +58,12 @@ final class ClientPort implements AutoCloseable {
   }
 
   /** Handles one client connection. Responses are sent in request order. */
-  private static final class Conversation extends SimpleChannelInboundHandler<String> {
+  private static final class ClientHandler extends SimpleChannelInboundHandler<String> {
     private final ClientService service;
-    private CompletableFuture<Void> answered = CompletableFuture.completedFuture(null);
-    private int unanswered;
+    private CompletableFuture<Void> responded = CompletableFuture.completedFuture(null);
+    private int pending;
 
-    Conversation(ClientService service) {
+    ClientHandler(ClientService service) {
       this.service = service;
     }
 
@@ -72,21 +72,22 @@ final class ClientPort implements AutoCloseable {
       if (line.trim().isEmpty()) {
         return;
       }
-      unanswered++;
-      context.channel().config().setAutoRead(unanswered < MOST_UNANSWERED);
-      answered =
-          answered.thenCombine(service.answer(line), (before, answer) -> say(context, answer));
+      pending++;
+      context.channel().config().setAutoRead(pending < MAX_PENDING_REQUESTS);
+      responded =
+          responded.thenCombine(
+              service.response(line), (before, response) -> respond(context, response));
     }
 
-    private Void say(ChannelHandlerContext context, String answer) {
-      unanswered--;
-      context.channel().config().setAutoRead(unanswered < MOST_UNANSWERED);
-      var unused = write(context, answer);
+    private Void respond(ChannelHandlerContext context, String response) {
+      pending--;
+      context.channel().config().setAutoRead(pending < MAX_PENDING_REQUESTS);
+      var unused = write(context, response);
       return null;
     }
 
-    private static ChannelFuture write(ChannelHandlerContext context, String answer) {
-      byte[] bytes = Words.bytes(answer);
+    private static ChannelFuture write(ChannelHandlerContext context, String response) {
+      byte[] bytes = LineCodec.bytes(response);
       return context.writeAndFlush(context.alloc().buffer(bytes.length).writeBytes(bytes));
     }
 
@@ -94,7 +95,7 @@ final class ClientPort implements AutoCloseable {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       if (cause instanceof TooLongFrameException) {
         var unused =
-            write(context, "error a line is longer than %d bytes".formatted(LONGEST_LINE_BYTES))
+            write(context, "error a line is longer than %d bytes".formatted(MAX_LINE_BYTES))
                 .addListener(ChannelFutureListener.CLOSE);
       } else {
         // The connection is broken, so no error can be sent.

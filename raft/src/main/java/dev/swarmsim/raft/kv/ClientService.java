@@ -27,16 +27,16 @@ final class ClientService {
   }
 
   /** Returns the response to a request line; errors become responses too. */
-  CompletableFuture<String> answer(String line) {
+  CompletableFuture<String> response(String line) {
     try {
-      return ask(line).exceptionally(this::words);
+      return execute(line).exceptionally(this::words);
     } catch (IllegalArgumentException e) {
       return CompletableFuture.completedFuture("error " + e.getMessage());
     }
   }
 
-  private CompletableFuture<String> ask(String line) {
-    List<String> words = Words.split(line);
+  private CompletableFuture<String> execute(String line) {
+    List<String> words = LineCodec.split(line);
     return switch (words.getFirst() + " " + (words.size() - 1)) {
       case "get 1" -> server.read(() -> held(store.get(words.get(1))));
       case "open 0" -> propose(new SessionCommand.Open());
@@ -58,7 +58,7 @@ final class ClientService {
   private static SessionCommand inSession(String line) {
     String[] parts = line.trim().split(" +", 5);
     if (parts.length < 5) {
-      throw new IllegalArgumentException("write: in SESSION NUMBER UNANSWERED COMMAND");
+      throw new IllegalArgumentException("usage: in SESSION NUMBER UNANSWERED COMMAND");
     }
     return new SessionCommand.InSession(
         number(parts[1]), number(parts[2]), number(parts[3]), command(parts[4]));
@@ -73,7 +73,7 @@ final class ClientService {
     try {
       return Long.parseLong(word);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("\"%s\" is no number".formatted(word), e);
+      throw new IllegalArgumentException("\"%s\" is not a number".formatted(word), e);
     }
   }
 
@@ -81,8 +81,8 @@ final class ClientService {
     return server
         .propose(command.encode())
         .thenApply(
-            answer ->
-                switch (SessionAnswer.decode(answer)) {
+            response ->
+                switch (SessionAnswer.decode(response)) {
                   case SessionAnswer.Opened(var session) -> "session " + session;
                   case SessionAnswer.Done(var done) -> done.toStringUtf8();
                   case SessionAnswer.Expired expired -> "expired";
@@ -92,7 +92,7 @@ final class ClientService {
   }
 
   private static String held(Optional<String> value) {
-    return value.map(some -> Words.join(List.of("value", some))).orElse("none");
+    return value.map(some -> LineCodec.join(List.of("value", some))).orElse("none");
   }
 
   private static String words(RaftStatus status) {
@@ -114,22 +114,22 @@ final class ClientService {
     return switch (cause) {
       case RaftException.NotLeader moved -> moved(moved.leader());
       case RaftException.OutcomeUnknown unknown -> "unknown " + unknown.getMessage();
-      case RaftException.Refused refused ->
-          (lasts(refused.reason()) ? "error " : "unavailable ") + refused.getMessage();
+      case RaftException.Refused rejected ->
+          (isPermanent(rejected.reason()) ? "error " : "unavailable ") + rejected.getMessage();
       case RaftException.Stopped stopped -> "unavailable " + stopped.getMessage();
       default -> "unknown " + cause;
     };
   }
 
   /** Returns whether a retry would fail in the same way. */
-  private static boolean lasts(Effect.Refusal refusal) {
-    return refusal == Effect.Refusal.TOO_LARGE || refusal == Effect.Refusal.INVALID_CHANGE;
+  private static boolean isPermanent(Effect.Refusal reason) {
+    return reason == Effect.Refusal.TOO_LARGE || reason == Effect.Refusal.INVALID_CHANGE;
   }
 
   private static String moved(Optional<Member> leader) {
     return leader
         .filter(known -> !known.name().isEmpty())
         .map(known -> "moved " + known.name())
-        .orElse("unavailable no leader is known here; ask again a little later");
+        .orElse("unavailable no leader is known here; retry later");
   }
 }

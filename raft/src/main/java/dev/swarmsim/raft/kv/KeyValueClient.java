@@ -19,13 +19,13 @@ import javax.net.ssl.SSLException;
  * invalid request, such as an oversized value, causes an {@link IllegalArgumentException}.
  */
 public final class KeyValueClient implements AutoCloseable {
-  private static final int LONGEST_ATTEMPT_MILLIS = 1000;
+  private static final int MAX_ATTEMPT_MILLIS = 1000;
   private static final int PAUSE_MILLIS = 20;
 
   private final List<String> nodes;
   private final long timeoutNanos;
   private final SocketFactory sockets;
-  private Optional<Line> line = Optional.empty();
+  private Optional<LineConnection> line = Optional.empty();
   private String node;
   private int next;
   private long session;
@@ -49,7 +49,7 @@ public final class KeyValueClient implements AutoCloseable {
    */
   public KeyValueClient(List<String> nodes, Duration timeout, SocketFactory sockets) {
     if (nodes.isEmpty()) {
-      throw new IllegalArgumentException("name one node at least, as host:port");
+      throw new IllegalArgumentException("specify at least one node as host:port");
     }
     this.nodes = List.copyOf(new ArrayList<>(nodes));
     this.timeoutNanos = timeout.toNanos();
@@ -59,8 +59,10 @@ public final class KeyValueClient implements AutoCloseable {
 
   /** Returns the value of a key. The read sees every write that completed before this call. */
   public Optional<String> get(String key) {
-    String answer = new Asking(false).until(Words.join(List.of("get", key)));
-    return answer.equals("none") ? Optional.empty() : Optional.of(Words.split(answer).get(1));
+    String response = new RetriedRequest(false).send(LineCodec.join(List.of("get", key)));
+    return response.equals("none")
+        ? Optional.empty()
+        : Optional.of(LineCodec.split(response).get(1));
   }
 
   /** Sets the value of a key. */
@@ -93,19 +95,19 @@ public final class KeyValueClient implements AutoCloseable {
    * @param member {@code ID=HOST:PORT/HOST:PORT}: the peer address, then the client address
    */
   public void addMember(String member) {
-    new Asking(true).until(Words.join(List.of("add", member)));
+    new RetriedRequest(true).send(LineCodec.join(List.of("add", member)));
   }
 
   /** Removes a member permanently; its id must not be reused. */
   public void removeMember(String id) {
-    new Asking(true).until(Words.join(List.of("remove", id)));
+    new RetriedRequest(true).send(LineCodec.join(List.of("remove", id)));
   }
 
   /** Returns the status line of one node, or empty if it does not respond. */
   public static Optional<String> status(String node, Duration timeout, SocketFactory sockets) {
     int timeoutMillis = Math.toIntExact(timeout.toMillis());
-    try (var line = Line.open(node, timeoutMillis, sockets)) {
-      return Optional.of(line.ask("status", timeoutMillis));
+    try (var line = LineConnection.open(node, timeoutMillis, sockets)) {
+      return Optional.of(line.request("status", timeoutMillis));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -115,20 +117,21 @@ public final class KeyValueClient implements AutoCloseable {
     if (session == 0) {
       openSession();
     }
-    var asking = new Asking(true);
-    String answer = asking.until(numbered(command));
-    if (answer.equals("expired") || answer.equals("settled")) {
+    var request = new RetriedRequest(true);
+    String response = request.send(numbered(command));
+    if (response.equals("expired") || response.equals("settled")) {
       session = 0;
-      if (!asking.mayBeDone) {
+      if (!request.mayBeDone) {
         return write(command);
       }
-      throw new OutcomeUnknownException("the session has ended; the write may be done or not");
+      throw new OutcomeUnknownException(
+          "the session has expired; the write may or may not have been applied");
     }
-    return answer;
+    return response;
   }
 
   private void openSession() {
-    session = Long.parseLong(Words.split(new Asking(false).until("open")).get(1));
+    session = Long.parseLong(LineCodec.split(new RetriedRequest(false).send("open")).get(1));
     sequence = 0;
   }
 
@@ -140,105 +143,105 @@ public final class KeyValueClient implements AutoCloseable {
 
   @Override
   public void close() {
-    hangUp();
+    disconnect();
   }
 
-  private void hangUp() {
-    line.ifPresent(Line::close);
+  private void disconnect() {
+    line.ifPresent(LineConnection::close);
     line = Optional.empty();
   }
 
-  private void turnTo(String other) {
+  private void switchTo(String other) {
     if (!other.equals(node)) {
-      hangUp();
+      disconnect();
       node = other;
     }
   }
 
-  private void turnToNext() {
-    hangUp();
+  private void switchToNext() {
+    disconnect();
     next = (next + 1) % nodes.size();
     node = nodes.get(next);
   }
 
   /** One request, retried until it gets a response or times out. */
-  private final class Asking {
+  private final class RetriedRequest {
     private final boolean writes;
     private final long end = System.nanoTime() + timeoutNanos;
     private boolean mayBeDone;
-    private boolean refused;
-    private String latest = "nobody was asked";
+    private boolean tlsFailed;
+    private String lastError = "no request was sent";
 
-    Asking(boolean writes) {
+    RetriedRequest(boolean writes) {
       this.writes = writes;
     }
 
-    String until(String question) {
+    String send(String request) {
       while (true) {
         long leftMillis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
         if (leftMillis <= 0) {
           throw failed();
         }
-        Optional<String> answer =
-            once(question, (int) Math.min(leftMillis, LONGEST_ATTEMPT_MILLIS));
-        if (answer.isPresent()) {
-          return answer.get();
+        Optional<String> response =
+            attempt(request, (int) Math.min(leftMillis, MAX_ATTEMPT_MILLIS));
+        if (response.isPresent()) {
+          return response.get();
         }
       }
     }
 
-    private Optional<String> once(String question, int timeoutMillis) {
-      String answer;
+    private Optional<String> attempt(String request, int timeoutMillis) {
+      String response;
       boolean sent = false;
       try {
         if (line.isEmpty()) {
-          line = Optional.of(Line.open(node, timeoutMillis, sockets));
+          line = Optional.of(LineConnection.open(node, timeoutMillis, sockets));
         }
         sent = true;
-        answer = line.get().ask(question, timeoutMillis);
+        response = line.get().request(request, timeoutMillis);
       } catch (IOException e) {
         mayBeDone |= sent;
         note(e);
-        turnToNext();
+        switchToNext();
         pause();
         return Optional.empty();
       }
-      return understood(answer);
+      return interpret(response);
     }
 
     /** Records an error, preferring TLS errors: a rejected certificate often looks like a reset. */
     private void note(IOException lost) {
       if (lost instanceof SSLException failure) {
-        refused = true;
-        latest = node + ": " + TlsFailures.reason(failure);
-      } else if (!refused) {
-        latest = node + ": " + lost.getMessage();
+        tlsFailed = true;
+        lastError = node + ": " + TlsFailures.reason(failure);
+      } else if (!tlsFailed) {
+        lastError = node + ": " + lost.getMessage();
       }
     }
 
-    private Optional<String> understood(String answer) {
-      String[] parts = answer.split(" ", 2);
+    private Optional<String> interpret(String response) {
+      String[] parts = response.split(" ", 2);
       return switch (parts[0]) {
         case "moved" -> {
-          latest = node + ": " + answer;
-          turnTo(parts[1]);
+          lastError = node + ": " + response;
+          switchTo(parts[1]);
           pause();
           yield Optional.empty();
         }
         case "unavailable", "unknown" -> {
           mayBeDone |= parts[0].equals("unknown");
-          latest = node + ": " + answer;
-          turnToNext();
+          lastError = node + ": " + response;
+          switchToNext();
           pause();
           yield Optional.empty();
         }
-        case "error" -> throw new IllegalArgumentException(node + ": " + answer);
-        default -> Optional.of(answer);
+        case "error" -> throw new IllegalArgumentException(node + ": " + response);
+        default -> Optional.of(response);
       };
     }
 
     private RuntimeException failed() {
-      String why = "no answer in time; the latest: " + latest;
+      String why = "request timed out; last error: " + lastError;
       return writes && mayBeDone ? new OutcomeUnknownException(why) : new UnavailableException(why);
     }
 

@@ -27,7 +27,7 @@ public sealed interface KeyValueCommand {
 
   /** Encodes the command as a protocol line. */
   default String line() {
-    return Words.join(
+    return LineCodec.join(
         switch (this) {
           case Put(var key, var value) -> List.of("put", key, value);
           case Append(var key, var value) -> List.of("append", key, value);
@@ -45,7 +45,7 @@ public sealed interface KeyValueCommand {
    * @throws IllegalArgumentException if the line is invalid; the message lists the valid commands
    */
   static KeyValueCommand parse(String line) {
-    List<String> words = Words.split(line);
+    List<String> words = LineCodec.split(line);
     return switch (words.getFirst() + " " + (words.size() - 1)) {
       case "put 2" -> new Put(words.get(1), words.get(2));
       case "append 2" -> new Append(words.get(1), words.get(2));
@@ -54,7 +54,7 @@ public sealed interface KeyValueCommand {
       case "create 2" -> new CompareAndSet(words.get(1), Optional.empty(), words.get(2));
       default ->
           throw new IllegalArgumentException(
-              "\"%s\" with %d words is no command; there are: get KEY, put KEY VALUE, append KEY VALUE, delete KEY, cas KEY OLD NEW, create KEY VALUE, open, in SESSION NUMBER UNANSWERED COMMAND, status"
+              "\"%s\" with %d arguments is not a command; valid commands: get KEY, put KEY VALUE, append KEY VALUE, delete KEY, cas KEY OLD NEW, create KEY VALUE, open, in SESSION NUMBER UNANSWERED COMMAND, status"
                   .formatted(words.getFirst(), words.size() - 1));
     };
   }

@@ -16,13 +16,13 @@ public final class KeyValueMachine implements StateMachine {
 
   @Override
   public ByteString apply(long index, ByteString command) {
-    String answer;
+    String result;
     try {
-      answer = apply(KeyValueCommand.parse(command.toStringUtf8()));
+      result = apply(KeyValueCommand.parse(command.toStringUtf8()));
     } catch (IllegalArgumentException e) {
-      answer = "error " + e.getMessage();
+      result = "error " + e.getMessage();
     }
-    return ByteString.copyFromUtf8(answer);
+    return ByteString.copyFromUtf8(result);
   }
 
   private String apply(KeyValueCommand command) {
@@ -50,7 +50,7 @@ public final class KeyValueMachine implements StateMachine {
   @Override
   public ByteString snapshot() {
     var lines = new StringBuilder();
-    values.forEach((key, value) -> lines.append(Words.join(List.of(key, value))).append('\n'));
+    values.forEach((key, value) -> lines.append(LineCodec.join(List.of(key, value))).append('\n'));
     return ByteString.copyFromUtf8(lines.toString());
   }
 
@@ -59,7 +59,7 @@ public final class KeyValueMachine implements StateMachine {
     values.clear();
     for (String line : snapshot.toStringUtf8().split("\n", -1)) {
       if (!line.isEmpty()) {
-        List<String> words = Words.split(line);
+        List<String> words = LineCodec.split(line);
         values.put(words.get(0), words.get(1));
       }
     }

@@ -41,7 +41,7 @@ public final class KeyValueMembers {
     Matcher parts = MEMBER.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "\"%s\" is no member; write ID=HOST:PORT/HOST:PORT, first the address for members, then that for clients, for example 1=127.0.0.1:7101/127.0.0.1:7201"
+          "\"%s\" is not a valid member; write ID=HOST:PORT/HOST:PORT (peer address, then client address), for example 1=127.0.0.1:7101/127.0.0.1:7201"
               .formatted(text));
     }
     return new Member(

@@ -36,12 +36,12 @@ public final class Quorums {
    *
    * @param voters number of voters, at least 0
    * @param granted number of granted votes
-   * @param refused number of denied votes
+   * @param denied number of denied votes
    */
-  public static VoteResult votes(QuorumRule rule, int voters, int granted, int refused) {
+  public static VoteResult votes(QuorumRule rule, int voters, int granted, int denied) {
     if (voters == 0 || granted >= rule.quorum(voters)) {
       return VoteResult.WON;
     }
-    return refused > rule.tolerance(voters) ? VoteResult.LOST : VoteResult.PENDING;
+    return denied > rule.tolerance(voters) ? VoteResult.LOST : VoteResult.PENDING;
   }
 }

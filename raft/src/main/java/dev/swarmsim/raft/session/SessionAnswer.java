@@ -29,7 +29,7 @@ public sealed interface SessionAnswer {
     var wire = WireSessionAnswer.newBuilder();
     switch (this) {
       case Opened(var session) -> wire.setOpened(session);
-      case Done(var answer) -> wire.setDone(answer);
+      case Done(var result) -> wire.setDone(result);
       case Expired(var session) -> wire.setExpired(session);
       case Settled(var sequence) -> wire.setSettled(sequence);
       case Malformed(var why) -> wire.setMalformed(why);
@@ -47,7 +47,7 @@ public sealed interface SessionAnswer {
     try {
       wire = WireSessionAnswer.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("no session answer: " + e.getMessage(), e);
+      throw new IllegalArgumentException("invalid session result: " + e.getMessage(), e);
     }
     return switch (wire.getKindCase()) {
       case OPENED -> new Opened(wire.getOpened());
@@ -55,7 +55,8 @@ public sealed interface SessionAnswer {
       case EXPIRED -> new Expired(wire.getExpired());
       case SETTLED -> new Settled(wire.getSettled());
       case MALFORMED -> new Malformed(wire.getMalformed());
-      case KIND_NOT_SET -> throw new IllegalArgumentException("no session answer: it is empty");
+      case KIND_NOT_SET ->
+          throw new IllegalArgumentException("invalid session result: it is empty");
     };
   }
 }

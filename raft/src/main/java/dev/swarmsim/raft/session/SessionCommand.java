@@ -61,7 +61,7 @@ public sealed interface SessionCommand {
     try {
       wire = WireSessionCommand.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("no session command: " + e.getMessage(), e);
+      throw new IllegalArgumentException("invalid session command: " + e.getMessage(), e);
     }
     return switch (wire.getKindCase()) {
       case OPEN -> new Open();
@@ -71,7 +71,8 @@ public sealed interface SessionCommand {
         yield new InSession(
             in.getSession(), in.getSequence(), in.getLowestUnanswered(), in.getCommand());
       }
-      case KIND_NOT_SET -> throw new IllegalArgumentException("no session command: it is empty");
+      case KIND_NOT_SET ->
+          throw new IllegalArgumentException("invalid session command: it is empty");
     };
   }
 }

@@ -13,32 +13,46 @@ import java.util.TreeMap;
  */
 public final class SessionMachine implements StateMachine {
   /** Default limit on open sessions. */
-  public static final int DEFAULT_MOST_SESSIONS = 10_000;
+  public static final int DEFAULT_MAX_SESSIONS = 10_000;
 
   /** Maximum number of unacknowledged results cached per session. */
-  public static final int MOST_ANSWERS = 1024;
+  public static final int MAX_CACHED_RESULTS = 1024;
+
+  /**
+   * Former name of {@link #DEFAULT_MAX_SESSIONS}.
+   *
+   * @deprecated use {@link #DEFAULT_MAX_SESSIONS}
+   */
+  @Deprecated public static final int DEFAULT_MOST_SESSIONS = DEFAULT_MAX_SESSIONS;
+
+  /**
+   * Former name of {@link #MAX_CACHED_RESULTS}.
+   *
+   * @deprecated use {@link #MAX_CACHED_RESULTS}
+   */
+  @Deprecated public static final int MOST_ANSWERS = MAX_CACHED_RESULTS;
 
   private final StateMachine application;
-  private final int mostSessions;
-  private final SortedMap<Long, Session> sessions = new TreeMap<>();
-  private final SortedMap<Long, Session> byLastUse = new TreeMap<>();
+  private final int maxSessions;
+  private final SortedMap<Long, ClientSession> sessions = new TreeMap<>();
+  private final SortedMap<Long, ClientSession> byLastUse = new TreeMap<>();
 
-  /** Creates a wrapper with a limit of {@link #DEFAULT_MOST_SESSIONS}. */
+  /** Creates a wrapper with a limit of {@link #DEFAULT_MAX_SESSIONS}. */
   public SessionMachine(StateMachine application) {
-    this(application, DEFAULT_MOST_SESSIONS);
+    this(application, DEFAULT_MAX_SESSIONS);
   }
 
   /**
    * Creates a wrapper with the given session limit.
    *
-   * @param mostSessions at least 1; must be the same on all members and never change
+   * @param maxSessions at least 1; must be the same on all members and never change
    */
-  public SessionMachine(StateMachine application, int mostSessions) {
-    if (mostSessions < 1) {
-      throw new IllegalArgumentException("mostSessions is 1 or more, not " + mostSessions);
+  public SessionMachine(StateMachine application, int maxSessions) {
+    if (maxSessions < 1) {
+      throw new IllegalArgumentException("maxSessions must be at least 1, not " + maxSessions);
     }
     this.application = application;
-    this.mostSessions = mostSessions;
+    this.maxSessions = maxSessions;
   }
 
   @Override
@@ -50,43 +64,43 @@ public final class SessionMachine implements StateMachine {
       // A client's invalid command must not stop the members.
       return new SessionAnswer.Malformed(e.getMessage()).encode();
     }
-    SessionAnswer answer =
+    SessionAnswer result =
         switch (decoded) {
           case SessionCommand.Open() -> open(index);
           case SessionCommand.Alone(var alone) ->
               new SessionAnswer.Done(application.apply(index, alone));
           case SessionCommand.InSession in -> inSession(index, in);
         };
-    return answer.encode();
+    return result.encode();
   }
 
   /**
    * Opens a session whose id is the log index, evicting the least recently used one if necessary.
    */
   private SessionAnswer open(long index) {
-    while (sessions.size() >= mostSessions) {
+    while (sessions.size() >= maxSessions) {
       sessions.remove(byLastUse.remove(byLastUse.firstKey()).id());
     }
-    add(new Session(index));
+    add(new ClientSession(index));
     return new SessionAnswer.Opened(index);
   }
 
-  private void add(Session session) {
+  private void add(ClientSession session) {
     sessions.put(session.id(), session);
     byLastUse.put(session.lastUsed(), session);
   }
 
   private SessionAnswer inSession(long index, SessionCommand.InSession command) {
-    Session session = sessions.get(command.session());
+    ClientSession session = sessions.get(command.session());
     if (session == null) {
       return new SessionAnswer.Expired(command.session());
     }
     byLastUse.remove(session.lastUsed());
-    SessionAnswer answer =
+    SessionAnswer result =
         session.apply(
-            index, command, MOST_ANSWERS, () -> application.apply(index, command.command()));
+            index, command, MAX_CACHED_RESULTS, () -> application.apply(index, command.command()));
     byLastUse.put(session.lastUsed(), session);
-    return answer;
+    return result;
   }
 
   @Override
@@ -107,7 +121,7 @@ public final class SessionMachine implements StateMachine {
     }
     sessions.clear();
     byLastUse.clear();
-    wire.getSessionsList().forEach(one -> add(Session.fromWire(one)));
+    wire.getSessionsList().forEach(one -> add(ClientSession.fromWire(one)));
     application.restore(wire.getApplication());
   }
 }

@@ -1,6 +1,11 @@
 package dev.swarmsim.raft.storage;
 
-/** Thrown when a disk operation fails. The message has the operation, path and cause. */
+/**
+ * Thrown when a disk operation fails. The message has the operation, path and cause.
+ *
+ * <p>The simulated {@code docker swarm init} prints the message, so rewording it changes trace
+ * hashes.
+ */
 public final class DiskException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

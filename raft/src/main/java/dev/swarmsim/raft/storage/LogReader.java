@@ -66,8 +66,8 @@ final class LogReader {
       segment
           .content()
           .broken()
-          .ifPresent(broken -> refuseUnlessTorn(name, broken, segments.isEmpty()));
-      refuseUnlessTrimmed(segment, segments.isEmpty());
+          .ifPresent(broken -> requireTornTail(name, broken, segments.isEmpty()));
+      requireTrimmed(segment, segments.isEmpty());
       segments.addFirst(segment);
       if (segment.beginsWithCheckpoint()) {
         return;
@@ -81,7 +81,7 @@ final class LogReader {
     return new Segment(name, first, bytes.length, SegmentFormat.read(path(name), first, bytes));
   }
 
-  private void refuseUnlessTorn(String name, SegmentFormat.Break broken, boolean last) {
+  private void requireTornTail(String name, SegmentFormat.Break broken, boolean last) {
     if (broken.validAfter().isPresent()) {
       throw new CorruptLogException(
           path(name),
@@ -100,7 +100,7 @@ final class LogReader {
     }
   }
 
-  private void refuseUnlessTrimmed(Segment segment, boolean last) {
+  private void requireTrimmed(Segment segment, boolean last) {
     long whole = segment.content().validBytes();
     if (!last && segment.fileBytes() > whole) {
       throw new CorruptLogException(

@@ -56,27 +56,27 @@ public final class ReadingDisk implements Disk {
 
   @Override
   public void createDirectory(String directory) {
-    throw refusal("create directory", directory);
+    throw readOnly("create directory", directory);
   }
 
   @Override
   public DiskFile open(String path) {
-    throw refusal("open", path);
+    throw readOnly("open", path);
   }
 
   @Override
   public void rename(String from, String to) {
-    throw refusal("rename", from);
+    throw readOnly("rename", from);
   }
 
   @Override
   public void delete(String path) {
-    throw refusal("delete", path);
+    throw readOnly("delete", path);
   }
 
   @Override
   public void syncDirectory(String directory) {
-    throw refusal("sync directory", directory);
+    throw readOnly("sync directory", directory);
   }
 
   @Override
@@ -84,7 +84,7 @@ public final class ReadingDisk implements Disk {
     // Nothing is open.
   }
 
-  private static DiskException refusal(String operation, String path) {
+  private static DiskException readOnly(String operation, String path) {
     return new DiskException(operation, path, "it is open for reading only");
   }
 }

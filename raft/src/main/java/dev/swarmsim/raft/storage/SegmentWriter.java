@@ -172,7 +172,7 @@ final class SegmentWriter {
       body.write(out);
       out.checkNoSpaceLeft();
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a record is longer than it said", impossible);
+      throw new UncheckedIOException("record exceeds its computed size", impossible);
     }
     SegmentFormat.putRecordHeader(
         ByteBuffer.wrap(buffer, 0, header + bodyBytes), firstSequence, offset, nextSequence);

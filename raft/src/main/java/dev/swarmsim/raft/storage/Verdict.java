@@ -13,7 +13,7 @@ public sealed interface Verdict {
   record Absent() implements Verdict {
     @Override
     public String text() {
-      return "no log here: a member would begin with nothing";
+      return "no log here: a member would start with an empty log";
     }
   }
 
@@ -68,7 +68,7 @@ public sealed interface Verdict {
   record Refused(String path, long offset, String reason) implements Verdict {
     @Override
     public String text() {
-      return "recovery would refuse this: " + reason;
+      return "recovery would reject this: " + reason;
     }
   }
 

@@ -50,7 +50,7 @@ public final class WriteAheadLog implements AutoCloseable {
 
     public Options {
       if (segmentBytes < 1) {
-        throw new IllegalArgumentException("a segment holds 1 byte or more, not " + segmentBytes);
+        throw new IllegalArgumentException("segmentBytes must be at least 1, not " + segmentBytes);
       }
     }
   }
@@ -113,12 +113,12 @@ public final class WriteAheadLog implements AutoCloseable {
    * @throws IllegalStateException if the log has failed or is closed
    */
   public void write(Effect.Persist persist) {
-    refuseIfFailed();
+    requireUsable();
     if (persist.snapshot().isPresent()) {
       // Sync first, while the image still names the snapshot that an earlier checkpoint needs.
       guarded(this::syncRecord);
       image.apply(persist);
-      guarded(() -> beginAnewFrom(persist.snapshot().get()));
+      guarded(() -> startCheckpoint(persist.snapshot().get()));
     } else {
       image.apply(persist);
       batch.add(persist);
@@ -133,7 +133,7 @@ public final class WriteAheadLog implements AutoCloseable {
    * @throws IllegalStateException if the log has failed or is closed
    */
   public void flush() {
-    refuseIfFailed();
+    requireUsable();
     guarded(this::writeBatch);
   }
 
@@ -144,7 +144,7 @@ public final class WriteAheadLog implements AutoCloseable {
    * @throws IllegalStateException if the log has failed or is closed
    */
   public void sync() {
-    refuseIfFailed();
+    requireUsable();
     guarded(
         () -> {
           writeBatch();
@@ -167,14 +167,14 @@ public final class WriteAheadLog implements AutoCloseable {
     segments.close();
   }
 
-  private void refuseIfFailed() {
+  private void requireUsable() {
     if (failure != null) {
       throw new IllegalStateException(
           "the log in "
               + directory
-              + " takes nothing more ("
+              + " accepts no more writes ("
               + failure.getMessage()
-              + "); open it anew to recover what is durable",
+              + "); reopen it to recover the durable state",
           failure);
     }
   }
@@ -189,7 +189,7 @@ public final class WriteAheadLog implements AutoCloseable {
   }
 
   /** Writes the snapshot and starts a new segment with a checkpoint, which subsumes the batch. */
-  private void beginAnewFrom(Snapshot snapshot) {
+  private void startCheckpoint(Snapshot snapshot) {
     SnapshotFile.write(disk, directory, snapshot);
     segments.roll();
     batch.becomeCheckpoint();

@@ -21,7 +21,7 @@ public record HostPort(String host, int port) {
     if (host.startsWith("[") && host.endsWith("]")) {
       host = host.substring(1, host.length() - 1);
     } else if (host.indexOf(':') >= 0) {
-      throw wrong(text, "a host with colons stands in brackets");
+      throw wrong(text, "a host with colons needs brackets");
     }
     if (host.isEmpty()) {
       throw wrong(text, "it has no host");
@@ -34,7 +34,7 @@ public record HostPort(String host, int port) {
     try {
       port = Integer.parseInt(digits);
     } catch (NumberFormatException notANumber) {
-      throw wrong(text, "\"" + digits + "\" is no port");
+      throw wrong(text, "\"" + digits + "\" is not a port");
     }
     if (port < 1 || port > 65535) {
       throw wrong(text, "a port is 1 to 65535");
@@ -44,7 +44,7 @@ public record HostPort(String host, int port) {
 
   private static IllegalArgumentException wrong(String text, String why) {
     return new IllegalArgumentException(
-        "\"%s\" is no address (%s); write host:port, for example 10.0.0.1:2377"
+        "\"%s\" is not a valid address (%s); write host:port, for example 10.0.0.1:2377"
             .formatted(text, why));
   }
 

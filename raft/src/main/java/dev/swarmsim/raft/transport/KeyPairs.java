@@ -43,7 +43,7 @@ final class KeyPairs {
     Optional<String> signing = Optional.ofNullable(SIGNATURES.get(certified.getAlgorithm()));
     if (signing.isPresent() && !pair(certified, signing.get(), files.privateKey())) {
       throw new IllegalArgumentException(
-          "the key in %s is not that of the certificate in %s"
+          "the key in %s does not match the certificate in %s"
               .formatted(files.privateKey(), files.certificateChain()));
     }
   }

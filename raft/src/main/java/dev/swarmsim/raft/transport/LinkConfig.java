@@ -32,7 +32,7 @@ public record LinkConfig(
   public LinkConfig {
     if (connectNanos <= 0 || answerNanos <= 0 || backOffMinNanos <= 0 || queueLimit <= 0) {
       throw new IllegalArgumentException(
-          "a link's times and its queue limit are more than 0: connect %d ns, answer %d ns, back-off %d ns, queue %d"
+          "link timeouts and the queue limit must be positive: connect %d ns, reply %d ns, back-off %d ns, queue %d"
               .formatted(connectNanos, answerNanos, backOffMinNanos, queueLimit));
     }
     if (backOffMaxNanos < backOffMinNanos) {

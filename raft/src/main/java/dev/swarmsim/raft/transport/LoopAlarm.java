@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LoopAlarm {
   private final EventLoop loop;
-  private final Runnable ring;
+  private final Runnable callback;
   private ScheduledFuture<?> scheduled;
   private long atNanos = Long.MAX_VALUE;
 
   /** Creates a timer that is not set. */
-  public LoopAlarm(EventLoop loop, Runnable ring) {
+  public LoopAlarm(EventLoop loop, Runnable callback) {
     this.loop = loop;
-    this.ring = ring;
+    this.callback = callback;
   }
 
   /**
@@ -33,7 +33,7 @@ public final class LoopAlarm {
       cancel();
       atNanos = deadlineNanos;
       long delay = Math.max(0, deadlineNanos - loop.ticker().nanoTime());
-      scheduled = loop.schedule(this::rings, delay, TimeUnit.NANOSECONDS);
+      scheduled = loop.schedule(this::fire, delay, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -46,9 +46,9 @@ public final class LoopAlarm {
     atNanos = Long.MAX_VALUE;
   }
 
-  private void rings() {
+  private void fire() {
     scheduled = null;
     atNanos = Long.MAX_VALUE;
-    ring.run();
+    callback.run();
   }
 }

@@ -11,16 +11,16 @@ import java.util.concurrent.Executor;
 /** Resolves host names for bind and connect off the event loop, because DNS can take seconds. */
 @Sharable
 final class NameLookup extends ChannelOutboundHandlerAdapter {
-  private final Executor elsewhere;
+  private final Executor executor;
 
   /** Creates a handler that runs lookups on the given executor. */
-  NameLookup(Executor elsewhere) {
-    this.elsewhere = elsewhere;
+  NameLookup(Executor executor) {
+    this.executor = executor;
   }
 
   @Override
   public void bind(ChannelHandlerContext context, SocketAddress local, ChannelPromise promise) {
-    elsewhere.execute(
+    executor.execute(
         () -> {
           var unused = context.bind(lookedUp(local), promise);
         });
@@ -32,7 +32,7 @@ final class NameLookup extends ChannelOutboundHandlerAdapter {
       SocketAddress remote,
       SocketAddress local,
       ChannelPromise promise) {
-    elsewhere.execute(
+    executor.execute(
         () -> {
           SocketAddress found = lookedUp(remote);
           // If the channel was closed meanwhile, its event loop may have shut down.

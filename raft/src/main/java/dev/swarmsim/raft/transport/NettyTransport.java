@@ -181,7 +181,7 @@ public final class NettyTransport<M> implements Transport<M> {
   private Connection<M> dialler(String peer) {
     Channel channel = wiring.clientChannel().newChannel();
     var connection = new NettyConnection<M>(channel, () -> dial(channel, peer));
-    furnish(channel, connection);
+    configure(channel, connection);
     return connection;
   }
 
@@ -218,12 +218,12 @@ public final class NettyTransport<M> implements Transport<M> {
 
   private void accept(Channel channel) {
     var connection = new NettyConnection<M>(channel, () -> {});
-    furnish(channel, connection);
+    configure(channel, connection);
     var unused = wiring.loop().register(channel);
     guarded(() -> switchboard.accepted(nowNanos(), connection));
   }
 
-  private void furnish(Channel channel, Connection<M> connection) {
+  private void configure(Channel channel, Connection<M> connection) {
     Pipelines.install(
         channel, wiring.allocator(), codec, settings.maxFrameBytes(), new ChannelEnd(connection));
     Runnable end =

@@ -49,7 +49,7 @@ final class PeerLink<M> {
   private long phaseEndsNanos;
 
   private long backOffNanos;
-  private long answerDueNanos = NEVER;
+  private long replyDueNanos = NEVER;
   private String trouble;
 
   PeerLink(
@@ -79,7 +79,7 @@ final class PeerLink<M> {
 
   /** Returns when {@link #tick} is next due; {@link Long#MAX_VALUE} for never. */
   long deadlineNanos() {
-    return phase == Phase.CONNECTING ? Math.min(phaseEndsNanos, answerDueNanos) : answerDueNanos;
+    return phase == Phase.CONNECTING ? Math.min(phaseEndsNanos, replyDueNanos) : replyDueNanos;
   }
 
   void send(long nowNanos, M message) {
@@ -117,15 +117,15 @@ final class PeerLink<M> {
   }
 
   private void write(long nowNanos, Connection<M> connection, M message) {
-    long dueBefore = answerDueNanos;
+    long dueBefore = replyDueNanos;
     if (dueBefore == NEVER && codec.awaitsReply(message)) {
       // Set before writing: a failed write may close the connection and clear the deadline.
-      answerDueNanos = nowNanos + config.answerNanos();
+      replyDueNanos = nowNanos + config.answerNanos();
     }
     if (connection.write(new Frame.Payload<>(message))) {
       counters.sent++;
     } else {
-      answerDueNanos = dueBefore;
+      replyDueNanos = dueBefore;
       counters.droppedBySlowPeer++;
     }
   }
@@ -133,7 +133,7 @@ final class PeerLink<M> {
   /** Handles the completed handshake of the outgoing connection. */
   void established(long nowNanos) {
     phase = Phase.CONNECTED;
-    heard();
+    recordContact();
     flush(nowNanos);
   }
 
@@ -145,13 +145,13 @@ final class PeerLink<M> {
       abandon(accepted);
     }
     accepted = connection;
-    heard();
+    recordContact();
     flush(nowNanos);
   }
 
   /** Records traffic from the peer: resets the reply timeout and the back-off. */
-  void heard() {
-    answerDueNanos = NEVER;
+  void recordContact() {
+    replyDueNanos = NEVER;
     backOffNanos = config.backOffMinNanos();
     if (reach != Reach.REACHABLE) {
       reach = Reach.REACHABLE;
@@ -197,7 +197,7 @@ final class PeerLink<M> {
   }
 
   private void giveUp() {
-    answerDueNanos = NEVER;
+    replyDueNanos = NEVER;
     counters.droppedFromQueue += waiting.size();
     waiting.clear();
     if (reach != Reach.UNREACHABLE) {
@@ -209,11 +209,11 @@ final class PeerLink<M> {
   /** Drops connections that have timed out. */
   void tick(long nowNanos) {
     if (phase == Phase.CONNECTING && nowNanos >= phaseEndsNanos) {
-      drop(nowNanos, dialled, "did not answer the connection attempt in time");
+      drop(nowNanos, dialled, "the connection attempt timed out");
     }
-    if (nowNanos >= answerDueNanos) {
+    if (nowNanos >= replyDueNanos) {
       counters.answersMissed++;
-      String why = "did not answer a message in time";
+      String why = "did not reply to a message in time";
       drop(nowNanos, accepted, why);
       drop(nowNanos, dialled, why);
     }
@@ -229,7 +229,7 @@ final class PeerLink<M> {
   /** Closes all connections without notifying the listener. */
   void close() {
     waiting.clear();
-    answerDueNanos = NEVER;
+    replyDueNanos = NEVER;
     phase = Phase.IDLE;
     if (dialled != null) {
       abandon(dialled);

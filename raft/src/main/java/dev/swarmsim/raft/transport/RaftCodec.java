@@ -51,7 +51,7 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
       stream.flush();
       stream.checkNoSpaceLeft();
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a message is longer than it said", impossible);
+      throw new UncheckedIOException("message exceeds its computed size", impossible);
     }
     out.writerIndex(out.writerIndex() + length);
   }
@@ -70,7 +70,7 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
       throw new CorruptFrameException("a frame holds no Raft message", notProtobuf);
     } catch (IllegalArgumentException senseless) {
       throw new CorruptFrameException(
-          "a frame holds a senseless Raft message: " + senseless.getMessage(), senseless);
+          "a frame holds an invalid Raft message: " + senseless.getMessage(), senseless);
     }
   }
 

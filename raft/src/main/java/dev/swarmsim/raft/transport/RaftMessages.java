@@ -133,7 +133,7 @@ final class RaftMessages {
       long next = previous.index() + entries.size() + 1;
       if (entry.getIndex() != next) {
         throw new IllegalArgumentException(
-            "entry %d stands where %d must".formatted(entry.getIndex(), next));
+            "found entry %d, expected %d".formatted(entry.getIndex(), next));
       }
       entries.add(WireTypes.fromWire(entry));
     }

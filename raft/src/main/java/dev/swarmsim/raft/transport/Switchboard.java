@@ -28,7 +28,7 @@ public final class Switchboard<M> {
   private final Map<String, PeerLink<M>> links = new LinkedHashMap<>();
 
   /** Accepted connections that have not sent a hello yet. */
-  private final List<Connection<M>> lobby = new ArrayList<>();
+  private final List<Connection<M>> awaitingHello = new ArrayList<>();
 
   private String lastRefusal;
   private long earliestNanos = Long.MAX_VALUE;
@@ -93,7 +93,7 @@ public final class Switchboard<M> {
   public void accepted(long nowNanos, Connection<M> connection) {
     connection.helloDueNanos = nowNanos + config.connectNanos();
     earliestNanos = Math.min(earliestNanos, connection.helloDueNanos);
-    lobby.add(connection);
+    awaitingHello.add(connection);
   }
 
   /** Handles an incoming frame. */
@@ -103,54 +103,61 @@ public final class Switchboard<M> {
     }
     PeerLink<M> link = connection.link;
     if (link == null) {
-      introduced(nowNanos, connection, frame);
+      onFirstFrame(nowNanos, connection, frame);
     } else if (!connection.established) {
-      answered(nowNanos, link, connection, frame);
+      onHandshakeReply(nowNanos, link, connection, frame);
     } else {
-      heard(nowNanos, link, connection, frame);
+      onEstablishedFrame(nowNanos, link, connection, frame);
     }
   }
 
-  private void heard(long nowNanos, PeerLink<M> link, Connection<M> connection, Frame<M> frame) {
+  private void onEstablishedFrame(
+      long nowNanos, PeerLink<M> link, Connection<M> connection, Frame<M> frame) {
     switch (frame) {
       case Frame.Payload<M>(M message) -> {
         counters.received++;
-        link.heard();
+        link.recordContact();
         listener.received(link.peer(), message);
       }
-      case Frame.Refusal<M>(String reason) -> part(nowNanos, connection, "refused us: " + reason);
-      case Frame.Hello<M> again -> part(nowNanos, connection, "said hello twice: " + again);
+      case Frame.Refusal<M>(String reason) ->
+          disconnect(nowNanos, connection, "rejected the connection: " + reason);
+      case Frame.Hello<M> again ->
+          disconnect(nowNanos, connection, "sent a second hello: " + again);
     }
   }
 
-  private void answered(long nowNanos, PeerLink<M> link, Connection<M> connection, Frame<M> frame) {
+  private void onHandshakeReply(
+      long nowNanos, PeerLink<M> link, Connection<M> connection, Frame<M> frame) {
     switch (frame) {
       case Frame.Hello<M> hello -> {
-        Optional<String> objection = objection(hello);
-        if (objection.isPresent()) {
-          part(nowNanos, connection, objection.get());
+        Optional<String> mismatch = mismatch(hello);
+        if (mismatch.isPresent()) {
+          disconnect(nowNanos, connection, mismatch.get());
         } else if (!hello.address().equals(link.peer())) {
-          part(nowNanos, connection, "somebody else answers there: " + hello.address());
+          disconnect(
+              nowNanos, connection, "another node listens on that address: " + hello.address());
         } else {
           connection.established = true;
           link.established(nowNanos);
           watch(link);
         }
       }
-      case Frame.Refusal<M>(String reason) -> part(nowNanos, connection, "refused us: " + reason);
-      case Frame.Payload<M> early -> part(nowNanos, connection, "spoke before its hello");
+      case Frame.Refusal<M>(String reason) ->
+          disconnect(nowNanos, connection, "rejected the connection: " + reason);
+      case Frame.Payload<M> early ->
+          disconnect(nowNanos, connection, "sent a message before its hello");
     }
   }
 
-  private void introduced(long nowNanos, Connection<M> connection, Frame<M> frame) {
-    lobby.remove(connection);
+  private void onFirstFrame(long nowNanos, Connection<M> connection, Frame<M> frame) {
+    awaitingHello.remove(connection);
     if (!(frame instanceof Frame.Hello<M> hello)) {
       refuse(nowNanos, connection, "the first frame must be a hello");
       return;
     }
-    Optional<String> objection = objection(hello);
-    if (objection.isPresent()) {
-      refuse(nowNanos, connection, objection.get());
+    Optional<String> mismatch = mismatch(hello);
+    if (mismatch.isPresent()) {
+      refuse(nowNanos, connection, mismatch.get());
       return;
     }
     PeerLink<M> link = link(hello.address());
@@ -163,7 +170,7 @@ public final class Switchboard<M> {
     }
   }
 
-  private Optional<String> objection(Frame.Hello<M> hello) {
+  private Optional<String> mismatch(Frame.Hello<M> hello) {
     if (hello.version() != self.version()) {
       return Optional.of(
           "%s speaks version %d of the protocol, the other side version %d"
@@ -187,7 +194,7 @@ public final class Switchboard<M> {
     }
   }
 
-  private void part(long nowNanos, Connection<M> connection, String why) {
+  private void disconnect(long nowNanos, Connection<M> connection, String why) {
     // Record the reason first, because close() may report the event without one.
     closed(nowNanos, connection, why);
     connection.close();
@@ -201,7 +208,7 @@ public final class Switchboard<M> {
     connection.abandoned = true;
     PeerLink<M> link = connection.link;
     if (link == null) {
-      lobby.remove(connection);
+      awaitingHello.remove(connection);
     } else {
       link.lost(nowNanos, connection, why);
       watch(link);
@@ -211,26 +218,27 @@ public final class Switchboard<M> {
   /** Drops connections that have timed out. */
   public void tick(long nowNanos) {
     // Iterate over copies: a listener may send messages and so add links.
-    for (Connection<M> stranger : List.copyOf(lobby)) {
-      if (stranger.helloDueNanos <= nowNanos) {
-        part(nowNanos, stranger, "said no hello in time");
+    for (Connection<M> incoming : List.copyOf(awaitingHello)) {
+      if (incoming.helloDueNanos <= nowNanos) {
+        disconnect(nowNanos, incoming, "sent no hello in time");
       }
     }
     for (PeerLink<M> link : List.copyOf(links.values())) {
       link.tick(nowNanos);
     }
     earliestNanos = Long.MAX_VALUE;
-    lobby.forEach(stranger -> earliestNanos = Math.min(earliestNanos, stranger.helloDueNanos));
+    awaitingHello.forEach(
+        incoming -> earliestNanos = Math.min(earliestNanos, incoming.helloDueNanos));
     links.values().forEach(this::watch);
   }
 
   /** Closes all connections without notifying the listener. */
   public void close() {
-    for (Connection<M> stranger : List.copyOf(lobby)) {
-      stranger.abandoned = true;
-      stranger.close();
+    for (Connection<M> incoming : List.copyOf(awaitingHello)) {
+      incoming.abandoned = true;
+      incoming.close();
     }
-    lobby.clear();
+    awaitingHello.clear();
     links.values().forEach(PeerLink::close);
   }
 

@@ -22,13 +22,13 @@ import java.util.concurrent.TimeUnit;
  * classifier such as {@code linux-x86_64}) is on the class path and works, otherwise NIO.
  */
 public final class TcpWiring implements AutoCloseable {
-  private static final int FLUSHES_AT_MOST = 256;
+  private static final int MAX_MERGED_FLUSHES = 256;
 
   private final Sockets sockets;
   private final Optional<Tls> tls;
   private final MultiThreadIoEventLoopGroup group;
   private final ChannelGroup open;
-  private final Keeper keeper = new Keeper();
+  private final ChannelTracker tracker = new ChannelTracker();
 
   // Platform threads, because a lookup would pin a virtual thread's carrier.
   private final NameLookup lookup =
@@ -80,7 +80,7 @@ public final class TcpWiring implements AutoCloseable {
     return new Wiring(
         loop,
         this::dialling,
-        () -> named(kept(sockets.serverChannel().newChannel())),
+        () -> withNameLookup(tracked(sockets.serverChannel().newChannel())),
         TcpWiring::address,
         ByteBufAllocator.DEFAULT);
   }
@@ -91,30 +91,31 @@ public final class TcpWiring implements AutoCloseable {
   }
 
   private Channel dialling() {
-    Channel channel = named(gathering(kept(sockets.clientChannel().newChannel())));
+    Channel channel =
+        withNameLookup(withMergedFlushes(tracked(sockets.clientChannel().newChannel())));
     tls.ifPresent(with -> with.dial(channel));
     return channel;
   }
 
   private void accepted(Channel channel) {
-    gathering(kept(channel));
+    withMergedFlushes(tracked(channel));
     tls.ifPresent(with -> with.accept(channel));
   }
 
-  private <C extends Channel> C kept(C channel) {
-    channel.pipeline().addFirst(keeper);
+  private <C extends Channel> C tracked(C channel) {
+    channel.pipeline().addFirst(tracker);
     return channel;
   }
 
   /** Adds name resolution for bind and connect. */
-  private <C extends Channel> C named(C channel) {
+  private <C extends Channel> C withNameLookup(C channel) {
     channel.pipeline().addFirst(lookup);
     return channel;
   }
 
   /** Merges the flushes of one event loop iteration, because system calls dominate the cost. */
-  private <C extends Channel> C gathering(C channel) {
-    channel.pipeline().addFirst(new FlushConsolidationHandler(FLUSHES_AT_MOST, true));
+  private <C extends Channel> C withMergedFlushes(C channel) {
+    channel.pipeline().addFirst(new FlushConsolidationHandler(MAX_MERGED_FLUSHES, true));
     return channel;
   }
 
@@ -129,7 +130,7 @@ public final class TcpWiring implements AutoCloseable {
 
   /** Tracks all open channels, including accepted ones. */
   @Sharable
-  private final class Keeper extends ChannelInboundHandlerAdapter {
+  private final class ChannelTracker extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRegistered(ChannelHandlerContext context) {
       open.add(context.channel());

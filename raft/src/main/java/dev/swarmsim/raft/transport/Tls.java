@@ -77,7 +77,7 @@ final class Tls {
   }
 
   private static SslContext dialling(TlsFiles files) throws SSLException {
-    return furnish(
+    return configure(
             SslContextBuilder.forClient()
                 .keyManager(files.certificateChain().toFile(), files.privateKey().toFile()),
             files)
@@ -87,7 +87,7 @@ final class Tls {
   }
 
   private static SslContext listening(TlsFiles files) throws SSLException {
-    return furnish(
+    return configure(
             SslContextBuilder.forServer(
                 files.certificateChain().toFile(), files.privateKey().toFile()),
             files)
@@ -95,7 +95,7 @@ final class Tls {
         .build();
   }
 
-  private static SslContextBuilder furnish(SslContextBuilder builder, TlsFiles files) {
+  private static SslContextBuilder configure(SslContextBuilder builder, TlsFiles files) {
     return builder
         .sslProvider(SslProvider.JDK)
         .protocols(PROTOCOL)
@@ -104,7 +104,7 @@ final class Tls {
 
   private static IllegalArgumentException unusable(TlsFiles files, Exception why) {
     return new IllegalArgumentException(
-        "TLS: cannot make use of %s, %s and %s (%s); they must be PEM files: certificates, a PKCS #8 key without a password, certificates"
+        "TLS: cannot load %s, %s and %s (%s); they must be PEM files: certificates, a PKCS #8 key without a password, certificates"
             .formatted(
                 files.certificateChain(),
                 files.privateKey(),

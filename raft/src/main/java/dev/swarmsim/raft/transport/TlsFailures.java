@@ -23,7 +23,7 @@ public final class TlsFailures {
     }
     int alert = message.indexOf(ALERT);
     if (alert >= 0) {
-      return "TLS: the other side refused this side's certificate (%s)"
+      return "TLS: the other side rejected this side's certificate (%s)"
           .formatted(message.substring(alert + ALERT.length()));
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -35,7 +35,7 @@ public final class TlsFailures {
           return "TLS: the other side's certificate is not valid yet (%s)".formatted(said(early));
         }
         case CertPathBuilderException unknown -> {
-          return "TLS: the other side's certificate is not of a trusted authority";
+          return "TLS: the other side's certificate was not issued by a trusted authority";
         }
         default -> {
           // Try the next cause.
@@ -43,7 +43,7 @@ public final class TlsFailures {
       }
     }
     return message.contains("Empty client certificate chain")
-        ? "TLS: the other side shows no certificate of a trusted authority"
+        ? "TLS: the other side presented no certificate from a trusted authority"
         : "TLS: " + message;
   }
 

@@ -39,7 +39,7 @@ public record TlsFiles(Path certificateChain, Path privateKey, Path trustedAutho
   private static void requireReadable(String what, Path file) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new IllegalArgumentException(
-          "TLS: the file with the %s, %s, is not there or cannot be read; give a PEM file"
+          "TLS: the file with the %s, %s, is missing or unreadable; specify a PEM file"
               .formatted(what, file));
     }
   }

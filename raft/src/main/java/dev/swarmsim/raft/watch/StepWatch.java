@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 public final class StepWatch {
   private final Consumer<String> breaches;
-  private final OfficeWatch office;
+  private final LeadershipWatch leadership;
   private boolean started;
   private Role role = Role.FOLLOWER;
   private long term;
@@ -37,7 +37,7 @@ public final class StepWatch {
    */
   public StepWatch(Consumer<String> breaches) {
     this.breaches = breaches;
-    this.office = new OfficeWatch(breaches);
+    this.leadership = new LeadershipWatch(breaches);
   }
 
   /**
@@ -53,10 +53,10 @@ public final class StepWatch {
         received(raft, received.message(), effects);
       }
       if (role == Role.LEADER && raft.role() == Role.LEADER) {
-        led(raft, effects);
+        checkLeader(raft, effects);
       }
     }
-    office.stepped(raft, input, effects);
+    leadership.stepped(raft, input, effects);
     started = true;
     role = raft.role();
     term = raft.term();
@@ -66,16 +66,16 @@ public final class StepWatch {
 
   private void received(RaftNode raft, Message message, List<Effect> effects) {
     if (message.term() < term) {
-      stale(raft, message, effects);
+      checkStale(raft, message, effects);
     } else if (message instanceof Message.AppendRequest append && raft.role() == Role.FOLLOWER) {
-      appended(raft, append, effects);
+      checkAppend(raft, append, effects);
     } else if (message instanceof Message.SnapshotChunk chunk) {
-      restored(raft, chunk);
+      checkSnapshot(raft, chunk);
     }
   }
 
   /** Checks that a message with an older term causes at most a reply (§5.1). */
-  private void stale(RaftNode raft, Message message, List<Effect> effects) {
+  private void checkStale(RaftNode raft, Message message, List<Effect> effects) {
     boolean writes = !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist;
     if (writes || raft.role() != role || raft.commitIndex() != commitIndex) {
       breaches.accept(
@@ -84,7 +84,7 @@ public final class StepWatch {
   }
 
   /** Checks that a follower commits and acknowledges only what the request covers (figure 2). */
-  private void appended(RaftNode raft, Message.AppendRequest append, List<Effect> effects) {
+  private void checkAppend(RaftNode raft, Message.AppendRequest append, List<Effect> effects) {
     long covered = append.previous().index() + append.entries().size();
     if (raft.commitIndex() > Math.max(commitIndex, covered)) {
       breaches.accept(
@@ -106,7 +106,7 @@ public final class StepWatch {
    * Checks that entries after a snapshot are kept if the log has its last entry (§7), which is
    * certain if the log ends later in the same term.
    */
-  private void restored(RaftNode raft, Message.SnapshotChunk chunk) {
+  private void checkSnapshot(RaftNode raft, Message.SnapshotChunk chunk) {
     boolean had = last.term() == chunk.last().term() && last.index() > chunk.last().index();
     if (had && raft.log().lastIndex() < last.index()) {
       breaches.accept(
@@ -115,21 +115,21 @@ public final class StepWatch {
     }
   }
 
-  private void led(RaftNode leader, List<Effect> effects) {
+  private void checkLeader(RaftNode leader, List<Effect> effects) {
     if (leader.commitIndex() > commitIndex) {
-      counted(leader);
+      checkCommit(leader);
     }
     if (!effects.isEmpty() && effects.getFirst() instanceof Effect.Persist persist) {
       for (Entry entry : persist.entries()) {
         if (entry.payload() instanceof Entry.Membership) {
-          changed(leader, entry.index());
+          checkMembershipChange(leader, entry.index());
         }
       }
     }
   }
 
   /** Checks that a leader commits older entries only through an entry of its own term (§5.4.2). */
-  private void counted(RaftNode leader) {
+  private void checkCommit(RaftNode leader) {
     long last = leader.log().termAt(leader.commitIndex());
     if (last != leader.term()) {
       breaches.accept(
@@ -142,7 +142,7 @@ public final class StepWatch {
    * Checks that a membership change waits until the previous change and an entry of the leader's
    * term are committed (dissertation §4.1; Ongaro on raft-dev, 2015-07).
    */
-  private void changed(RaftNode leader, long index) {
+  private void checkMembershipChange(RaftNode leader, long index) {
     LogView log = leader.log();
     if (log.termAt(leader.commitIndex()) != leader.term()) {
       breaches.accept(

@@ -59,7 +59,7 @@ class HistoryPageTest {
   void aHistoryThatHoldsIsDrawnWithoutAnError() {
     String page = page(new Histories().write(1, 0, 10, "a").read(2, 20, 30, "a"));
 
-    assertTrue(page.contains("There is an order that explains every answer."));
+    assertTrue(page.contains("The history is linearizable."));
     assertFalse(page.contains("first-error\" "));
     assertTrue(page.contains("<details>"));
   }

@@ -118,12 +118,12 @@ class LinearizabilityTest {
 
     assertEquals(
         """
-        key x: no order explains the answer to client 2
+        key x: no order explains the response to client 2
           client 1    |-|              write a -> written
           client 1        |---|        write b -> written
-          client 3          |--------  if b write c -> no answer
-          client 2              |-|    read -> a   <-- cannot be
-          it may have held: b, c\
+          client 3          |--------  if b write c -> no response
+          client 2              |-|    read -> a   <-- not linearizable
+          possible states: b, c\
         """,
         verdict.toString());
   }

@@ -69,9 +69,9 @@ class MisuseTest {
             () -> RaftServer.start(settings, new ListMachine()).close());
 
     assertEquals(
-        "owner/name: the storage is that of member 1 of cluster \"misuse\", not of member 2 of"
-            + " cluster \"misuse\"; start it with its own directory, or delete the file if this is"
-            + " the right one and the file is damaged",
+        "owner/name: the storage belongs to member 1 of cluster \"misuse\", not to member 2 of"
+            + " cluster \"misuse\"; use this member's own directory, or delete the file if"
+            + " the directory is correct and the file is damaged",
         refused.getMessage());
     start(LoopbackPorts.freeAddress()).close();
   }

@@ -43,7 +43,7 @@ class PendingCommandsTest {
 
   @Test
   void whatIsNotCommittedFailsWithTheOffice() {
-    pending.failBehind(4, new RaftException.OutcomeUnknown("the office is lost", null));
+    pending.failAfter(4, new RaftException.OutcomeUnknown("the office is lost", null));
 
     assertFalse(fourth.isDone());
     assertInstanceOf(RaftException.OutcomeUnknown.class, cause(fifth));

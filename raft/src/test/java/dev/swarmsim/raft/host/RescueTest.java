@@ -68,7 +68,7 @@ class RescueTest {
         assertThrows(
             IllegalArgumentException.class, () -> Rescue.alone(new Storage.Memory(), self));
 
-    assertTrue(empty.getMessage().startsWith("there is no log of member 1"), empty.getMessage());
+    assertTrue(empty.getMessage().startsWith("found no log of member 1"), empty.getMessage());
     assertTrue(memory.getMessage().contains("in memory"), memory.getMessage());
   }
 }

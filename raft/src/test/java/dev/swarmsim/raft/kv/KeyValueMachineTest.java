@@ -31,7 +31,9 @@ class KeyValueMachineTest {
   void aLineThatIsNoCommandIsAnsweredWithThoseThereAre() {
     String answer = apply("pot a 1");
 
-    assertTrue(answer.startsWith("error \"pot\" with 2 words is no command; there are: "), answer);
+    assertTrue(
+        answer.startsWith("error \"pot\" with 2 arguments is not a command; valid commands: "),
+        answer);
   }
 
   @Test

@@ -76,13 +76,13 @@ class KeyValueNodeTest {
   @Test
   void aRepeatedLineIsAppliedOnce() throws IOException {
     client.put("a", "");
-    try (var line = Line.open(leader(), 5000)) {
-      String session = line.ask("open", 5000).replace("session ", "");
+    try (var line = LineConnection.open(leader(), 5000)) {
+      String session = line.request("open", 5000).replace("session ", "");
       String append = "in %s 1 1 append a x".formatted(session);
 
-      assertEquals("ok", line.ask(append, 5000));
-      assertEquals("ok", line.ask(append, 5000));
-      assertEquals("value x", line.ask("get a", 5000));
+      assertEquals("ok", line.request(append, 5000));
+      assertEquals("ok", line.request(append, 5000));
+      assertEquals("value x", line.request("get a", 5000));
     }
   }
 
@@ -92,27 +92,27 @@ class KeyValueNodeTest {
     String leader = leader();
     String follower =
         nodes.keySet().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
-    try (var line = Line.open(follower, 5000)) {
-      assertEquals("value 1", line.ask("get a", 5000));
-      assertEquals("moved " + leader, line.ask("put a 2", 5000));
+    try (var line = LineConnection.open(follower, 5000)) {
+      assertEquals("value 1", line.request("get a", 5000));
+      assertEquals("moved " + leader, line.request("put a 2", 5000));
     }
   }
 
   @Test
   void whatIsNotUnderstoodIsAnsweredInWords() throws IOException {
-    try (var line = Line.open(nodes.firstKey(), 5000)) {
-      assertTrue(line.ask("fetch a", 5000).startsWith("error \"fetch\" with 1 words"));
-      assertTrue(line.ask("in 1 2", 5000).startsWith("error write: in SESSION"));
-      assertEquals("error \"x\" is no number", line.ask("in x 1 1 delete a", 5000));
-      assertTrue(line.ask("in 1 1 2 delete a", 5000).startsWith("error 1 <= lowest"));
-      assertTrue(line.ask("status", 5000).startsWith("status "));
+    try (var line = LineConnection.open(nodes.firstKey(), 5000)) {
+      assertTrue(line.request("fetch a", 5000).startsWith("error \"fetch\" with 1 arguments"));
+      assertTrue(line.request("in 1 2", 5000).startsWith("error usage: in SESSION"));
+      assertEquals("error \"x\" is not a number", line.request("in x 1 1 delete a", 5000));
+      assertTrue(line.request("in 1 1 2 delete a", 5000).startsWith("error 1 <= lowest"));
+      assertTrue(line.request("status", 5000).startsWith("status "));
     }
   }
 
   @Test
   void aLineThatIsTooLongIsAnsweredInWords() throws IOException {
-    try (var line = Line.open(nodes.firstKey(), 5000)) {
-      String answer = line.ask("put a " + "x".repeat(2 << 20), 5000);
+    try (var line = LineConnection.open(nodes.firstKey(), 5000)) {
+      String answer = line.request("put a " + "x".repeat(2 << 20), 5000);
 
       assertEquals("error a line is longer than 1048576 bytes", answer);
     }
@@ -137,7 +137,7 @@ class KeyValueNodeTest {
     }
     var again =
         assertThrows(IllegalArgumentException.class, () -> client.removeMember(lostId.toString()));
-    assertTrue(again.getMessage().contains("names no member"), again.getMessage());
+    assertTrue(again.getMessage().contains("unknown or ineligible member"), again.getMessage());
   }
 
   @Test

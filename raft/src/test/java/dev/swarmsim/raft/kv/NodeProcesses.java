@@ -81,8 +81,8 @@ final class NodeProcesses implements AutoCloseable {
     OptionalInt leader = OptionalInt.empty();
     long latest = -1;
     for (int node = 0; node < SIZE; node++) {
-      try (var line = Line.open(clientPorts.get(node), 200)) {
-        String[] status = line.ask("status", 200).split(" ", -1);
+      try (var line = LineConnection.open(clientPorts.get(node), 200)) {
+        String[] status = line.request("status", 200).split(" ", -1);
         long term = Long.parseLong(status[4]);
         if (status[2].equals("leader") && term > latest) {
           latest = term;

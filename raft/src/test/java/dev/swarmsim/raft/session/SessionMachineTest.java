@@ -49,13 +49,13 @@ class SessionMachineTest {
   @Test
   void aClientThatAcknowledgesNothingLosesItsOldestAnswersNotItsOnce() {
     long session = open();
-    for (int i = 1; i <= SessionMachine.MOST_ANSWERS + 1; i++) {
+    for (int i = 1; i <= SessionMachine.MAX_CACHED_RESULTS + 1; i++) {
       apply(in(session, i, 1, "token " + i));
     }
 
     assertEquals(new SessionAnswer.Settled(1), apply(in(session, 1, 1, "token 1")));
     assertInstanceOf(SessionAnswer.Done.class, apply(in(session, 2, 1, "token 2")));
-    assertEquals(SessionMachine.MOST_ANSWERS + 1, tokens.applied().size());
+    assertEquals(SessionMachine.MAX_CACHED_RESULTS + 1, tokens.applied().size());
   }
 
   @Test

@@ -10,20 +10,20 @@ import java.util.TreeSet;
 
 /** What sessions should do, told another way: everything is remembered for ever. */
 final class SessionModel {
-  private final int mostSessions;
+  private final int maxSessions;
   private final List<Long> byLastUse = new ArrayList<>();
   private final SortedMap<String, String> answers = new TreeMap<>();
   private final SortedMap<Long, SortedSet<Long>> wanted = new TreeMap<>();
   private int applied;
 
-  SessionModel(int mostSessions) {
-    this.mostSessions = mostSessions;
+  SessionModel(int maxSessions) {
+    this.maxSessions = maxSessions;
   }
 
   SessionAnswer apply(long index, SessionCommand command) {
     return switch (command) {
       case SessionCommand.Open() -> {
-        if (byLastUse.size() == mostSessions) {
+        if (byLastUse.size() == maxSessions) {
           byLastUse.removeFirst();
         }
         byLastUse.add(index);

@@ -18,11 +18,11 @@ class SessionProperties {
   /** Some commands are on their way, come late, come again; members come back from snapshots. */
   @Property(tries = 300, shrinking = ShrinkingMode.OFF, seed = "20260101")
   void whateverIsRepeatedAndReorderedEachCommandIsAppliedOnceAndAnsweredAlike(
-      @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int mostSessions) {
+      @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int maxSessions) {
     var random = new Random(seed);
-    var model = new SessionModel(mostSessions);
+    var model = new SessionModel(maxSessions);
     var tokens = new Tokens();
-    var machine = new SessionMachine(tokens, mostSessions);
+    var machine = new SessionMachine(tokens, maxSessions);
     var clients = new Clients(random);
 
     for (long index = 1; index <= ENTRIES; index++) {
@@ -33,7 +33,7 @@ class SessionProperties {
       if (random.nextInt(20) == 0) {
         ByteString snapshot = machine.snapshot();
         tokens = new Tokens();
-        machine = new SessionMachine(tokens, mostSessions);
+        machine = new SessionMachine(tokens, maxSessions);
         machine.restore(snapshot);
         assertEquals(snapshot, machine.snapshot());
       }

@@ -64,7 +64,7 @@ class VerdictTest {
 
     assertEquals(FIRST, verdict.path());
     assertEquals(16, verdict.offset());
-    assertTrue(verdict.text().startsWith("recovery would refuse this: " + FIRST), verdict.text());
+    assertTrue(verdict.text().startsWith("recovery would reject this: " + FIRST), verdict.text());
   }
 
   @Test

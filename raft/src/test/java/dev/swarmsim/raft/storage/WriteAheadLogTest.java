@@ -252,8 +252,8 @@ class WriteAheadLogTest {
     var refusal = assertThrows(IllegalStateException.class, log::sync);
 
     assertEquals(
-        "the log in raft takes nothing more (it was closed); open it anew to recover what is"
-            + " durable",
+        "the log in raft accepts no more writes (it was closed); reopen it to recover the durable"
+            + " state",
         refusal.getMessage());
   }
 

@@ -18,17 +18,21 @@ class HostPortTest {
   @ParameterizedTest
   @CsvSource({
     "m1, it has no port",
-    "m1:, '\"\" is no port'",
-    "m1:x, '\"x\" is no port'",
+    "m1:, '\"\" is not a port'",
+    "m1:x, '\"x\" is not a port'",
     "m1:0, a port is 1 to 65535",
     ":2377, it has no host",
-    "::1:2377, a host with colons stands in brackets"
+    "::1:2377, a host with colons needs brackets"
   })
   void whatIsNoAddressIsSaidWithItsReason(String text, String why) {
     var refusal = assertThrows(IllegalArgumentException.class, () -> HostPort.parse(text));
 
     assertEquals(
-        "\"" + text + "\" is no address (" + why + "); write host:port, for example 10.0.0.1:2377",
+        "\""
+            + text
+            + "\" is not a valid address ("
+            + why
+            + "); write host:port, for example 10.0.0.1:2377",
         refusal.getMessage());
   }
 }

@@ -104,7 +104,9 @@ class TcpTransportTest {
     a.heard.await("unreachable " + b.address);
     assertEquals(
         Optional.of(
-            "refused us: " + b.address + " belongs to cluster \"blue\", the other side to \"red\""),
+            "rejected the connection: "
+                + b.address
+                + " belongs to cluster \"blue\", the other side to \"red\""),
         onLoop(a, () -> a.transport.trouble(b.address)));
     assertTrue(b.heard.all().isEmpty());
   }

@@ -83,7 +83,7 @@ class TlsRenewalTest {
     Files.writeString(filesA.certificateChain(), next.getCertificatePathPEM());
     grow();
     var half = assertThrows(IllegalArgumentException.class, tcpA::renewCertificates);
-    assertTrue(half.getMessage().contains("is not that of the certificate"), half.getMessage());
+    assertTrue(half.getMessage().contains("does not match the certificate"), half.getMessage());
     sendUntilHeard("with the former one");
 
     Files.writeString(filesA.privateKey(), next.getPrivateKeyPEM());

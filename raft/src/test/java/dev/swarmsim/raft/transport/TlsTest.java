@@ -52,9 +52,10 @@ class TlsTest {
     a.transport().send(b.address(), "let me in");
 
     a.heard().await("unreachable " + b.address());
-    assertEquals("TLS: the other side shows no certificate of a trusted authority", b.refusal());
+    assertEquals(
+        "TLS: the other side presented no certificate from a trusted authority", b.refusal());
     assertTrue(
-        a.trouble(b).startsWith("TLS: the other side refused this side's certificate"),
+        a.trouble(b).startsWith("TLS: the other side rejected this side's certificate"),
         a.trouble(b));
     assertTrue(b.heard().all().isEmpty());
   }
@@ -67,7 +68,8 @@ class TlsTest {
     a.transport().send(b.address(), "who are you?");
 
     a.heard().await("unreachable " + b.address());
-    assertEquals("TLS: the other side's certificate is not of a trusted authority", a.trouble(b));
+    assertEquals(
+        "TLS: the other side's certificate was not issued by a trusted authority", a.trouble(b));
     assertTrue(b.heard().all().isEmpty());
   }
 
@@ -170,7 +172,7 @@ class TlsTest {
           refused
               .getMessage()
               .contains(
-                  "the key in %s is not that of the certificate in %s"
+                  "the key in %s does not match the certificate in %s"
                       .formatted(files.privateKey(), files.certificateChain())),
           refused.getMessage());
     }

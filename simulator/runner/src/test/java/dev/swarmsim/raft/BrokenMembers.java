@@ -124,7 +124,7 @@ public final class BrokenMembers {
     return with(
         new SafetyRules() {
           @Override
-          boolean keepsOffice(VoteResult heard) {
+          boolean keepsLeadership(VoteResult heard) {
             return true;
           }
         });

@@ -288,6 +288,6 @@ final class SimulatedStore {
       answer.completeExceptionally(new RaftException.Stopped("nobody listens there", null));
       return;
     }
-    place.gate.execute(() -> place.member.take(List.of(request)));
+    place.gate.execute(() -> place.member.process(List.of(request)));
   }
 }

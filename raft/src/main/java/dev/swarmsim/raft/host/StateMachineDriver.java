@@ -9,14 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Applies entries to a member's state machine and takes periodic snapshots. */
-final class Application {
+final class StateMachineDriver {
   private final RaftSettings settings;
   private final StateMachine machine;
-  private final Requests requests;
+  private final PendingClientRequests requests;
   private long appliedIndex;
   private long snapshotIndex;
 
-  Application(RaftSettings settings, StateMachine machine, Requests requests, DurableState found) {
+  StateMachineDriver(
+      RaftSettings settings,
+      StateMachine machine,
+      PendingClientRequests requests,
+      DurableState found) {
     this.settings = settings;
     this.machine = machine;
     this.requests = requests;
@@ -34,12 +38,12 @@ final class Application {
    */
   Optional<Input> apply(List<Entry> entries) {
     for (Entry entry : entries) {
-      ByteString answer =
+      ByteString result =
           entry.payload() instanceof Entry.Command(ByteString command)
               ? machine.apply(entry.index(), command)
               : ByteString.EMPTY;
       appliedIndex = entry.index();
-      requests.applied(entry, answer);
+      requests.applied(entry, result);
     }
     settings.metrics().applied(entries.size(), appliedIndex);
     if (appliedIndex - snapshotIndex < settings.snapshotEveryEntries()) {

@@ -15,32 +15,32 @@ import java.util.PriorityQueue;
  *
  * <p>One step tries one operation in one search state, or compares two search states.
  */
-final class Search<S, C, A> {
+final class LinearizationSearch<S, C, A> {
   /** Cache key: a search state without its {@code spent} set. */
-  private record Place<S>(int answer, S state, NumberSet ahead) {}
+  private record CacheKey<S>(int response, S state, NumberSet ahead) {}
 
   private final Timeline<C, A> timeline;
-  private final Moves<S, C, A> moves;
+  private final SearchMoves<S, C, A> moves;
   private final long budget;
-  private final Map<Place<S>, List<NumberSet>> seen = new HashMap<>();
-  private final Furthest<S> furthest = new Furthest<>();
+  private final Map<CacheKey<S>, List<NumberSet>> seen = new HashMap<>();
+  private final SearchFrontier<S> furthest = new SearchFrontier<>();
   private final Deque<Crossing> path = new ArrayDeque<>();
 
   /**
    * States in which operations without a response are untried: furthest first, then fewest spent.
    */
-  private final PriorityQueue<Configuration<S>> stuck =
+  private final PriorityQueue<SearchState<S>> stuck =
       new PriorityQueue<>(
-          Comparator.<Configuration<S>>comparingInt(Configuration::answer)
+          Comparator.<SearchState<S>>comparingInt(SearchState::response)
               .reversed()
               .thenComparingInt(configuration -> configuration.spent().size()));
 
   private boolean arrived;
   private long compared;
 
-  Search(Model<S, C, A> model, Timeline<C, A> timeline, long budget) {
+  LinearizationSearch(Model<S, C, A> model, Timeline<C, A> timeline, long budget) {
     this.timeline = timeline;
-    this.moves = new Moves<>(model, timeline);
+    this.moves = new SearchMoves<>(model, timeline);
     this.budget = budget;
   }
 
@@ -66,22 +66,23 @@ final class Search<S, C, A> {
   }
 
   private Verdict broken(String key) {
-    String report = new Picture<>(timeline).of(key, furthest.answer(), furthest.states());
+    String report =
+        new ViolationDiagram<>(timeline).of(key, furthest.response(), furthest.states());
     List<Operation<?, ?>> order = new ArrayList<>();
     furthest.trail().numbers().forEach(number -> order.add(timeline.operation(number)));
     return new Verdict.Broken(
-        key, report, order, timeline.operation(furthest.answer()), furthest.states());
+        key, report, order, timeline.operation(furthest.response()), furthest.states());
   }
 
-  private void visit(Configuration<S> configuration) {
-    arrived |= configuration.answer() == timeline.answers();
+  private void visit(SearchState<S> configuration) {
+    arrived |= configuration.response() == timeline.responses();
     if (!arrived && isNew(configuration)) {
       path.push(new Crossing(configuration));
     }
   }
 
-  private void spend(Configuration<S> here) {
-    for (int operation : timeline.unanswered(here)) {
+  private void spend(SearchState<S> here) {
+    for (int operation : timeline.incomplete(here)) {
       moves.take(here, operation).ifPresent(this::visit);
     }
   }
@@ -94,8 +95,9 @@ final class Search<S, C, A> {
    * Records a state unless an earlier one dominates it. A state that has spent a subset of the
    * operations without a response dominates, because the rest can take effect later or never.
    */
-  private boolean isNew(Configuration<S> configuration) {
-    var place = new Place<>(configuration.answer(), configuration.state(), configuration.ahead());
+  private boolean isNew(SearchState<S> configuration) {
+    var place =
+        new CacheKey<>(configuration.response(), configuration.state(), configuration.ahead());
     List<NumberSet> spent = seen.computeIfAbsent(place, unseen -> new ArrayList<>(1));
     compared += 1 + spent.size();
     if (spent.stream().anyMatch(configuration.spent()::containsAll)) {
@@ -110,29 +112,29 @@ final class Search<S, C, A> {
 
   /** Enumerates the paths from a search state past its response, shortest first. */
   private final class Crossing {
-    private final Deque<Configuration<S>> before = new ArrayDeque<>();
+    private final Deque<SearchState<S>> before = new ArrayDeque<>();
     private int candidate;
 
-    Crossing(Configuration<S> start) {
+    Crossing(SearchState<S> start) {
       before.add(start);
     }
 
     /** Returns the next state past the response, or empty when exhausted. */
-    Optional<Configuration<S>> next() {
+    Optional<SearchState<S>> next() {
       while (!before.isEmpty() && steps() <= budget) {
-        Configuration<S> here = before.element();
-        if (candidate == timeline.candidates(here.answer())) {
+        SearchState<S> here = before.element();
+        if (candidate == timeline.candidates(here.response())) {
           before.remove();
           candidate = 0;
           continue;
         }
         int operation = timeline.candidate(here, candidate++);
-        Optional<Configuration<S>> next =
+        Optional<SearchState<S>> next =
             operation < 0 ? Optional.empty() : moves.take(here, operation);
-        if (next.isPresent() && next.get().answer() > here.answer()) {
+        if (next.isPresent() && next.get().response() > here.response()) {
           return next;
         }
-        next.filter(Search.this::isNew).ifPresent(before::add);
+        next.filter(LinearizationSearch.this::isNew).ifPresent(before::add);
       }
       return Optional.empty();
     }

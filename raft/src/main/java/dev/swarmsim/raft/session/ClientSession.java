@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Deduplication state of one client: cached results by sequence number. */
-final class Session {
+final class ClientSession {
   private final long id;
-  private final SortedMap<Long, ByteString> answers = new TreeMap<>();
+  private final SortedMap<Long, ByteString> results = new TreeMap<>();
   private long lastUsed;
   private long lowestUnanswered = 1;
 
-  Session(long id) {
+  ClientSession(long id) {
     this.id = id;
     this.lastUsed = id;
   }
@@ -30,22 +30,22 @@ final class Session {
   }
 
   SessionAnswer apply(
-      long index, SessionCommand.InSession command, int mostAnswers, Supplier<ByteString> apply) {
+      long index, SessionCommand.InSession command, int maxResults, Supplier<ByteString> apply) {
     lastUsed = index;
     settleBelow(command.lowestUnanswered());
     if (command.sequence() < lowestUnanswered) {
       return new SessionAnswer.Settled(command.sequence());
     }
-    ByteString known = answers.get(command.sequence());
+    ByteString known = results.get(command.sequence());
     if (known != null) {
       return new SessionAnswer.Done(known);
     }
-    ByteString answer = apply.get();
-    answers.put(command.sequence(), answer);
-    if (answers.size() > mostAnswers) {
-      settleBelow(answers.firstKey() + 1);
+    ByteString result = apply.get();
+    results.put(command.sequence(), result);
+    if (results.size() > maxResults) {
+      settleBelow(results.firstKey() + 1);
     }
-    return new SessionAnswer.Done(answer);
+    return new SessionAnswer.Done(result);
   }
 
   /**
@@ -53,7 +53,7 @@ final class Session {
    */
   private void settleBelow(long sequence) {
     lowestUnanswered = Math.max(lowestUnanswered, sequence);
-    answers.headMap(lowestUnanswered).clear();
+    results.headMap(lowestUnanswered).clear();
   }
 
   WireSession toWire() {
@@ -62,18 +62,18 @@ final class Session {
             .setId(id)
             .setLastUsed(lastUsed)
             .setLowestUnanswered(lowestUnanswered);
-    answers.forEach(
-        (sequence, answer) ->
-            wire.addAnswers(WireKeptAnswer.newBuilder().setSequence(sequence).setAnswer(answer)));
+    results.forEach(
+        (sequence, result) ->
+            wire.addAnswers(WireKeptAnswer.newBuilder().setSequence(sequence).setAnswer(result)));
     return wire.build();
   }
 
-  static Session fromWire(WireSession wire) {
-    var session = new Session(wire.getId());
+  static ClientSession fromWire(WireSession wire) {
+    var session = new ClientSession(wire.getId());
     session.lastUsed = wire.getLastUsed();
     session.lowestUnanswered = wire.getLowestUnanswered();
     wire.getAnswersList()
-        .forEach(kept -> session.answers.put(kept.getSequence(), kept.getAnswer()));
+        .forEach(kept -> session.results.put(kept.getSequence(), kept.getAnswer()));
     return session;
   }
 }

@@ -3,12 +3,12 @@ package dev.swarmsim.raft.history;
 import java.util.Optional;
 
 /** Computes the successors of a search state. */
-final class Moves<S, C, A> {
+final class SearchMoves<S, C, A> {
   private final Model<S, C, A> model;
   private final Timeline<C, A> timeline;
   private long tried;
 
-  Moves(Model<S, C, A> model, Timeline<C, A> timeline) {
+  SearchMoves(Model<S, C, A> model, Timeline<C, A> timeline) {
     this.model = model;
     this.timeline = timeline;
   }
@@ -19,8 +19,8 @@ final class Moves<S, C, A> {
   }
 
   /** Returns the search state before the first modifying operation. */
-  Configuration<S> start() {
-    return settled(Configuration.first(model.initial()));
+  SearchState<S> start() {
+    return settled(SearchState.first(model.initial()));
   }
 
   /**
@@ -29,32 +29,32 @@ final class Moves<S, C, A> {
    * @return empty if the model gives another response, or if the operation has no response and
    *     changes nothing
    */
-  Optional<Configuration<S>> take(Configuration<S> here, int number) {
+  Optional<SearchState<S>> take(SearchState<S> here, int number) {
     Optional<S> effect = effect(here.state(), number);
-    boolean pointless = number >= timeline.answers() && effect.equals(Optional.of(here.state()));
+    boolean pointless = number >= timeline.responses() && effect.equals(Optional.of(here.state()));
     return pointless ? Optional.empty() : effect.map(state -> settled(after(here, number, state)));
   }
 
-  private Configuration<S> after(Configuration<S> here, int number, S state) {
-    if (number == here.answer()) {
+  private SearchState<S> after(SearchState<S> here, int number, S state) {
+    if (number == here.response()) {
       return here.explained(state);
     }
-    return number < timeline.answers() ? here.ahead(number, state) : here.spend(number, state);
+    return number < timeline.responses() ? here.ahead(number, state) : here.spend(number, state);
   }
 
   /**
    * Linearizes all reads that match the current state. They do not affect other operations, so
    * doing it eagerly keeps them from multiplying the search paths.
    */
-  private Configuration<S> settled(Configuration<S> configuration) {
-    Configuration<S> here = configuration;
-    while (here.answer() < timeline.answers()) {
-      for (int other : timeline.open(here.answer())) {
+  private SearchState<S> settled(SearchState<S> configuration) {
+    SearchState<S> here = configuration;
+    while (here.response() < timeline.responses()) {
+      for (int other : timeline.open(here.response())) {
         if (reads(here, other) && !here.ahead().contains(other)) {
           here = here.ahead(other, here.state());
         }
       }
-      if (!reads(here, here.answer())) {
+      if (!reads(here, here.response())) {
         return here;
       }
       here = here.explained(here.state());
@@ -62,7 +62,7 @@ final class Moves<S, C, A> {
     return here;
   }
 
-  private boolean reads(Configuration<S> here, int number) {
+  private boolean reads(SearchState<S> here, int number) {
     Operation<C, A> operation = timeline.operation(number);
     return model.onlyReads(operation.call(), operation.answer().orElseThrow())
         && effect(here.state(), number).isPresent();

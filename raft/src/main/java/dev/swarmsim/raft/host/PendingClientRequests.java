@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Pending client requests of a member. Confined to its event loop. */
-final class Requests {
+final class PendingClientRequests {
   private final Consumer<Input> member;
   private final Supplier<Optional<Member>> leader;
-  private final SortedMap<Long, Request> asked = new TreeMap<>();
-  private final PendingCommands placed = new PendingCommands();
+  private final SortedMap<Long, Request> pending = new TreeMap<>();
+  private final PendingCommands appended = new PendingCommands();
   private List<Request.Propose> proposals = List.of();
   private long firstProposal;
   private long lastNumber;
@@ -31,7 +31,7 @@ final class Requests {
    * @param member processes inputs; accepts or rejects proposals before it returns
    * @param leader supplies the leader for redirects
    */
-  Requests(Consumer<Input> member, Supplier<Optional<Member>> leader) {
+  PendingClientRequests(Consumer<Input> member, Supplier<Optional<Member>> leader) {
     this.member = member;
     this.leader = leader;
   }
@@ -45,7 +45,7 @@ final class Requests {
       } else {
         propose(together);
         together = new ArrayList<>();
-        ask(request);
+        submit(request);
       }
     }
     propose(together);
@@ -66,15 +66,15 @@ final class Requests {
     proposals = List.of();
   }
 
-  private void ask(Request request) {
+  private void submit(Request request) {
     long number = ++lastNumber;
-    asked.put(number, request);
+    pending.put(number, request);
     member.accept(
         switch (request) {
           case Request.Propose proposal -> new Input.Propose(number, proposal.command());
-          case Request.Place(var input, var answer) -> input.apply(number);
+          case Request.Place(var input, var result) -> input.apply(number);
           case Request.Read read -> new Input.Read(number);
-          case Request.Transfer(var to, var answer) -> new Input.TransferLeadership(number, to);
+          case Request.Transfer(var to, var result) -> new Input.TransferLeadership(number, to);
         });
   }
 
@@ -82,24 +82,24 @@ final class Requests {
     LogPosition first = accepted.position();
     for (int i = 0; i < accepted.count(); i++) {
       switch (take(accepted.request() + i)) {
-        case Request.Propose(var command, var answer) ->
-            placed.accepted(first.index() + i, first.term(), answer);
-        case Request.Place(var input, var answer) ->
-            placed.accepted(first.index() + i, first.term(), answer);
-        case Request.Read read -> throw new IllegalStateException("a read got a place in the log");
+        case Request.Propose(var command, var result) ->
+            appended.accepted(first.index() + i, first.term(), result);
+        case Request.Place(var input, var result) ->
+            appended.accepted(first.index() + i, first.term(), result);
+        case Request.Read read -> throw new IllegalStateException("a read was appended to the log");
         case Request.Transfer transfer ->
-            throw new IllegalStateException("a transfer got a place in the log");
+            throw new IllegalStateException("a transfer was appended to the log");
       }
     }
   }
 
-  void refused(Effect.Refused refused) {
+  void rejected(Effect.Refused rejected) {
     RaftException why =
-        refused.refusal() == Refusal.NOT_LEADER
+        rejected.refusal() == Refusal.NOT_LEADER
             ? new RaftException.NotLeader(leader.get())
-            : new RaftException.Refused(refused.refusal());
-    for (int i = 0; i < refused.count(); i++) {
-      take(refused.request() + i).fail(why);
+            : new RaftException.Refused(rejected.refusal());
+    for (int i = 0; i < rejected.count(); i++) {
+      take(rejected.request() + i).fail(why);
     }
   }
 
@@ -110,47 +110,46 @@ final class Requests {
   }
 
   void transferEnded(Effect.TransferEnded ended) {
-    if (take(ended.request()) instanceof Request.Transfer(var to, var answer)) {
+    if (take(ended.request()) instanceof Request.Transfer(var to, var result)) {
       switch (ended.outcome()) {
-        case LEFT_OFFICE -> answer.complete(null);
+        case LEFT_OFFICE -> result.complete(null);
         case STEPPED_DOWN, TIMED_OUT, CALLED_OFF ->
-            answer.completeExceptionally(new RaftException.NotHandedOver(ended.outcome()));
+            result.completeExceptionally(new RaftException.NotHandedOver(ended.outcome()));
       }
     }
   }
 
-  void applied(Entry entry, ByteString answer) {
-    placed.applied(entry, answer);
+  void applied(Entry entry, ByteString result) {
+    appended.applied(entry, result);
   }
 
   /** Handles a restored snapshot that ends at the index. */
   void restored(long index) {
-    placed.coveredThrough(index);
+    appended.coveredThrough(index);
   }
 
   /**
    * Fails uncommitted requests with an unknown outcome when leadership is lost. Committed ones are
    * still applied and completed.
    */
-  void officeLost(long commitIndex) {
+  void leadershipLost(long commitIndex) {
     var unknown =
-        new RaftException.OutcomeUnknown(
-            "this member lost its office before a quorum agreed", null);
-    placed.failBehind(commitIndex, unknown);
+        new RaftException.OutcomeUnknown("leadership lost before the entry was committed", null);
+    appended.failAfter(commitIndex, unknown);
     // Membership changes that are still in their joint phase.
     List<Request> unfinished =
-        asked.values().stream().filter(Request.Place.class::isInstance).toList();
-    asked.values().removeAll(unfinished);
+        pending.values().stream().filter(Request.Place.class::isInstance).toList();
+    pending.values().removeAll(unfinished);
     unfinished.forEach(request -> request.fail(unknown));
   }
 
   /** Fails all pending requests when the member stops. */
   void stopped(String why, Throwable cause) {
     var unknown = new RaftException.OutcomeUnknown(why, cause);
-    placed.failBehind(0, unknown);
+    appended.failAfter(0, unknown);
     proposals.forEach(proposal -> proposal.fail(unknown));
-    List<Request> rest = new ArrayList<>(asked.values());
-    asked.clear();
+    List<Request> rest = new ArrayList<>(pending.values());
+    pending.clear();
     for (Request request : rest) {
       request.fail(
           request instanceof Request.Place ? unknown : new RaftException.Stopped(why, cause));
@@ -162,7 +161,7 @@ final class Requests {
     if (proposal >= 0 && proposal < proposals.size()) {
       return proposals.get((int) proposal);
     }
-    return Optional.ofNullable(asked.remove(number))
-        .orElseThrow(() -> new IllegalStateException("nobody waits for an answer to " + number));
+    return Optional.ofNullable(pending.remove(number))
+        .orElseThrow(() -> new IllegalStateException("unknown request id " + number));
   }
 }

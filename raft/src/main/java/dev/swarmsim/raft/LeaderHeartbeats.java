@@ -8,13 +8,13 @@ import java.util.List;
  * Sends heartbeat rounds and tracks their replies to confirm leadership: check-quorum, read
  * confirmation and the lease (§5.2; dissertation §6.2, §6.4).
  */
-final class Office {
+final class LeaderHeartbeats {
   /** Number of recent rounds whose replies can renew the lease. */
-  private static final int ROUNDS_REMEMBERED = 64;
+  private static final int TRACKED_ROUNDS = 64;
 
   private final MemberState state;
   private final Replicator replicator;
-  private final long[] sentNanos = new long[ROUNDS_REMEMBERED];
+  private final long[] sentNanos = new long[TRACKED_ROUNDS];
   private long round;
   private long commitAtRound;
   private long heartbeatNanos;
@@ -22,7 +22,7 @@ final class Office {
   private final long sinceNanos;
   private boolean leaseTrusted = true;
 
-  Office(MemberState state, Replicator replicator) {
+  LeaderHeartbeats(MemberState state, Replicator replicator) {
     this.state = state;
     this.replicator = replicator;
     this.sinceNanos = state.nowNanos;
@@ -43,20 +43,20 @@ final class Office {
    */
   boolean onDeadline() {
     if (state.config.checkQuorum() && state.nowNanos >= quorumCheckNanos) {
-      if (!hearsQuorum()) {
+      if (!checkQuorum()) {
         return false;
       }
       quorumCheckNanos = state.grid.electionInterval(state.nowNanos);
     }
     if (state.nowNanos >= heartbeatNanos) {
-      beat();
+      startRound();
       heartbeatNanos = state.grid.after(state.nowNanos, state.config.heartbeatTicks());
     }
     return true;
   }
 
   /** Starts a heartbeat round and returns its number. */
-  long beat() {
+  long startRound() {
     round++;
     sentNanos[slot(round)] = state.nowNanos;
     commitAtRound = state.log.commitIndex();
@@ -65,12 +65,12 @@ final class Office {
   }
 
   /** Records a heartbeat reply and checks the follower's clock for drift. */
-  void answered(Progress follower, Message.HeartbeatReply reply) {
+  void onReply(Progress follower, Message.HeartbeatReply reply) {
     if (reply.round() < 1 || reply.round() > round) {
       return;
     }
     follower.confirmed(reply.round());
-    if (remembers(reply.round())) {
+    if (isTracked(reply.round())) {
       boolean fast =
           follower
               .clock()
@@ -105,7 +105,7 @@ final class Office {
     long confirmed = confirmedRound();
     boolean alone = confirmed == round && replicator.followers().isEmpty();
     return alone
-        || (remembers(confirmed)
+        || (isTracked(confirmed)
             && state.nowNanos < state.rules.leaseEnd(sentNanos[slot(confirmed)], leaseNanos()));
   }
 
@@ -122,17 +122,18 @@ final class Office {
   }
 
   /** Returns whether a quorum of these voters was active within the last E ticks. */
-  boolean quorumHeardOf(List<Member> voters) {
+  boolean quorumActive(List<Member> voters) {
     long since = electionTicksAgo();
-    int heard = 0;
+    int activeVotes = 0;
     for (Member voter : voters) {
       boolean self = voter.id().equals(state.id);
       if (self
-          || replicator.follower(voter.id()).filter(one -> one.heardSince(since)).isPresent()) {
-        heard++;
+          || replicator.follower(voter.id()).filter(one -> one.activeSince(since)).isPresent()) {
+        activeVotes++;
       }
     }
-    return Quorums.votes(state.config.quorumRule(), voters.size(), heard, 0) == VoteResult.WON;
+    return Quorums.votes(state.config.quorumRule(), voters.size(), activeVotes, 0)
+        == VoteResult.WON;
   }
 
   /** Returns whether leadership began less than E ticks ago, so silent members may still reply. */
@@ -144,16 +145,17 @@ final class Office {
     return state.nowNanos - state.config.electionTicks() * state.config.tickNanos();
   }
 
-  private boolean hearsQuorum() {
+  private boolean checkQuorum() {
     Configuration configuration = state.configuration();
-    VoteResult heard = heard(configuration.voters()).and(heard(configuration.outgoing()));
+    VoteResult activeVotes =
+        activeVotes(configuration.voters()).and(activeVotes(configuration.outgoing()));
     for (Progress follower : replicator.followers()) {
       follower.setActive(false);
     }
-    return state.rules.keepsOffice(heard);
+    return state.rules.keepsLeadership(activeVotes);
   }
 
-  private VoteResult heard(List<Member> voters) {
+  private VoteResult activeVotes(List<Member> voters) {
     int active = 0;
     for (Member voter : voters) {
       boolean self = voter.id().equals(state.id);
@@ -176,12 +178,12 @@ final class Office {
     return rounds;
   }
 
-  private boolean remembers(long number) {
-    return number >= 1 && number > round - ROUNDS_REMEMBERED;
+  private boolean isTracked(long number) {
+    return number >= 1 && number > round - TRACKED_ROUNDS;
   }
 
   private static int slot(long number) {
-    return (int) (number % ROUNDS_REMEMBERED);
+    return (int) (number % TRACKED_ROUNDS);
   }
 
   /**

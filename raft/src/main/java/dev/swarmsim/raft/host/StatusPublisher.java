@@ -7,9 +7,9 @@ import dev.swarmsim.raft.RaftNode;
 import java.util.Optional;
 
 /** Publishes a member's status from its event loop to other threads. */
-final class StatusBoard {
+final class StatusPublisher {
   /** The part of a status that seldom changes. */
-  private record Standing(
+  private record RoleStatus(
       Effect.Role role,
       long term,
       Optional<MemberId> leader,
@@ -17,31 +17,31 @@ final class StatusBoard {
       Optional<Throwable> failure) {}
 
   private final MemberId id;
-  private volatile Standing standing;
+  private volatile RoleStatus roleStatus;
   private volatile long commitIndex;
   private volatile long appliedIndex;
   private volatile long lastIndex;
 
-  StatusBoard(MemberId id) {
+  StatusPublisher(MemberId id) {
     this.id = id;
   }
 
-  void tellAll(RaftNode raft, long applied) {
-    standing =
-        new Standing(
+  void publish(RaftNode raft, long applied) {
+    roleStatus =
+        new RoleStatus(
             raft.role(), raft.term(), raft.leader(), raft.configuration(), Optional.empty());
-    tellProgress(raft, applied);
+    publishProgress(raft, applied);
   }
 
   /** Publishes the status of a stopped member: a follower without a leader. */
-  void tellEnd(Optional<Throwable> failure) {
-    Standing last = standing;
-    standing =
-        new Standing(
+  void publishStopped(Optional<Throwable> failure) {
+    RoleStatus last = roleStatus;
+    roleStatus =
+        new RoleStatus(
             Effect.Role.FOLLOWER, last.term(), Optional.empty(), last.configuration(), failure);
   }
 
-  void tellProgress(RaftNode raft, long applied) {
+  void publishProgress(RaftNode raft, long applied) {
     commitIndex = raft.commitIndex();
     appliedIndex = applied;
     lastIndex = raft.log().lastIndex();
@@ -49,7 +49,7 @@ final class StatusBoard {
 
   /** Returns the latest status; the indexes may be newer than the other fields. */
   RaftStatus read() {
-    Standing now = standing;
+    RoleStatus now = roleStatus;
     return new RaftStatus(
         id,
         now.role(),

@@ -7,12 +7,12 @@ import java.util.List;
  * History of configurations by log index. Lets a truncation roll a change back, and gives each
  * snapshot the configuration at its last entry.
  */
-final class Memberships {
+final class ConfigurationHistory {
   private record Since(long index, Configuration configuration) {}
 
   private final List<Since> history = new ArrayList<>();
 
-  Memberships(long index, Configuration configuration) {
+  ConfigurationHistory(long index, Configuration configuration) {
     history.add(new Since(index, configuration));
   }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
  * Collects the effects of one step and tracks unfinished writes. A step has at most one write,
  * which is its first effect.
  */
-final class Outbox {
+final class EffectBuffer {
   private static final long NOTHING = Long.MAX_VALUE;
 
   /** Initial capacity: most steps produce a reply and sometimes a write. */
@@ -25,7 +25,7 @@ final class Outbox {
   private Optional<Snapshot> snapshot = Optional.empty();
   private long writtenCommit;
 
-  Outbox(SafetyRules rules, long writtenCommit) {
+  EffectBuffer(SafetyRules rules, long writtenCommit) {
     this.rules = rules;
     this.writtenCommit = writtenCommit;
   }
@@ -58,7 +58,7 @@ final class Outbox {
   void persisted(long number) {
     if (number > lastNumber) {
       throw new IllegalArgumentException(
-          "write " + number + " is reported durable, but only " + lastNumber + " were asked for");
+          "write " + number + " is reported durable, but only " + lastNumber + " were requested");
     }
     durableNumber = Math.max(durableNumber, number);
   }
@@ -69,7 +69,7 @@ final class Outbox {
   }
 
   /** Sends a message once all writes so far, including this step's, are durable. */
-  void promise(MemberId to, Message message) {
+  void sendWhenDurable(MemberId to, Message message) {
     long unfinished = durable(lastSynced) ? 0 : lastSynced;
     effects.add(new Effect.Send(to, message, rules.promiseWaitsFor(unfinished)));
   }
@@ -79,8 +79,8 @@ final class Outbox {
   }
 
   /** Rejects {@code count} consecutive requests, starting with {@code request}. */
-  void refuse(long request, Effect.Refusal refusal, int count) {
-    effects.add(new Effect.Refused(request, refusal, count));
+  void reject(long request, Effect.Refusal reason, int count) {
+    effects.add(new Effect.Refused(request, reason, count));
   }
 
   /** Ends the step and returns its effects. */

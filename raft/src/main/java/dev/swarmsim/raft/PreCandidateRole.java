@@ -4,23 +4,23 @@ package dev.swarmsim.raft;
  * Pre-candidate role: tests whether an election would succeed, without disrupting the group
  * (dissertation §9.6).
  */
-final class PreCandidate implements Contender {
+final class PreCandidateRole implements Contender {
   private final MemberState state;
   private final VoteCount count = new VoteCount();
   private final long deadlineNanos;
 
-  private PreCandidate(MemberState state) {
+  private PreCandidateRole(MemberState state) {
     this.state = state;
-    this.deadlineNanos = state.grid.electionWait(state.nowNanos);
+    this.deadlineNanos = state.grid.electionDeadline(state.nowNanos);
   }
 
   static RoleBehavior start(MemberState state) {
-    PreCandidate candidate = new PreCandidate(state);
+    PreCandidateRole candidate = new PreCandidateRole(state);
     var request = new Message.PreVoteRequest(state.term() + 1, state.log.last());
-    for (MemberId voter : Contender.electorate(state)) {
+    for (MemberId voter : Contender.otherVoters(state)) {
       state.outbox.send(voter, request);
     }
-    candidate.count.answered(state.id, true);
+    candidate.count.add(state.id, true);
     return candidate.decide(candidate.count);
   }
 
@@ -41,14 +41,14 @@ final class PreCandidate implements Contender {
 
   @Override
   public RoleBehavior onDeadline() {
-    return state.mayStand() ? start(state) : Follower.waiting(state);
+    return state.mayCampaign() ? start(state) : FollowerRole.waiting(state);
   }
 
   @Override
   public RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
-    boolean granted = Voting.answer(state, leader(), from, request);
+    boolean granted = Voting.reply(state, leader(), from, request);
     // After voting for another candidate, give up the pre-vote and become a follower.
-    return granted ? Follower.waiting(state) : this;
+    return granted ? FollowerRole.waiting(state) : this;
   }
 
   @Override
@@ -56,12 +56,12 @@ final class PreCandidate implements Contender {
     if (reply.granted() && reply.term() != state.term() + 1) {
       return this;
     }
-    count.answered(from, reply.granted());
+    count.add(from, reply.granted());
     return decide(count);
   }
 
   @Override
   public RoleBehavior won() {
-    return Candidate.start(state, false);
+    return CandidateRole.start(state, false);
   }
 }

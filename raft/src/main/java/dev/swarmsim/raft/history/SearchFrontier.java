@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The latest response that a search reached, with its states and the path to it. */
-final class Furthest<S> {
+final class SearchFrontier<S> {
   private static final int MAX_STATES = 5;
 
   private final List<S> states = new ArrayList<>();
-  private int answer;
+  private int response;
   private Trail trail = Trail.EMPTY;
 
-  void reached(Configuration<S> configuration) {
-    if (configuration.answer() < answer) {
+  void reached(SearchState<S> configuration) {
+    if (configuration.response() < response) {
       return;
     }
-    if (configuration.answer() > answer) {
-      answer = configuration.answer();
+    if (configuration.response() > response) {
+      response = configuration.response();
       states.clear();
       trail = configuration.trail();
     }
@@ -30,8 +30,8 @@ final class Furthest<S> {
     return trail;
   }
 
-  int answer() {
-    return answer;
+  int response() {
+    return response;
   }
 
   /** Formats the first few states. */

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Follower role: stores the leader's entries and starts an election on timeout (§5.2). */
-final class Follower implements RoleBehavior {
+final class FollowerRole implements RoleBehavior {
   private final MemberState state;
   private final FollowerReads reads;
   private Optional<MemberId> leader;
   private long deadlineNanos;
   private long leaseEndNanos;
 
-  private Follower(MemberState state, Optional<MemberId> leader, long deadlineNanos) {
+  private FollowerRole(MemberState state, Optional<MemberId> leader, long deadlineNanos) {
     this.state = state;
     this.reads = new FollowerReads(state);
     this.leader = leader;
@@ -23,19 +23,20 @@ final class Follower implements RoleBehavior {
   }
 
   /** Returns a follower with no leader and a new election timeout. */
-  static Follower waiting(MemberState state) {
-    return new Follower(state, Optional.empty(), state.grid.electionWait(state.nowNanos));
+  static FollowerRole waiting(MemberState state) {
+    return new FollowerRole(state, Optional.empty(), state.grid.electionDeadline(state.nowNanos));
   }
 
   /** Returns a follower with no leader that keeps an existing election deadline. */
-  static Follower goingOnWaiting(MemberState state, long deadlineNanos) {
-    return new Follower(state, Optional.empty(), deadlineNanos);
+  static FollowerRole withDeadline(MemberState state, long deadlineNanos) {
+    return new FollowerRole(state, Optional.empty(), deadlineNanos);
   }
 
   /** Returns a follower that has just received a message from the given leader. */
-  static Follower of(MemberState state, MemberId leader) {
+  static FollowerRole of(MemberState state, MemberId leader) {
     state.grantLease();
-    return new Follower(state, Optional.of(leader), state.grid.electionWait(state.nowNanos));
+    return new FollowerRole(
+        state, Optional.of(leader), state.grid.electionDeadline(state.nowNanos));
   }
 
   @Override
@@ -60,7 +61,7 @@ final class Follower implements RoleBehavior {
 
   @Override
   public RoleBehavior onDeadline() {
-    if (state.mayStand()) {
+    if (state.mayCampaign()) {
       return state.campaign();
     }
     // This member cannot start an election, but it no longer assumes that the leader is up.
@@ -73,23 +74,23 @@ final class Follower implements RoleBehavior {
   }
 
   @Override
-  public void left() {
-    reads.refuseAll();
+  public void onExit() {
+    reads.rejectAll();
   }
 
   @Override
   public RoleBehavior onRead(Input.Read read) {
     if (leader.isEmpty()) {
-      state.outbox.refuse(read.request(), Effect.Refusal.NOT_LEADER, 1);
+      state.outbox.reject(read.request(), Effect.Refusal.NOT_LEADER, 1);
     } else {
-      reads.ask(read.request(), leader.get());
+      reads.add(read.request(), leader.get());
     }
     return this;
   }
 
   @Override
   public RoleBehavior onReadReply(MemberId from, Message.ReadReply reply) {
-    reads.answered(reply, from);
+    reads.onReply(reply, from);
     return this;
   }
 
@@ -97,27 +98,27 @@ final class Follower implements RoleBehavior {
   public RoleBehavior onForgetLeader() {
     if (state.config.reads() != RaftConfig.Reads.LEASE) {
       leader = Optional.empty();
-      reads.refuseAll();
+      reads.rejectAll();
     }
     return this;
   }
 
   @Override
   public RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
-    boolean granted = Voting.answer(state, leader, from, request);
-    if (state.rules.voteResetsWait(granted)) {
-      deadlineNanos = state.grid.electionWait(state.nowNanos);
+    boolean granted = Voting.reply(state, leader, from, request);
+    if (state.rules.voteResetsTimer(granted)) {
+      deadlineNanos = state.grid.electionDeadline(state.nowNanos);
     }
     return this;
   }
 
   @Override
   public RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
-    heard(from);
+    onLeaderContact(from);
     LogPosition previous = request.previous();
     if (previous.index() < state.log.commitIndex()) {
       // Outdated request. Committed entries are the same on all members, so they match.
-      state.outbox.promise(from, new AppendAccepted(state.term(), state.log.commitIndex()));
+      state.outbox.sendWhenDurable(from, new AppendAccepted(state.term(), state.log.commitIndex()));
       return this;
     }
     if (!state.rules.attaches(previous, state.log.termAt(previous.index()))) {
@@ -129,13 +130,13 @@ final class Follower implements RoleBehavior {
     long lastCovered = previous.index() + request.entries().size();
     state.log.commitTo(state.rules.followerCommit(request.commit(), lastCovered));
     long match = state.rules.match(lastCovered, state.log.lastIndex());
-    state.outbox.promise(from, new AppendAccepted(state.term(), match));
+    state.outbox.sendWhenDurable(from, new AppendAccepted(state.term(), match));
     return this;
   }
 
   @Override
   public RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
-    heard(from);
+    onLeaderContact(from);
     // The leader has capped the commit index at this member's match index.
     state.log.commitTo(heartbeat.commit());
     state.outbox.send(
@@ -146,21 +147,21 @@ final class Follower implements RoleBehavior {
 
   @Override
   public RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
-    heard(from);
+    onLeaderContact(from);
     LogPosition last = chunk.last();
     if (last.index() <= state.log.commitIndex()) {
-      state.outbox.promise(from, new AppendAccepted(state.term(), state.log.commitIndex()));
+      state.outbox.sendWhenDurable(from, new AppendAccepted(state.term(), state.log.commitIndex()));
       return this;
     }
     if (state.rules.hasSnapshot(last, state.log.termAt(last.index()))) {
       // The log already covers the snapshot; keep the entries that follow it (§7).
       state.log.commitTo(last.index());
-      state.outbox.promise(from, new AppendAccepted(state.term(), last.index()));
+      state.outbox.sendWhenDurable(from, new AppendAccepted(state.term(), last.index()));
       return this;
     }
     SnapshotAssembly assembly = state.assembly;
-    Optional<Snapshot> complete = assembly.take(chunk);
-    if (assembly.spoilt()) {
+    Optional<Snapshot> complete = assembly.add(chunk);
+    if (assembly.corrupt()) {
       return this; // No reply: the leader resends the last chunk and then gets the right offset.
     }
     if (complete.isPresent()) {
@@ -168,14 +169,14 @@ final class Follower implements RoleBehavior {
       state.outbox.snapshot(complete.get());
       state.assembly = new SnapshotAssembly();
     }
-    state.outbox.promise(from, new SnapshotReply(state.term(), last, assembly.next()));
+    state.outbox.sendWhenDurable(from, new SnapshotReply(state.term(), last, assembly.next()));
     return this;
   }
 
-  private void heard(MemberId from) {
+  private void onLeaderContact(MemberId from) {
     leader = Optional.of(from);
     state.grantLease();
-    deadlineNanos = state.grid.electionWait(state.nowNanos);
+    deadlineNanos = state.grid.electionDeadline(state.nowNanos);
     leaseEndNanos = state.grid.electionInterval(state.nowNanos);
   }
 
@@ -189,7 +190,7 @@ final class Follower implements RoleBehavior {
         if (!state.rules.conflicts(ownTerm, entry.term())) {
           continue;
         }
-        log.truncateFrom(entry.index(), state.rules.membershipsGoFrom(entry.index()));
+        log.truncateFrom(entry.index(), state.rules.rollBackMembershipsFrom(entry.index()));
       }
       log.append(entry);
       changedFrom = Math.min(changedFrom, entry.index());

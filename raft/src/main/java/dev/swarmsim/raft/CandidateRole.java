@@ -1,15 +1,15 @@
 package dev.swarmsim.raft;
 
 /** Candidate role: runs an election in a new term (§5.2). */
-final class Candidate implements Contender {
+final class CandidateRole implements Contender {
   private final MemberState state;
   private final VoteCount count = new VoteCount();
   private final long deadlineNanos;
   private final long ballotWrite;
 
-  private Candidate(MemberState state) {
+  private CandidateRole(MemberState state) {
     this.state = state;
-    this.deadlineNanos = state.grid.electionWait(state.nowNanos);
+    this.deadlineNanos = state.grid.electionDeadline(state.nowNanos);
     state.enter(state.term() + 1);
     state.ballot.voteFor(state.id);
     this.ballotWrite = state.outbox.lastSynced();
@@ -21,10 +21,10 @@ final class Candidate implements Contender {
    * @param transfer whether a leadership transfer triggered this election
    */
   static RoleBehavior start(MemberState state, boolean transfer) {
-    Candidate candidate = new Candidate(state);
+    CandidateRole candidate = new CandidateRole(state);
     var request = new Message.VoteRequest(state.term(), state.log.last(), transfer);
-    for (MemberId voter : Contender.electorate(state)) {
-      state.outbox.promise(voter, request);
+    for (MemberId voter : Contender.otherVoters(state)) {
+      state.outbox.sendWhenDurable(voter, request);
     }
     return candidate;
   }
@@ -46,26 +46,26 @@ final class Candidate implements Contender {
 
   @Override
   public RoleBehavior onDeadline() {
-    return state.mayStand() ? state.campaign() : Follower.waiting(state);
+    return state.mayCampaign() ? state.campaign() : FollowerRole.waiting(state);
   }
 
   /** Counts the candidate's own vote once it is durable, like any other vote. */
   @Override
   public RoleBehavior onPersisted() {
     if (state.outbox.durable(ballotWrite)) {
-      count.answered(state.id, true);
+      count.add(state.id, true);
     }
     return decide(count);
   }
 
   @Override
   public RoleBehavior onVoteReply(MemberId from, Message.VoteReply reply) {
-    count.answered(from, reply.granted());
+    count.add(from, reply.granted());
     return decide(count);
   }
 
   @Override
   public RoleBehavior won() {
-    return Leader.elected(state);
+    return LeaderRole.elected(state);
   }
 }

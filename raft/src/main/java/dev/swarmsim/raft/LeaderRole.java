@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /** Leader role: appends proposals, replicates them and commits on a quorum (§5.3, §5.4). */
-final class Leader implements RoleBehavior {
+final class LeaderRole implements RoleBehavior {
   private final MemberState state;
-  private final Intake intake;
+  private final ProposalAppender appender;
   private final Replicator replicator;
-  private final Office office;
+  private final LeaderHeartbeats heartbeats;
   private final LeaderReads reads;
   private final LeaderChanges changes;
   private final LeaderTransfer transfer;
 
-  private Leader(MemberState state) {
+  private LeaderRole(MemberState state) {
     long firstOwnIndex = state.log.lastIndex() + 1;
     this.state = state;
-    this.intake = new Intake(state);
+    this.appender = new ProposalAppender(state);
     this.replicator = new Replicator(state);
-    this.office = new Office(state, replicator);
-    this.reads = new LeaderReads(state, office, firstOwnIndex);
-    this.changes = new LeaderChanges(state, replicator, office, firstOwnIndex);
-    this.transfer = new LeaderTransfer(state, replicator, office);
+    this.heartbeats = new LeaderHeartbeats(state, replicator);
+    this.reads = new LeaderReads(state, heartbeats, firstOwnIndex);
+    this.changes = new LeaderChanges(state, replicator, heartbeats, firstOwnIndex);
+    this.transfer = new LeaderTransfer(state, replicator, heartbeats);
   }
 
   /**
@@ -30,8 +30,8 @@ final class Leader implements RoleBehavior {
    * terms (§5.4.2, §8).
    */
   static RoleBehavior elected(MemberState state) {
-    Leader leader = new Leader(state);
-    leader.intake.append(new Entry.Noop());
+    LeaderRole leader = new LeaderRole(state);
+    leader.appender.append(new Entry.Noop());
     leader.replicator.sendToAll();
     return leader;
   }
@@ -53,7 +53,7 @@ final class Leader implements RoleBehavior {
 
   @Override
   public long deadlineNanos() {
-    return Math.min(office.deadlineNanos(), transfer.deadlineNanos());
+    return Math.min(heartbeats.deadlineNanos(), transfer.deadlineNanos());
   }
 
   /** Always true: a leader that had lost its quorum would have stepped down. */
@@ -65,16 +65,16 @@ final class Leader implements RoleBehavior {
   @Override
   public RoleBehavior onDeadline() {
     transfer.onDeadline();
-    if (!office.onDeadline()) {
-      return Follower.waiting(state);
+    if (!heartbeats.onDeadline()) {
+      return FollowerRole.waiting(state);
     }
     reads.advance();
     return this;
   }
 
   @Override
-  public void left() {
-    reads.refuseAll();
+  public void onExit() {
+    reads.rejectAll();
     transfer.left();
   }
 
@@ -106,7 +106,7 @@ final class Leader implements RoleBehavior {
 
   @Override
   public RoleBehavior onAppendAccepted(MemberId from, Message.AppendAccepted reply) {
-    Progress follower = heard(from);
+    Progress follower = recordContact(from);
     if (follower == null || reply.match() > state.log.lastIndex()) {
       return this;
     }
@@ -115,7 +115,7 @@ final class Leader implements RoleBehavior {
 
   @Override
   public RoleBehavior onAppendRejected(MemberId from, Message.AppendRejected reply) {
-    Progress follower = heard(from);
+    Progress follower = recordContact(from);
     if (follower == null) {
       return this;
     }
@@ -129,19 +129,19 @@ final class Leader implements RoleBehavior {
 
   @Override
   public RoleBehavior onHeartbeatReply(MemberId from, Message.HeartbeatReply reply) {
-    Progress follower = heard(from);
+    Progress follower = recordContact(from);
     if (follower == null) {
       return this;
     }
-    replicator.livesOn(follower, reply.round());
-    office.answered(follower, reply);
+    replicator.retransmit(follower, reply.round());
+    heartbeats.onReply(follower, reply);
     reads.advance();
     return this;
   }
 
   @Override
   public RoleBehavior onSnapshotReply(MemberId from, Message.SnapshotReply reply) {
-    Progress follower = heard(from);
+    Progress follower = recordContact(from);
     if (follower == null || !follower.receives(reply.last())) {
       return this;
     }
@@ -152,17 +152,17 @@ final class Leader implements RoleBehavior {
     // A reply that requests the chunk in flight is stale. Heartbeat replies resend lost chunks.
     if (reply.next() != follower.offset()) {
       follower.moveTo(reply.next());
-      replicator.sendPiece(follower);
+      replicator.sendChunk(follower);
     }
     return this;
   }
 
   @Override
   public RoleBehavior onReadRequest(MemberId from, Message.ReadRequest request) {
-    Progress follower = heard(from);
+    Progress follower = recordContact(from);
     if (follower != null) {
-      reads.ask(from, request.number());
-      replicator.tellCommit(follower);
+      reads.add(from, request.number());
+      replicator.sendCommit(follower);
     }
     return this;
   }
@@ -175,7 +175,7 @@ final class Leader implements RoleBehavior {
 
   @Override
   public RoleBehavior onPropose(Input.Propose proposal) {
-    if (intake.take(proposal, transfer.underWay())) {
+    if (appender.propose(proposal, transfer.inProgress())) {
       replicator.sendToAll();
     }
     return this;
@@ -183,7 +183,7 @@ final class Leader implements RoleBehavior {
 
   @Override
   public RoleBehavior onRead(Input.Read read) {
-    reads.ask(read.request());
+    reads.add(read.request());
     return this;
   }
 
@@ -192,15 +192,15 @@ final class Leader implements RoleBehavior {
     Optional<Configuration> changed =
         MembershipChanges.apply(state.configuration(), change.change());
     Optional<Refusal> refusal =
-        transfer.underWay()
+        transfer.inProgress()
             ? Optional.of(Refusal.TRANSFERRING)
-            : changes.refusal(change.change(), changed);
+            : changes.rejection(change.change(), changed);
     if (refusal.isPresent()) {
-      state.outbox.refuse(change.request(), refusal.get(), 1);
+      state.outbox.reject(change.request(), refusal.get(), 1);
       return this;
     }
-    changes.taken(change.request());
-    enter(changed.orElseThrow());
+    changes.started(change.request());
+    appendConfiguration(changed.orElseThrow());
     return this;
   }
 
@@ -216,27 +216,27 @@ final class Leader implements RoleBehavior {
   }
 
   /** Appends a configuration, which takes effect immediately (§6). */
-  private void enter(Configuration configuration) {
-    changes.placed(intake.append(new Entry.Membership(configuration)));
+  private void appendConfiguration(Configuration configuration) {
+    changes.appended(appender.append(new Entry.Membership(configuration)));
     replicator.followConfiguration();
     transfer.membershipChanged();
     replicator.sendToAll();
   }
 
-  private Progress heard(MemberId from) {
+  private Progress recordContact(MemberId from) {
     Progress follower = replicator.follower(from).orElse(null);
     if (follower != null) {
-      follower.heard(state.nowNanos);
+      follower.recordContact(state.nowNanos);
     }
     return follower;
   }
 
   private RoleBehavior matched(Progress follower, long index) {
-    boolean news = follower.accepted(index);
+    boolean advanced = follower.accepted(index);
     if (follower.mode() == FollowerStatus.Sending.SNAPSHOT && mayEndSnapshot(follower)) {
       follower.endSnapshot();
     }
-    RoleBehavior next = news ? advanceCommit() : this;
+    RoleBehavior next = advanced ? advanceCommit() : this;
     if (next == this) {
       replicator.send(follower);
       transfer.handOver(follower);
@@ -253,25 +253,25 @@ final class Leader implements RoleBehavior {
   /** Advances and sends the commit index; steps down once its own removal is committed (§6). */
   private RoleBehavior advanceCommit() {
     long before = state.log.commitIndex();
-    long quorumHas = quorumHas();
-    if (quorumHas <= before
-        || !state.rules.countsTowardsCommit(state.log.termAt(quorumHas), state.term())) {
+    long quorumIndex = quorumIndex();
+    if (quorumIndex <= before
+        || !state.rules.countsTowardsCommit(state.log.termAt(quorumIndex), state.term())) {
       return this;
     }
-    state.log.commitTo(quorumHas);
-    intake.committedSince(before);
+    state.log.commitTo(quorumIndex);
+    appender.committedSince(before);
     Optional<Configuration> due = changes.due();
     if (due.isPresent()) {
-      enter(due.get());
+      appendConfiguration(due.get());
     } else {
       replicator.sendToAll();
     }
     reads.advance();
     boolean left = !state.votes() && state.log.configurationCommitted();
-    return left ? Follower.waiting(state) : this;
+    return left ? FollowerRole.waiting(state) : this;
   }
 
-  private long quorumHas() {
+  private long quorumIndex() {
     Configuration configuration = state.configuration();
     return state.rules.committed(
         state.config.quorumRule(),

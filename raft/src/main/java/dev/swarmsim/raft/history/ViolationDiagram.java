@@ -7,26 +7,26 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Text diagram of the operations around a linearizability violation, one per line. */
-final class Picture<C, A> {
+final class ViolationDiagram<C, A> {
   private static final int MAX_BEFORE = 6;
   private static final int MAX_OVERLAPPING = 12;
   private static final int COLUMN = 2;
 
   private final Timeline<C, A> timeline;
 
-  Picture(Timeline<C, A> timeline) {
+  ViolationDiagram(Timeline<C, A> timeline) {
     this.timeline = timeline;
   }
 
   /**
    * Renders the diagram.
    *
-   * @param answer the first response that cannot be linearized
+   * @param response the first response that cannot be linearized
    * @param states possible states of the object
    */
-  String of(String key, int answer, String states) {
-    Operation<C, A> culprit = timeline.operation(answer);
-    List<Operation<C, A>> overlapping = overlapping(answer);
+  String of(String key, int response, String states) {
+    Operation<C, A> culprit = timeline.operation(response);
+    List<Operation<C, A>> overlapping = overlapping(response);
     List<Operation<C, A>> shown = new ArrayList<>(before(culprit));
     shown.addAll(overlapping.subList(0, Math.min(MAX_OVERLAPPING, overlapping.size())));
     shown.add(culprit);
@@ -34,9 +34,9 @@ final class Picture<C, A> {
     NavigableMap<Long, Integer> columns = columns(shown, culprit.answeredNanos());
     var text = new StringBuilder();
     text.append(
-        "key %s: no order explains the answer to client %d\n".formatted(key, culprit.client()));
+        "key %s: no order explains the response to client %d\n".formatted(key, culprit.client()));
     for (Operation<C, A> operation : shown) {
-      String mark = operation.equals(culprit) ? "   <-- cannot be" : "";
+      String mark = operation.equals(culprit) ? "   <-- not linearizable" : "";
       text.append(
           "  client %-4d %s  %s%s\n"
               .formatted(operation.client(), lane(operation, columns), operation, mark));
@@ -45,12 +45,12 @@ final class Picture<C, A> {
     if (left > 0) {
       text.append("  (and %d more at the same time)\n".formatted(left));
     }
-    return text.append("  it may have held: ").append(states).toString();
+    return text.append("  possible states: ").append(states).toString();
   }
 
   private List<Operation<C, A>> before(Operation<C, A> culprit) {
     List<Operation<C, A>> before = new ArrayList<>();
-    for (int number = 0; number < timeline.answers(); number++) {
+    for (int number = 0; number < timeline.responses(); number++) {
       if (timeline.operation(number).answeredNanos() < culprit.calledNanos()) {
         before.add(timeline.operation(number));
       }
@@ -59,12 +59,12 @@ final class Picture<C, A> {
   }
 
   /** Returns the operations concurrent with the violating one, completed ones first. */
-  private List<Operation<C, A>> overlapping(int answer) {
-    Operation<C, A> culprit = timeline.operation(answer);
+  private List<Operation<C, A>> overlapping(int response) {
+    Operation<C, A> culprit = timeline.operation(response);
     List<Operation<C, A>> overlapping = new ArrayList<>();
     for (int number = 0; number < timeline.size(); number++) {
       Operation<C, A> operation = timeline.operation(number);
-      if (number != answer
+      if (number != response
           && operation.answeredNanos() >= culprit.calledNanos()
           && operation.calledNanos() <= culprit.answeredNanos()) {
         overlapping.add(operation);
@@ -81,8 +81,8 @@ final class Picture<C, A> {
       columns.put(Math.min(operation.answeredNanos(), last + 1), 0);
     }
     int column = 0;
-    for (var moment : columns.entrySet()) {
-      moment.setValue(column);
+    for (var time : columns.entrySet()) {
+      time.setValue(column);
       column += COLUMN;
     }
     return columns;

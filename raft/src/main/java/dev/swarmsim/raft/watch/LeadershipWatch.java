@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Checks the check-quorum and lease rules: a leader without a quorum steps down and serves no lease
  * reads, and voters honor their leases. All times are on the member's own clock.
  */
-final class OfficeWatch {
+final class LeadershipWatch {
   /** The quorum is checked every E ticks, so detecting its loss can take almost two intervals. */
   private static final int INTERVALS = 2;
 
@@ -31,14 +31,14 @@ final class OfficeWatch {
    * Since when the member has led this configuration without a pause. A paused member receives no
    * messages, and a new voter may not have replied yet.
    */
-  private long inOfficeSinceNanos;
+  private long leadingSinceNanos;
 
   private Configuration led = Configuration.EMPTY;
   private long steppedNanos;
-  private long leaderHeardNanos = NEVER;
+  private long leaderContactNanos = NEVER;
   private boolean leads;
 
-  OfficeWatch(Consumer<String> breaches) {
+  LeadershipWatch(Consumer<String> breaches) {
     this.breaches = breaches;
   }
 
@@ -47,24 +47,24 @@ final class OfficeWatch {
     RaftConfig config = raft.config();
     boolean slept = now - steppedNanos > 2L * config.heartbeatTicks() * config.tickNanos();
     if (!leads || slept || !led.equals(raft.configuration())) {
-      inOfficeSinceNanos = now;
+      leadingSinceNanos = now;
       led = raft.configuration();
     }
     steppedNanos = now;
     leads = raft.role() == Role.LEADER;
     if (leads && config.checkQuorum() && input instanceof Input.Woken) {
-      hears(raft, now);
+      checkQuorum(raft, now);
     }
     if (config.reads() == RaftConfig.Reads.LEASE) {
       switch (input) {
         case Input.Received received -> promised(raft, received.message(), effects);
-        case Input.Read read when answers(effects, read.request()) -> counted(raft, now);
+        case Input.Read read when servesRead(effects, read.request()) -> checkLeaseRead(raft, now);
         default -> {}
       }
     }
   }
 
-  private static boolean answers(List<Effect> effects, long request) {
+  private static boolean servesRead(List<Effect> effects, long request) {
     for (Effect effect : effects) {
       if (effect instanceof Effect.ReadReady ready && ready.request() == request) {
         return true;
@@ -77,13 +77,13 @@ final class OfficeWatch {
    * Checks that a read served immediately is within the lease from the last contact with a quorum,
    * allowing for clock drift (dissertation §6.4.1).
    */
-  private void counted(RaftNode leader, long now) {
+  private void checkLeaseRead(RaftNode leader, long now) {
     RaftConfig config = leader.config();
     long promised = (config.electionTicks() - 1) * config.tickNanos();
     long lease = promised / 1000 * (1000 - config.clockDriftPerMille());
-    if (!heard(leader, now - lease)) {
+    if (!active(leader, now - lease)) {
       breaches.accept(
-          "answers a read at once though it has heard no quorum for a lease of %d ms (dissertation §6.4.1)"
+          "serves a lease read after %d ms without contact with a quorum (dissertation §6.4.1)"
               .formatted(TimeUnit.NANOSECONDS.toMillis(lease)));
     }
   }
@@ -95,14 +95,14 @@ final class OfficeWatch {
   private void promised(RaftNode raft, Message message, List<Effect> effects) {
     long now = raft.clockNanos();
     switch (message) {
-      case Message.AppendRequest append -> hear(raft, append);
-      case Message.Heartbeat heartbeat -> hear(raft, heartbeat);
-      case Message.SnapshotChunk chunk -> hear(raft, chunk);
+      case Message.AppendRequest append -> recordLeaderContact(raft, append);
+      case Message.Heartbeat heartbeat -> recordLeaderContact(raft, heartbeat);
+      case Message.SnapshotChunk chunk -> recordLeaderContact(raft, chunk);
       case Message.VoteRequest request when !request.transfer() && grants(effects) -> {
-        long ticks = (now - leaderHeardNanos) / raft.config().tickNanos();
-        if (leaderHeardNanos != NEVER && ticks < raft.config().electionTicks() - 1) {
+        long ticks = (now - leaderContactNanos) / raft.config().tickNanos();
+        if (leaderContactNanos != NEVER && ticks < raft.config().electionTicks() - 1) {
           breaches.accept(
-              "gives a vote %d ticks after it heard a leader that may count on %d (dissertation §6.4.1)"
+              "grants a vote %d ticks after contact with a leader whose lease lasts %d (dissertation §6.4.1)"
                   .formatted(ticks, raft.config().electionTicks() - 1));
         }
       }
@@ -110,9 +110,9 @@ final class OfficeWatch {
     }
   }
 
-  private void hear(RaftNode raft, Message fromLeader) {
+  private void recordLeaderContact(RaftNode raft, Message fromLeader) {
     if (fromLeader.term() == raft.term() && raft.role() == Role.FOLLOWER) {
-      leaderHeardNanos = raft.clockNanos();
+      leaderContactNanos = raft.clockNanos();
     }
   }
 
@@ -130,40 +130,40 @@ final class OfficeWatch {
   /**
    * Checks that a leader steps down after an election timeout without a quorum (dissertation §6.2).
    */
-  private void hears(RaftNode leader, long now) {
+  private void checkQuorum(RaftNode leader, long now) {
     RaftConfig config = leader.config();
-    long patience = (INTERVALS * config.electionTicks() + 1) * config.tickNanos();
-    if (now - inOfficeSinceNanos <= patience) {
+    long limitNanos = (INTERVALS * config.electionTicks() + 1) * config.tickNanos();
+    if (now - leadingSinceNanos <= limitNanos) {
       return;
     }
-    if (!heard(leader, now - patience)) {
+    if (!active(leader, now - limitNanos)) {
       breaches.accept(
-          "leads term %d though it has heard no quorum for %d ticks (dissertation §6.2)"
-              .formatted(leader.term(), patience / config.tickNanos()));
+          "still leads term %d after %d ticks without contact with a quorum (dissertation §6.2)"
+              .formatted(leader.term(), limitNanos / config.tickNanos()));
     }
   }
 
   /** Returns whether a quorum has been active since the given time. */
-  private static boolean heard(RaftNode leader, long sinceNanos) {
+  private static boolean active(RaftNode leader, long sinceNanos) {
     Configuration configuration = leader.configuration();
     List<FollowerStatus> followers = leader.followers();
-    return heard(leader, configuration.voters(), followers, sinceNanos)
-        && heard(leader, configuration.outgoing(), followers, sinceNanos);
+    return active(leader, configuration.voters(), followers, sinceNanos)
+        && active(leader, configuration.outgoing(), followers, sinceNanos);
   }
 
-  private static boolean heard(
+  private static boolean active(
       RaftNode leader, List<Member> voters, List<FollowerStatus> followers, long sinceNanos) {
-    int heard = 0;
+    int active = 0;
     for (Member voter : voters) {
       if (voter.id().equals(leader.id())) {
-        heard++;
+        active++;
       }
       for (FollowerStatus follower : followers) {
         if (follower.id().equals(voter.id()) && follower.heardNanos() >= sinceNanos) {
-          heard++;
+          active++;
         }
       }
     }
-    return Quorums.votes(leader.config().quorumRule(), voters.size(), heard, 0) == VoteResult.WON;
+    return Quorums.votes(leader.config().quorumRule(), voters.size(), active, 0) == VoteResult.WON;
   }
 }

@@ -4,13 +4,13 @@ package dev.swarmsim.raft;
  * Detects a follower whose clock runs faster than the leader's, from the clock readings in its
  * heartbeat replies. Reports only certain drift: network delay never causes a false positive.
  */
-final class ClockWatch {
+final class ClockDriftDetector {
   /** Number of replies in one measurement window. */
   private static final int SPAN = 64;
 
   private long sentNanos;
   private long clockNanos;
-  private int answers;
+  private int samples;
 
   /**
    * Records a clock reading and checks it for drift.
@@ -23,15 +23,15 @@ final class ClockWatch {
    *     can look the same; the leader then gives up its lease unnecessarily, which is safe
    */
   boolean runsFast(long sent, long received, long clock, int perMille) {
-    if (answers == 0) {
+    if (samples == 0) {
       sentNanos = sent;
       clockNanos = clock;
-      answers = 1;
+      samples = 1;
       return false;
     }
     long longest = received - sentNanos;
     boolean fast = clock - clockNanos > longest / 1000 * perMille + longest;
-    answers = fast || answers == SPAN ? 0 : answers + 1;
+    samples = fast || samples == SPAN ? 0 : samples + 1;
     return fast;
   }
 }

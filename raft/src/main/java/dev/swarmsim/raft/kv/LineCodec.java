@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Joins and splits protocol lines of percent-escaped words. */
-final class Words {
+final class LineCodec {
   private static final String EMPTY = "%";
 
-  private Words() {}
+  private LineCodec() {}
 
   static String join(List<String> words) {
     var line = new StringBuilder();
@@ -64,8 +64,7 @@ final class Words {
         int low = complete ? Character.digit(word.charAt(i + 2), 16) : -1;
         if (high < 0 || low < 0) {
           throw new IllegalArgumentException(
-              "in \"%s\" a per cent sign stands for nothing; write %%25 for itself"
-                  .formatted(word));
+              "invalid escape in \"%s\"; write %%25 for a percent sign".formatted(word));
         }
         c = (char) (high * 16 + low);
         i += 2;

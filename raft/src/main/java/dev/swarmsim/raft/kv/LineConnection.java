@@ -11,41 +11,42 @@ import java.nio.charset.StandardCharsets;
 import javax.net.SocketFactory;
 
 /** A connection to the client port of a node. */
-final class Line implements AutoCloseable {
+final class LineConnection implements AutoCloseable {
   private final Socket socket;
-  private final BufferedReader answers;
+  private final BufferedReader responses;
 
-  private Line(Socket socket) throws IOException {
+  private LineConnection(Socket socket) throws IOException {
     this.socket = socket;
-    this.answers =
+    this.responses =
         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
   }
 
-  static Line open(String node, int timeoutMillis) throws IOException {
+  static LineConnection open(String node, int timeoutMillis) throws IOException {
     return open(node, timeoutMillis, SocketFactory.getDefault());
   }
 
-  static Line open(String node, int timeoutMillis, SocketFactory sockets) throws IOException {
+  static LineConnection open(String node, int timeoutMillis, SocketFactory sockets)
+      throws IOException {
     HostPort address = HostPort.parse(node);
     Socket socket = sockets.createSocket();
     try {
       socket.setTcpNoDelay(true);
       socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
-      return new Line(socket);
+      return new LineConnection(socket);
     } catch (IOException e) {
       socket.close();
       throw e;
     }
   }
 
-  String ask(String line, int timeoutMillis) throws IOException {
+  String request(String line, int timeoutMillis) throws IOException {
     socket.setSoTimeout(timeoutMillis);
-    socket.getOutputStream().write(Words.bytes(line));
-    String answer = answers.readLine();
-    if (answer == null) {
-      throw new EOFException("the node hung up");
+    socket.getOutputStream().write(LineCodec.bytes(line));
+    String response = responses.readLine();
+    if (response == null) {
+      throw new EOFException("the node closed the connection");
     }
-    return answer;
+    return response;
   }
 
   @Override

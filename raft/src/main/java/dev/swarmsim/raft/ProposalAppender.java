@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Appends proposals to the leader's log and limits the uncommitted bytes (§5.3). */
-final class Intake {
+final class ProposalAppender {
   private final MemberState state;
   private long uncommittedBytes;
 
   /** Starts with the bytes that earlier leaders left uncommitted. */
-  Intake(MemberState state) {
+  ProposalAppender(MemberState state) {
     this.state = state;
     this.uncommittedBytes = bytes(state.log.commitIndex(), state.log.lastIndex());
   }
@@ -32,14 +32,14 @@ final class Intake {
    * @param transferring whether a leadership transfer is in progress
    * @return whether any command was appended
    */
-  boolean take(Input.Propose proposal, boolean transferring) {
+  boolean propose(Input.Propose proposal, boolean transferring) {
     List<ByteString> commands = proposal.commands();
     int taken = 0;
     LogPosition first = null;
     for (ByteString command : commands) {
-      Optional<Refusal> refusal = refusal(command.size(), transferring);
-      if (refusal.isPresent()) {
-        state.outbox.refuse(proposal.request() + taken, refusal.get(), commands.size() - taken);
+      Optional<Refusal> rejection = rejection(command.size(), transferring);
+      if (rejection.isPresent()) {
+        state.outbox.reject(proposal.request() + taken, rejection.get(), commands.size() - taken);
         break;
       }
       LogPosition position = append(new Entry.Command(command));
@@ -57,7 +57,7 @@ final class Intake {
     uncommittedBytes -= bytes(index, state.log.commitIndex());
   }
 
-  private Optional<Refusal> refusal(int bytes, boolean transferring) {
+  private Optional<Refusal> rejection(int bytes, boolean transferring) {
     if (transferring) {
       return Optional.of(Refusal.TRANSFERRING);
     }

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class RequestsTest {
+class PendingClientRequestsTest {
   @Test
   void theOutcomeOfAChangeThatIsUnderWayWhenTheOfficeIsLostIsUnknown() {
-    var requests = new Requests(input -> {}, Optional::empty);
+    var requests = new PendingClientRequests(input -> {}, Optional::empty);
     var answer = new CompletableFuture<ByteString>();
     requests.take(
         List.of(
             new Request.Place(
                 number -> new Input.Change(number, new MembershipChange.LeaveJoint()), answer)));
 
-    requests.officeLost(7);
+    requests.leadershipLost(7);
 
     assertInstanceOf(RaftException.OutcomeUnknown.class, answer.exceptionNow());
   }
