@@ -78,7 +78,7 @@ class RaftCodecProperties {
       var refused = assertThrows(CorruptFrameException.class, () -> codec.decode(bytes));
 
       assertEquals(
-          "a frame holds an invalid Raft message: entry " + index + " stands where 6 must",
+          "a frame holds an invalid Raft message: found entry " + index + ", expected 6",
           refused.getMessage());
     }
   }
