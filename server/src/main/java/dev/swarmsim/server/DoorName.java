@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What journals call the doors through which something enters a world. */
+/**
+ * Names of a session's endpoints as the journal stores them: {@code control}, {@code engine m1},
+ * {@code mesh m1:8080}.
+ */
 final class DoorName {
   static final String CONTROL = "control";
   private static final String ENGINE = "engine ";
@@ -26,7 +29,7 @@ final class DoorName {
     return "mesh %s:%d".formatted(node, port);
   }
 
-  /** Whose door that is; empty for the one to act on the world. */
+  /** Returns the node of an endpoint; empty for the control port. */
   static Optional<String> node(String door) {
     Matcher mesh = MESH.matcher(door);
     if (mesh.matches()) {
@@ -37,16 +40,16 @@ final class DoorName {
         : Optional.empty();
   }
 
-  /** Which published port that is; empty for an Engine's own. */
+  /** Returns the published port of a mesh endpoint; empty for any other endpoint. */
   static Optional<String> port(String door) {
     Matcher mesh = MESH.matcher(door);
     return mesh.matches() ? Optional.of(mesh.group(2)) : Optional.empty();
   }
 
   /**
-   * What answers at the door of that name.
+   * Creates the handler for an endpoint.
    *
-   * @throws IllegalArgumentException if there is no such door
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   static HttpHandler handler(
       String door, LiveWorld world, ClusterPlan nodes, ScenarioReader reader) {
@@ -61,12 +64,12 @@ final class DoorName {
       return PublishedPorts.handler(
           world, known(mesh.group(1), nodes), Integer.parseInt(mesh.group(2)));
     }
-    throw new IllegalArgumentException("there is no door \"" + door + "\"");
+    throw new IllegalArgumentException("unknown endpoint \"" + door + "\"");
   }
 
   private static String known(String node, ClusterPlan nodes) {
     if (!nodes.names().contains(node)) {
-      throw new IllegalArgumentException("there is no node \"" + node + "\"");
+      throw new IllegalArgumentException("unknown node \"" + node + "\"");
     }
     return node;
   }

@@ -6,16 +6,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where a live world is reached.
+ * Addresses on which a served swarm listens.
  *
- * @param host where Engines listen
- * @param firstPort the first node's port, as 2375, the others follow; 0 for free ones
- * @param controlPort where the world is acted on, on this machine alone; 0 for a free one
- * @param certificates makes Engines speak TLS; empty for plain HTTP
- * @param socketFolder where each node has a Unix socket besides, as in {@code m1.sock}; empty for
- *     none
- * @param publishes whether published ports are listened at
- * @param command what starts the program here, for the commands that the page shows
+ * @param host bind address of the Engine APIs
+ * @param firstPort port of the first node, such as 2375; the other nodes get consecutive ports; 0
+ *     for free ports
+ * @param controlPort port of the control API and the page, always on loopback; 0 for a free port
+ * @param certificates enables TLS for the Engine APIs; empty for plain HTTP
+ * @param socketFolder directory for an additional Unix socket per node, such as {@code m1.sock};
+ *     empty for none
+ * @param publishes whether to listen on the services' published ports
+ * @param command how swarmsim is invoked on this machine, for the commands that the page shows
  */
 public record DoorPlan(
     InetAddress host,
@@ -26,7 +27,7 @@ public record DoorPlan(
     boolean publishes,
     String command) {
 
-  /** Engines on this machine alone, at free ports, without anything else. */
+  /** Returns options for free loopback ports, without TLS, Unix sockets or published ports. */
   public static DoorPlan free() {
     return new DoorPlan(
         InetAddress.getLoopbackAddress(),
@@ -38,19 +39,19 @@ public record DoorPlan(
         "swarmsim");
   }
 
-  /** The same with TLS. */
+  /** Returns a copy with TLS. */
   public DoorPlan with(Certificates other) {
     return new DoorPlan(
         host, firstPort, controlPort, Optional.of(other), socketFolder, publishes, command);
   }
 
-  /** The same with Unix sockets. */
+  /** Returns a copy with Unix sockets. */
   public DoorPlan withSocketsIn(Path folder) {
     return new DoorPlan(
         host, firstPort, controlPort, certificates, Optional.of(folder), publishes, command);
   }
 
-  /** The same, listening at published ports. */
+  /** Returns a copy that listens on published ports. */
   public DoorPlan publishing() {
     return new DoorPlan(host, firstPort, controlPort, certificates, socketFolder, true, command);
   }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The doors of one node's Engine: a port, and a Unix socket if wanted. */
+/** Listeners of one node's Engine API: a TCP port and an optional Unix socket. */
 final class EngineDoors {
   private final HttpHandler api;
   private final HttpServer server;
@@ -33,7 +33,7 @@ final class EngineDoors {
     this.socket = socket;
   }
 
-  /** Opens them. */
+  /** Starts listening. */
   static EngineDoors open(
       HttpHandler api,
       HttpServer server,
@@ -52,7 +52,7 @@ final class EngineDoors {
             ? server.open(address, certificates.get(), api)
             : server.open(address, api);
     open.add(port);
-    // A free port stays the node's own.
+    // Keep the port that the system chose, so that the node has the same one after a restart.
     address = port.address();
     if (socket.isPresent()) {
       open.add(server.open(socket.get(), api));
@@ -67,7 +67,7 @@ final class EngineDoors {
     return socket;
   }
 
-  /** Opens or shuts them as the Engine runs or not. On the world's thread. */
+  /** Opens or closes the listeners when the daemon starts or stops. Runs on the world's thread. */
   synchronized void follow(boolean runs) {
     if (runs == !open.isEmpty()) {
       return;
@@ -77,13 +77,13 @@ final class EngineDoors {
       try {
         open();
       } catch (IOException taken) {
-        // Somebody else took the port meanwhile: it is tried again at the next turn.
+        // Another process has taken the port; the next call retries.
         shut();
       }
     }
   }
 
-  /** Shuts them; any thread may, also while the world goes on. */
+  /** Closes the listeners. Safe on any thread, even while the world is running. */
   synchronized void shut() {
     open.forEach(Door::close);
     open.clear();

@@ -21,9 +21,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * The doors of a live world: for each node's Engine one at a port, ports in a row, and one at a
- * Unix socket if wanted; one to act on the world; and those of published ports. A node's doors are
- * shut while no Engine runs there, so that clients are refused as they would be.
+ * Serves a live world: an Engine API per node, the control port, and published ports.
+ *
+ * <p>Nodes get consecutive TCP ports and optionally Unix sockets. A node's listeners are closed
+ * while its daemon is down, so that connecting fails as it would with a real daemon.
  */
 public final class EngineHouse implements AutoCloseable {
   private final LiveWorld world;
@@ -67,11 +68,11 @@ public final class EngineHouse implements AutoCloseable {
   }
 
   /**
-   * Opens the doors of a world that was made with {@link #doors}.
+   * Starts serving a world that was created with {@link #doors}.
    *
-   * @param nodes in the order of their ports
-   * @throws IOException if a port or socket is taken
-   * @throws IllegalArgumentException if the nodes' ports go beyond the last that there is
+   * @param nodes node names, in the order of their ports
+   * @throws IOException if a port or socket is in use
+   * @throws IllegalArgumentException if a node's port would exceed 65535
    */
   public static EngineHouse open(SessionWorld world, List<String> nodes, DoorPlan plan)
       throws IOException {
@@ -85,46 +86,46 @@ public final class EngineHouse implements AutoCloseable {
   }
 
   /**
-   * What answers behind the doors of a world, by the names that journals have for them.
+   * Returns a factory that creates the handler for an endpoint name.
    *
-   * @param reader understands steps that are taken by hand
+   * @param reader parses the steps that are sent to the control port
    */
   public static BiFunction<LiveWorld, String, HttpHandler> doors(
       ClusterPlan nodes, ScenarioReader reader) {
     return (world, door) -> DoorName.handler(door, world, nodes, reader);
   }
 
-  /** Opens and shuts doors as Engines start and end and services come and go. */
+  /** Opens and closes listeners to match the running daemons and the published ports. */
   private void follow(WorldStage stage) {
     engines.forEach((node, doors) -> doors.follow(stage.runs(node)));
     published.ifPresent(ports -> ports.follow(stage));
   }
 
-  /** Where each node's Engine is reached, in the order of the nodes. */
+  /** Returns the address of each node's Engine API, in node order. */
   public Map<String, InetSocketAddress> addresses() {
     var addresses = new LinkedHashMap<String, InetSocketAddress>();
     engines.forEach((node, doors) -> addresses.put(node, doors.address()));
     return addresses;
   }
 
-  /** The Unix socket of each node's Engine, in the order of the nodes; none if there are none. */
+  /** Returns the Unix socket of each node's Engine API, in node order; empty if disabled. */
   public Map<String, Path> sockets() {
     var sockets = new LinkedHashMap<String, Path>();
     engines.forEach((node, doors) -> doors.socket().ifPresent(path -> sockets.put(node, path)));
     return sockets;
   }
 
-  /** The address at which a node's published ports are listened at, if they are. */
+  /** Returns the address of a node's published ports; empty if they are not served. */
   public Optional<InetAddress> publishedAt(String node) {
     return published.map(ports -> ports.address(node));
   }
 
-  /** Where the world is acted on. */
+  /** Returns the address of the control port. */
   public InetSocketAddress control() {
     return control;
   }
 
-  /** Shuts all doors. */
+  /** Closes all listeners and their connections. */
   @Override
   public void close() {
     world.watch(stage -> {});

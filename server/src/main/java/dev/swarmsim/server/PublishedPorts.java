@@ -19,16 +19,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Listens at the published TCP ports of a swarm's services, so that the routing mesh can be seen
- * with curl. Each node has a loopback address of its own, 127.0.1.1 the first, 127.0.1.2 the
- * second, because all of them have the same ports; the answer comes from the task whose turn it is.
+ * Listens on the published TCP ports of services, so that curl can show the routing mesh.
  *
- * <p>What a simulated container would say is not known: the answer says who answers.
+ * <p>All nodes publish the same ports, so each gets a separate loopback address: 127.0.1.1,
+ * 127.0.1.2 and so on. A simulated container serves no content; the response names the task that
+ * the load balancer chose.
  */
 final class PublishedPorts {
   private static final int HIGHEST_BYTE = 254;
 
-  /** How much virtual time may pass between two looks at the services. */
+  /** Virtual time between two polls of the published ports. */
   private static final long LOOK_NANOS = 100_000_000;
 
   private record Place(String node, int port) implements Comparable<Place> {
@@ -69,7 +69,7 @@ final class PublishedPorts {
     return addresses.get(node);
   }
 
-  /** Opens and shuts doors as ports come and go. On the world's thread. */
+  /** Opens and closes listeners to match the published ports. Runs on the world's thread. */
   void follow(WorldStage stage) {
     if (lookedAtNanos > stage.nowNanos() - LOOK_NANOS) {
       return;
@@ -100,13 +100,12 @@ final class PublishedPorts {
               new InetSocketAddress(addresses.get(place.node()), place.port()),
               world.door(DoorName.mesh(place.node(), place.port()))));
     } catch (IOException inUse) {
-      // A port below 1024, or one that another program has: it is left alone until it is published
-      // anew.
+      // The port is privileged (below 1024) or in use. Retry only when it is published again.
       taken.add(place);
     }
   }
 
-  /** Answers at a published port of a node. */
+  /** Returns the handler for a published port of a node. */
   static HttpHandler handler(LiveWorld world, String node, int port) {
     return request ->
         world.ask(

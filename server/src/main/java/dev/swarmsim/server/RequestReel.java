@@ -17,14 +17,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Shows a camera what clients asked nodes for: all that changes something, and of what only reads
- * that which was refused or never answered. What they sent is left out, for it may be secret.
+ * Adds client requests to the report of a session: all writes, and the reads that failed or got no
+ * response. Request bodies are omitted, because they may contain secrets.
  */
 public final class RequestReel implements Journal {
   private static final int FIRST_REFUSAL = 400;
   private static final String VERSION = "^/v[0-9]+\\.[0-9]+(?=/)";
 
-  /** An object's or a container's id; first as much of it as docker prints. */
+  /** Id of an object or container; group 1 is the prefix that docker prints. */
   private static final Pattern ID =
       Pattern.compile("(?<=/)([0-9a-z]{12})([0-9a-z]{13}|[0-9a-f]{52})(?=/|$)");
 
@@ -33,7 +33,9 @@ public final class RequestReel implements Journal {
   private long calls;
 
   /**
-   * @param reads whether it changes nothing
+   * Request that has no response yet.
+   *
+   * @param reads whether it is read-only
    */
   private record Asked(Film.Request request, boolean reads) {}
 
@@ -41,7 +43,7 @@ public final class RequestReel implements Journal {
     this.camera = camera;
   }
 
-  /** The session is over: what is not answered now never was. */
+  /** Reports the requests that are still pending at the end of the session. */
   public void end() {
     open.values().forEach(asked -> camera.asked(asked.request()));
     open.clear();
@@ -49,7 +51,7 @@ public final class RequestReel implements Journal {
 
   @Override
   public String about() {
-    return "it is looked at";
+    return "replaying for a report";
   }
 
   @Override
@@ -69,13 +71,13 @@ public final class RequestReel implements Journal {
     return calls;
   }
 
-  /** What is asked for, with the port if it is a published one, and a new object's name. */
+  /** Formats method and path, plus the published port and the name of a new object, if any. */
   private static String line(String door, HttpRequest request) {
     String place = DoorName.port(door).map(port -> ":" + port).orElse("");
     String path = request.path().replaceFirst(VERSION, "");
     Optional<String> specified = nameIn(request.body());
     if (specified.isPresent() && ID.matcher(path).find()) {
-      // Of what there is already; docker takes a name there, too.
+      // The object exists: show its name, which the API accepts in place of the id.
       path = ID.matcher(path).replaceFirst(Matcher.quoteReplacement(specified.get()));
       return "%s %s%s".formatted(request.method(), place, path);
     }
@@ -120,7 +122,7 @@ public final class RequestReel implements Journal {
     }
   }
 
-  /** Why it was refused. */
+  /** Returns the error message of a response. */
   private static String words(HttpAnswer answer) {
     if (!(answer instanceof HttpAnswer.Whole whole)) {
       return "";

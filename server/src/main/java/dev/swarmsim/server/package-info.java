@@ -1,6 +1,13 @@
 /**
- * What machines see of a simulated swarm: {@code live} lets a world's time pass as the wall clock's
- * does, {@code http} speaks HTTP over Netty, {@code api} answers as Docker Engines do, one for each
- * node. Decides nothing about swarms: all answers come from the Engines of the world.
+ * Serves a simulated swarm to real clients. Start at {@link dev.swarmsim.server.EngineHouse}, which
+ * opens the listeners.
+ *
+ * <p>A request passes through {@code http} (Netty), {@code session} (the journal) and {@code api}
+ * (one Engine API per node, and the control API). {@code live} runs the world in real time, and
+ * {@code page} provides the live page.
+ *
+ * <p>This module makes no decisions about the swarm: all results come from the world's Engines. TLS
+ * is its only authentication, so it listens on loopback by default, and the control port always
+ * does.
  */
 package dev.swarmsim.server;

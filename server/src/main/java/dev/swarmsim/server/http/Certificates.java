@@ -10,8 +10,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
- * With what a server proves who it is, and whose clients it takes. Read once, so that an Engine
- * that starts again needs no files.
+ * TLS configuration: the server's certificate and key, and the CA for client certificates. The
+ * files are read once, so a daemon can restart without them.
  */
 public final class Certificates {
   private final SslContext context;
@@ -21,14 +21,13 @@ public final class Certificates {
   }
 
   /**
-   * Reads PEM files, as dockerd's {@code --tlscert}, {@code --tlskey} and {@code --tlscacert} name
-   * them.
+   * Reads the PEM files of dockerd's {@code --tlscert}, {@code --tlskey} and {@code --tlscacert}.
    *
-   * @param certificate the server's certificate, followed by those between it and the authority
-   * @param key the key of the certificate, in PKCS #8, without a password
-   * @param clientAuthority who must have issued a client's certificate ({@code --tlsverify}); empty
-   *     to take every client ({@code --tls})
-   * @throws IllegalArgumentException if a file is missing or does not hold what it should
+   * @param certificate server certificate, followed by any intermediate certificates
+   * @param key private key in PKCS #8, without a password
+   * @param clientAuthority CA that must have issued a client's certificate ({@code --tlsverify});
+   *     empty to accept any client ({@code --tls})
+   * @throws IllegalArgumentException if a file is missing or invalid
    */
   public static Certificates read(Path certificate, Path key, Optional<Path> clientAuthority) {
     require(certificate);
@@ -45,7 +44,7 @@ public final class Certificates {
       return new Certificates(builder.build());
     } catch (SSLException | IllegalArgumentException unusable) {
       throw new IllegalArgumentException(
-          "cannot make use of %s and %s%s (%s); they must be PEM files, the key in PKCS #8 without a"
+          "cannot load %s and %s%s (%s); they must be PEM files, the key in PKCS #8 without a"
                   .formatted(
                       certificate,
                       key,

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes a body chunk by chunk, and counts what waits. */
+/** Writes a chunked response body, with a limit on buffered bytes. */
 final class ChunkedOutlet implements HttpAnswer.Outlet {
   private final Channel channel;
   private final int mostWaiting;
@@ -20,8 +20,11 @@ final class ChunkedOutlet implements HttpAnswer.Outlet {
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
-   * @param mostWaiting how many bytes may wait for the reader
-   * @param afterEnd run on the connection's thread when the body has ended and the connection lives
+   * Creates a writer for one response.
+   *
+   * @param mostWaiting maximum number of bytes to buffer for a slow client
+   * @param afterEnd runs on the connection's thread after the last chunk, if the connection is
+   *     still open
    */
   ChunkedOutlet(Channel channel, int mostWaiting, Runnable afterEnd) {
     this.channel = channel;
@@ -65,7 +68,7 @@ final class ChunkedOutlet implements HttpAnswer.Outlet {
 
   @Override
   public void whenSent(HttpAnswer.Listener listener) {
-    // What comes in over HTTP is the next request.
+    // Without an upgrade, any input belongs to the next request.
   }
 
   @Override

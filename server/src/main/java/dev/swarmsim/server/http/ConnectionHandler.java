@@ -30,12 +30,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One connection: request after request, each answered and written out before the next is looked
- * at. While an answer is under way the next request is read, so that a client that goes away is
- * noticed; then no more.
+ * Handles the requests of one connection in order, each after the previous response is written.
+ *
+ * <p>While a response is pending, one more request is read, so that a disconnect is noticed. Then
+ * reading pauses.
  */
 final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
-  // As Go writes them: some clients compare names to the letter.
+  // Capitalized as in Go, because some clients compare header names case-sensitively.
   private static final String CONNECTION = "Connection";
   private static final String CONTENT_LENGTH = "Content-Length";
   private static final String CONTENT_TYPE = "Content-Type";
@@ -86,7 +87,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
                 answer -> context.executor().execute(() -> answer(context, answer, manner)));
   }
 
-  /** An answer is on its way whole: on to the next request. */
+  /** Continues with the next request after a response has been written. */
   private void answered(ChannelHandlerContext context) {
     answering = false;
     FullHttpRequest next = waiting.poll();
@@ -116,12 +117,12 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   private static HttpAnswer unreadable(DecoderResult result) {
     Throwable cause = result.cause();
     if (cause instanceof TooLongHttpLineException) {
-      return HttpAnswer.text(414, "the request's first line is too long");
+      return HttpAnswer.text(414, "request line too long");
     }
     if (cause instanceof TooLongHttpHeaderException) {
-      return HttpAnswer.text(431, "the request's headers are too long");
+      return HttpAnswer.text(431, "request headers too large");
     }
-    return HttpAnswer.text(400, "400 Bad Request: this is not HTTP");
+    return HttpAnswer.text(400, "400 Bad Request: malformed HTTP request");
   }
 
   private static HttpAnswer error(int status, String message) {
@@ -175,7 +176,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     }
   }
 
-  /** In the order of their names, as Go writes them. */
+  /** Sorts headers by name, as Go does. */
   private static SortedMap<String, String> sorted(Map<String, String> headers, String contentType) {
     var all = new TreeMap<>(headers);
     if (!contentType.isEmpty()) {
@@ -223,7 +224,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     if (answering || gone) {
       var unused = context.close();
     } else if (cause instanceof TooLongFrameException) {
-      answer(context, HttpAnswer.text(413, "the request's body is too large"), Manner.LAST);
+      answer(context, HttpAnswer.text(413, "request body too large"), Manner.LAST);
     } else {
       answer(context, error(500, "internal error: " + cause), Manner.LAST);
     }
@@ -236,11 +237,11 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   }
 
   /**
-   * How a request wants to be answered.
+   * Framing of the response, as determined by the request.
    *
-   * @param keepAlive whether the connection goes on afterwards
-   * @param withoutBody whether only the head is wanted
-   * @param chunks whether a body of unknown length can be sent without closing
+   * @param keepAlive whether the connection stays open afterwards
+   * @param withoutBody whether to send headers only
+   * @param chunks whether the client supports chunked transfer encoding
    */
   private record Manner(boolean keepAlive, boolean withoutBody, boolean chunks) {
     private static final Manner LAST = new Manner(false, false, true);
@@ -252,7 +253,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
           request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) >= 0);
     }
 
-    /** The same on a connection that ends. */
+    /** Returns a copy that closes the connection. */
     private Manner last() {
       return new Manner(false, withoutBody, chunks);
     }

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * An address that is listened at, with its connections.
+ * Listening socket with its connections.
  *
- * @param address with the port it got; of no meaning for a Unix socket
- * @param channels the listening channel and all its connections
- * @param socket the Unix socket, if it is one
+ * @param address bound address and port; meaningless for a Unix socket
+ * @param channels the server channel and all its connections
+ * @param socket path of the Unix socket; empty for TCP
  */
 public record Door(InetSocketAddress address, ChannelGroup channels, Optional<Path> socket)
     implements AutoCloseable {
-  /** Closes the connections and listens no more. */
+  /** Stops listening and closes the connections. */
   @Override
   public void close() {
     channels.close().awaitUninterruptibly(HttpServer.PATIENCE_MILLIS);

@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** What a request is answered with. */
+/** HTTP response: complete, streamed, or a closed connection. */
 public sealed interface HttpAnswer {
-  /** The status code, 200 to 599. */
+  /** Returns the status code: 200 to 599, or 101 for an upgrade. */
   int status();
 
   /**
-   * A body that is there at once.
+   * Response with a complete body.
    *
-   * @param headers written in the order of their names, as an Engine does
+   * @param headers written sorted by name, as dockerd does
    */
   record Whole(int status, String contentType, Map<String, String> headers, String body)
       implements HttpAnswer {
@@ -25,9 +25,9 @@ public sealed interface HttpAnswer {
   }
 
   /**
-   * A body that comes in pieces, as things happen.
+   * Response with a streamed body.
    *
-   * @param source begins to write when it is given the outlet, on the connection's own thread
+   * @param source called on the connection's thread to start writing the body
    */
   record Pieces(
       int status, String contentType, Map<String, String> headers, Consumer<Outlet> source)
@@ -36,13 +36,13 @@ public sealed interface HttpAnswer {
       headers = Collections.unmodifiableMap(new TreeMap<>(headers));
     }
 
-    /** Pieces without headers of their own. */
+    /** Creates a streamed response without extra headers. */
     public Pieces(int status, String contentType, Consumer<Outlet> source) {
       this(status, contentType, Map.of(), source);
     }
   }
 
-  /** No answer at all: the connection is closed, as by an Engine that ended. */
+  /** Closes the connection without a response, like a daemon that has stopped. */
   record HangUp() implements HttpAnswer {
     @Override
     public int status() {
@@ -50,41 +50,38 @@ public sealed interface HttpAnswer {
     }
   }
 
-  /** No answer at all. */
+  /** Returns the result that closes the connection without a response. */
   static HttpAnswer hangUp() {
     return new HangUp();
   }
 
-  /** Where the pieces of a body go. Any thread may use it. */
+  /** Writer for a streamed body. Thread-safe. */
   interface Outlet {
-    /**
-     * Writes a piece. A reader that is too slow to take what waits for it is cut off, so that what
-     * waits stays within a limit.
-     */
+    /** Writes a chunk. A client that reads too slowly is disconnected, which bounds the buffer. */
     void write(byte[] piece);
 
     /** Ends the body. */
     void end();
 
-    /** Runs once the connection is gone or the body has ended. */
+    /** Registers a callback that runs when the connection closes or the body ends. */
     void whenClosed(Runnable action);
 
-    /** Tells what the client sends meanwhile, where the connection is no longer HTTP. */
+    /** Registers a callback for client input on an upgraded connection. */
     void whenSent(Listener listener);
   }
 
-  /** Hears what a client sends. */
+  /** Callback for client input on an upgraded connection. */
   interface Listener {
     /**
-     * Something came.
+     * Receives input.
      *
-     * @param text empty if no more will come
-     * @return done when it has been used; of what is not, only so much is read
+     * @param text empty at the end of input
+     * @return completes when the input is consumed; reading pauses while too much is unconsumed
      */
     CompletableFuture<?> sent(Optional<String> text);
   }
 
-  /** The same with more headers; those that it has already stay. */
+  /** Returns a copy with additional headers; existing headers take precedence. */
   default HttpAnswer with(Map<String, String> more) {
     return switch (this) {
       case Whole whole ->
@@ -102,17 +99,17 @@ public sealed interface HttpAnswer {
     return all;
   }
 
-  /** JSON, ended by a line feed as the Engine does. */
+  /** Returns a JSON response, terminated by a line feed as in dockerd. */
   static HttpAnswer json(int status, String json) {
     return new Whole(status, "application/json", Map.of(), json + "\n");
   }
 
-  /** Plain text. */
+  /** Returns a plain-text response. */
   static HttpAnswer text(int status, String text) {
     return new Whole(status, "text/plain; charset=utf-8", Map.of(), text);
   }
 
-  /** Nothing but a status. */
+  /** Returns a response without a body. */
   static HttpAnswer empty(int status) {
     return new Whole(status, "", Map.of(), "");
   }

@@ -2,13 +2,13 @@ package dev.swarmsim.server.http;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Answers requests. */
+/** Handler for HTTP requests. */
 @FunctionalInterface
 public interface HttpHandler {
   /**
-   * Answers a request. A future that fails is answered with status 500.
+   * Handles a request. A failed future results in status 500.
    *
-   * <p>Called on a thread that serves other connections too: it must not wait.
+   * <p>Runs on an event loop that serves other connections too, so it must not block.
    */
   CompletableFuture<HttpAnswer> handle(HttpRequest request);
 }

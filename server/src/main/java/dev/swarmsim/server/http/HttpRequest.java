@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A request, read to its end.
+ * Complete HTTP request.
  *
- * @param method in capitals
- * @param path decoded, beginning with a slash, without the query
- * @param query parameters with their values in the order given
- * @param headers by name in small letters; of several of one name the last
- * @param body its bytes, as text; empty if there is none
+ * @param method in upper case
+ * @param path decoded, with a leading slash and without the query
+ * @param query parameters, each with its values in request order
+ * @param headers by lower-case name; the last of several with the same name wins
+ * @param body decoded as UTF-8; empty if there is none
  */
 public record HttpRequest(
     String method,
@@ -25,12 +25,12 @@ public record HttpRequest(
     headers = Map.copyOf(new TreeMap<>(headers));
   }
 
-  /** The first value of a query parameter. */
+  /** Returns the first value of a query parameter. */
   public Optional<String> parameter(String name) {
     return Optional.ofNullable(query.get(name)).flatMap(values -> values.stream().findFirst());
   }
 
-  /** Whether a parameter is given and means yes: Go's {@code 1}, {@code true} and the like. */
+  /** Returns whether a boolean query parameter is set, such as {@code 1} or {@code true}. */
   public boolean flag(String name) {
     String value = parameter(name).map(String::strip).orElse("").toLowerCase(java.util.Locale.ROOT);
     return !(value.isEmpty()
@@ -40,7 +40,7 @@ public record HttpRequest(
         || value.equals("none"));
   }
 
-  /** A header; empty if it was not sent. */
+  /** Returns a header; empty if it was not sent. */
   public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name));
   }

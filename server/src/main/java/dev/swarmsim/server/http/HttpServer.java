@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Listens at any number of addresses, each with its own handler, with two threads for all. */
+/** HTTP server for any number of addresses, each with a handler. All share two threads. */
 public final class HttpServer implements AutoCloseable {
   private static final int THREADS = 2;
   private static final int BACKLOG = 1024;
@@ -33,16 +33,16 @@ public final class HttpServer implements AutoCloseable {
   private final ListeningSockets sockets;
   private final MultiThreadIoEventLoopGroup loops;
 
-  /** A server that listens nowhere yet. */
+  /** Creates a server without listeners. */
   public HttpServer(Limits limits) {
     this(limits, Optional.empty(), ListeningSockets.best());
   }
 
   /**
-   * A server that takes its buffers from there.
+   * Creates a server with a given allocator and transport.
    *
-   * @param buffers empty for Netty's own
-   * @param sockets how it listens
+   * @param buffers empty for Netty's default allocator
+   * @param sockets epoll or NIO
    */
   HttpServer(Limits limits, Optional<ByteBufAllocator> buffers, ListeningSockets sockets) {
     this.limits = limits;
@@ -52,18 +52,18 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Listens at an address; port 0 takes a free one.
+   * Listens on a TCP address; port 0 selects a free port.
    *
-   * @throws IOException if the address is taken or not this machine's
+   * @throws IOException if the address is in use or not local
    */
   public Door open(InetSocketAddress address, HttpHandler handler) throws IOException {
     return open(address, Optional.empty(), handler);
   }
 
   /**
-   * Listens at an address, with TLS.
+   * Listens on a TCP address with TLS.
    *
-   * @throws IOException if the address is taken or not this machine's
+   * @throws IOException if the address is in use or not local
    */
   public Door open(InetSocketAddress address, Certificates certificates, HttpHandler handler)
       throws IOException {
@@ -81,7 +81,7 @@ public final class HttpServer implements AutoCloseable {
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(
-          "cannot listen at %s:%s: %s"
+          "cannot listen on %s:%s: %s"
               .formatted(
                   address.getHostString(),
                   Integer.toString(address.getPort()),
@@ -93,11 +93,11 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Listens at a Unix socket that only this user may open. A socket that somebody left behind is
-   * taken over; one at which somebody listens is not.
+   * Listens on a Unix socket that only the current user can open. Replaces a stale socket file, but
+   * not one that is in use.
    *
-   * @param path at most some 100 bytes long, as the system has it
-   * @throws IOException if the socket cannot be made there
+   * @param path limited to about 100 bytes by the operating system
+   * @throws IOException if the socket cannot be created
    */
   public Door open(Path path, HttpHandler handler) throws IOException {
     UnixSockets.makeRoom(path);
@@ -109,7 +109,7 @@ public final class HttpServer implements AutoCloseable {
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(
-          "cannot listen at %s: %s".formatted(path, bound.cause().getMessage()), bound.cause());
+          "cannot listen on %s: %s".formatted(path, bound.cause().getMessage()), bound.cause());
     }
     UnixSockets.keepForOwner(path);
     channels.add(bound.channel());
@@ -126,7 +126,7 @@ public final class HttpServer implements AutoCloseable {
               @Override
               protected void initChannel(Channel channel) {
                 buffers.ifPresent(channel.config()::setAllocator);
-                // The door itself is one of them.
+                // The group also contains the server channel.
                 if (channels.size() > limits.connections()) {
                   var unused = channel.close();
                   return;
@@ -153,7 +153,7 @@ public final class HttpServer implements AutoCloseable {
         .addLast(new ConnectionHandler(handler, limits, clock));
   }
 
-  /** Ends all connections and listens nowhere. */
+  /** Closes all listeners and connections. */
   @Override
   public void close() {
     loops

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a client sends over a connection that is no longer HTTP, as text. While much of it waits to
- * be used no more is read.
+ * Decodes client input on an upgraded connection as UTF-8, with backpressure: reading pauses while
+ * too much input is unconsumed.
  */
 final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int MOST_WAITING = 1 << 20;
@@ -39,7 +39,7 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
     this.channel = channel;
   }
 
-  /** Tells somebody what has come and what comes. */
+  /** Delivers buffered and future input to a listener. */
   synchronized void tell(HttpAnswer.Listener who) {
     listener = Optional.of(who);
     early.forEach(text -> hand(who, text));
@@ -50,8 +50,8 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /**
-   * Where a client that closes its side is taken for gone, it is read with pauses, in which it gets
-   * its answers.
+   * Returns whether the channel is read at intervals. Without half-close support the end of input
+   * closes the connection, so the pauses give the client time to receive its output.
    */
   private boolean isReadNowAndThen() {
     return !ListeningSockets.canCloseByHalves(channel);
@@ -97,7 +97,7 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
     return text.map(String::length).orElse(0);
   }
 
-  /** So much more waits, or less. */
+  /** Adjusts the count of unconsumed characters, and pauses or resumes reading. */
   private synchronized void count(int more) {
     waiting += more;
     if (!isReadNowAndThen()) {
@@ -112,7 +112,7 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
     bytes.readBytes(all);
     all.flip();
     CharBuffer text = CharBuffer.allocate(all.remaining() + 1);
-    // A character may be cut in two: what is not finished is left for the next time.
+    // A multi-byte character may span two reads; keep its first bytes for the next one.
     var unused = decoder.decode(all, text, false);
     rest = all.slice();
     if (text.flip().hasRemaining()) {

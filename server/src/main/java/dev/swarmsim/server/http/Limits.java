@@ -3,16 +3,15 @@ package dev.swarmsim.server.http;
 import java.time.Duration;
 
 /**
- * What a server puts up with.
+ * Size, time and connection limits of the HTTP server.
  *
- * @param bodyBytes the largest body of a request; 413 beyond
- * @param headerBytes all headers of a request together; 431 beyond
- * @param lineBytes the first line of a request; 414 beyond
- * @param waitingBytes how much of a streamed body may wait for a slow reader before it is cut off
- * @param headPatience how long a client may take from a connection's first byte to the end of a
- *     request; how long a connection may be idle between requests; and how long a client may take
- *     to read an answer
- * @param connections how many connections a door has at once; further ones are closed
+ * @param bodyBytes maximum size of a request body; status 413 if exceeded
+ * @param headerBytes maximum total size of a request's headers; status 431 if exceeded
+ * @param lineBytes maximum size of the request line; status 414 if exceeded
+ * @param waitingBytes how much of a streamed body is buffered before a slow client is disconnected
+ * @param headPatience timeout for sending a request from first to last byte, for an idle
+ *     connection, and for reading a response
+ * @param connections maximum number of concurrent connections per listener; more are closed
  */
 public record Limits(
     int bodyBytes,
@@ -21,7 +20,7 @@ public record Limits(
     int waitingBytes,
     Duration headPatience,
     int connections) {
-  /** 8 MiB bodies, 64 KiB headers, 16 KiB lines, 4 MiB waiting, 60 s, 4,096 connections. */
+  /** 8 MiB body, 64 KiB headers, 16 KiB request line, 4 MiB buffer, 60 s, 4,096 connections. */
   public static final Limits DEFAULT =
       new Limits(8 << 20, 64 << 10, 16 << 10, 4 << 20, Duration.ofSeconds(60), 4_096);
 }

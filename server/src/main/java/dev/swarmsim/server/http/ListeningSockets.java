@@ -19,19 +19,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** A way to listen at TCP ports and at Unix sockets. */
+/** Netty transport, epoll or NIO, for TCP and Unix server sockets. */
 record ListeningSockets(
     IoHandlerFactory ioHandler,
     ChannelFactory<? extends ServerChannel> tcp,
     ChannelFactory<? extends ServerChannel> unix,
     Function<Path, SocketAddress> unixAddress) {
 
-  /** Epoll where it works, else what the JDK has. */
+  /** Returns epoll if it is available, otherwise NIO. */
   static ListeningSockets best() {
     return all().getFirst();
   }
 
-  /** Every way that there is on this machine, the best one first. */
+  /** Returns the available transports, the preferred one first. */
   static List<ListeningSockets> all() {
     return Epoll.isAvailable() ? List.of(epoll(), jdk()) : List.of(jdk());
   }
@@ -53,8 +53,8 @@ record ListeningSockets(
   }
 
   /**
-   * Whether a client may close its side of that connection and still read. Netty takes one at a
-   * Unix socket of the JDK's for gone, whatever its settings say.
+   * Returns whether a connection supports half-close. Netty closes a NIO Unix socket at the end of
+   * input, regardless of its configuration.
    */
   static boolean canCloseByHalves(Channel channel) {
     return !(channel instanceof NioDomainSocketChannel);

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes bytes to a connection that is no longer HTTP, and counts what waits. */
+/** Writes raw bytes to an upgraded connection, with a limit on buffered bytes. */
 final class RawOutlet implements HttpAnswer.Outlet {
   private final Channel channel;
   private final int mostWaiting;
@@ -15,8 +15,10 @@ final class RawOutlet implements HttpAnswer.Outlet {
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
-   * @param mostWaiting how many bytes may wait for the reader
-   * @param incoming what the client sends
+   * Creates a writer for one connection.
+   *
+   * @param mostWaiting maximum number of bytes to buffer for a slow client
+   * @param incoming the client's input
    */
   RawOutlet(Channel channel, int mostWaiting, Incoming incoming) {
     this.incoming = incoming;

@@ -6,8 +6,8 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives every request so long from its first byte to its last, so that a client that sends a byte
- * now and then cannot keep a connection for ever.
+ * Timeout from the first to the last byte of a request, so that a client cannot hold a connection
+ * forever by sending slowly.
  */
 final class RequestClock extends ChannelInboundHandlerAdapter {
   private final long patienceMillis;
@@ -33,7 +33,7 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
     context.fireChannelRead(bytes);
   }
 
-  /** A request has arrived whole. */
+  /** Cancels the timeout when the request is complete. */
   void stop() {
     if (deadline != null) {
       deadline.cancel(false);

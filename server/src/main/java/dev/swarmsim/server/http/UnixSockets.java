@@ -8,17 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** What a server does with the file of a Unix socket. */
+/** File operations for Unix sockets. */
 final class UnixSockets {
   private UnixSockets() {}
 
-  /** Takes away a socket at which nobody listens any more. */
+  /** Deletes a stale socket file; fails if the socket is in use or the file is not a socket. */
   static void makeRoom(Path path) throws IOException {
     if (!Files.exists(path)) {
       return;
     }
     if (!Files.readAttributes(path, "isOther").get("isOther").equals(true)) {
-      throw new IOException("cannot listen at " + path + ": there is a file of that name");
+      throw new IOException("cannot listen on " + path + ": the file exists and is not a socket");
     }
     try (var probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       if (probe.connect(UnixDomainSocketAddress.of(path))) {
@@ -35,7 +35,7 @@ final class UnixSockets {
     private static final long serialVersionUID = 1L;
 
     private InUse(Path path) {
-      super("cannot listen at " + path + ": somebody does already");
+      super("cannot listen on " + path + ": already in use by another process");
     }
   }
 
@@ -45,12 +45,12 @@ final class UnixSockets {
     }
   }
 
-  /** Removes the file; one that is gone already is no harm. */
+  /** Deletes the socket file if it exists. */
   static void remove(Path path) {
     try {
       Files.deleteIfExists(path);
     } catch (IOException stays) {
-      // The next server that listens there takes it over.
+      // The next server on this path replaces the stale file.
     }
   }
 }

@@ -16,8 +16,8 @@ import io.netty.handler.timeout.IdleStateHandler;
 import java.util.List;
 
 /**
- * Leaves HTTP: after a 101 the connection carries the answer's pieces as they are, and ends with
- * them. What the client sends from then on is for whoever answers.
+ * Upgrades a connection to a raw stream. After status 101 the body is written without framing,
+ * client input goes to the handler, and the connection closes when the body ends.
  */
 final class Upgrade {
   private static final String CONTENT_TYPE = "Content-Type";
@@ -25,9 +25,9 @@ final class Upgrade {
   private Upgrade() {}
 
   /**
-   * Answers 101 and hands the connection to the answer.
+   * Sends status 101 and passes the connection to the response's source.
    *
-   * @param spent the handlers of HTTP that only the connection's own pipeline knows
+   * @param spent the caller's HTTP handlers, which are removed from the pipeline
    */
   static void begin(
       ChannelHandlerContext context,
@@ -55,13 +55,13 @@ final class Upgrade {
     answer.source().accept(outlet);
   }
 
-  /** A client that has nothing more to send closes its side, and reads on. */
+  /** Allows half-close: a client closes its side at the end of input and keeps reading. */
   private static void readOn(Channel channel) {
     if (ListeningSockets.canCloseByHalves(channel)) {
       ((DuplexChannelConfig) channel.config()).setAllowHalfClosure(true);
       channel.config().setAutoRead(true);
     } else {
-      // Incoming reads it now and then.
+      // The input handler polls the channel instead.
       channel.config().setAutoRead(false);
     }
   }

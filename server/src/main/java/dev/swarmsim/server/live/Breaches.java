@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The broken checks of a live world: all are counted, the first hundred kept. Any thread reads. */
+/** Check violations of a live world: counts all and keeps the first 100. Thread-safe. */
 public final class Breaches {
   private static final int MOST_KEPT = 100;
 
@@ -22,17 +22,17 @@ public final class Breaches {
     }
   }
 
-  /** Those that came first, in order, at most a hundred. */
+  /** Returns the first 100 violations, in order. */
   public synchronized List<Violation> first() {
     return List.copyOf(first);
   }
 
-  /** How each check was broken first; none that was not. */
+  /** Returns the first violation of each violated check. */
   public synchronized SortedMap<String, Violation> firstOfEach() {
     return new TreeMap<>(firstOfEach);
   }
 
-  /** How often each check was broken; none that was not. */
+  /** Returns the number of violations of each violated check. */
   public synchronized SortedMap<String, Long> counts() {
     return new TreeMap<>(counts);
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The last lines of what happened in a live world, numbered. On the world's thread. */
+/** The last 200 log lines of a live world, numbered. Confined to the world's thread. */
 public final class LiveStory implements Observer {
   private static final int MOST_KEPT = 200;
 
@@ -19,7 +19,9 @@ public final class LiveStory implements Observer {
   private long told;
 
   /**
-   * @param originNanos the virtual time that is told as 0
+   * Creates an empty log.
+   *
+   * @param originNanos virtual time that is shown as 0
    */
   LiveStory(long originNanos) {
     this.originNanos = originNanos;
@@ -34,7 +36,7 @@ public final class LiveStory implements Observer {
     }
   }
 
-  /** The last lines, the oldest first, as trees of JSON. */
+  /** Returns the lines as JSON objects, oldest first. */
   public List<Map<String, Object>> lines() {
     return last.stream()
         .map(

@@ -9,23 +9,24 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * A world whose time passes with the real clock, at a chosen speed.
+ * Event loop that advances a world with the real clock, at an adjustable speed.
  *
- * <p>Until it is started it is still: it belongs to the thread that made it, which lets the stage's
- * time pass itself, say to repeat what was done to a live one.
+ * <p>Before {@link #start}, the creating thread owns the world and advances its time itself, for
+ * example to replay a session.
  *
- * <p>From then on one thread lets due events happen and does what is posted, in turn. What is asked
- * on that thread is done at once, so that all of one matter happens at the virtual moment at which
- * it came in, and can be repeated. If the world cannot keep pace it falls behind and says how far;
- * requests still get their turn between its events. A fault of the simulation itself stops the
- * world: from then on everything posted fails with it. A broken check is written down and the world
- * goes on, unless {@link #stopAtBreach} was said.
+ * <p>After that, one thread alternates between due events and posted tasks. A task submitted on
+ * that thread runs immediately, so all steps of a request happen at the virtual time of its arrival
+ * and can be replayed. A world that cannot keep up falls behind and reports its lag; requests still
+ * run between its events.
+ *
+ * <p>An internal error stops the world, and every later task fails with that error. A check
+ * violation is only recorded, unless {@link #stopAtBreach} was called.
  */
 public final class LiveWorld implements AutoCloseable {
-  /** How much virtual time may pass before somebody who waits gets a turn, at most. */
+  /** Maximum virtual time to advance before posted tasks run. */
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** The longest sleep, so that a closed world ends soon. */
+  /** Maximum sleep, so that the thread ends soon after {@link #close}. */
   private static final long NAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final WorldStage stage;
@@ -41,9 +42,9 @@ public final class LiveWorld implements AutoCloseable {
   private volatile Consumer<WorldStage> watcher = stage -> {};
 
   /**
-   * Makes a still world of a stage.
+   * Creates a world that is not started yet.
    *
-   * @param speed virtual seconds for each real one once it is started, 0 to 10,000
+   * @param speed virtual seconds per real second after the start, 0 to 10,000
    */
   public LiveWorld(WorldStage stage, double speed) {
     this.stage = stage;
@@ -54,15 +55,15 @@ public final class LiveWorld implements AutoCloseable {
     stage.breaches().listen(breaches::add);
   }
 
-  /** Stops at a broken check instead of going on; to be said before {@link #start}. */
+  /** Makes a check violation stop the world. Call it before {@link #start}. */
   public void stopAtBreach() {
     stage.breaches().throwing();
   }
 
   /**
-   * Lets time pass from now on, on a thread of its own.
+   * Starts the world's thread.
    *
-   * @param clock readings of the real clock in nanoseconds, {@code System::nanoTime}
+   * @param clock real clock in nanoseconds, usually {@code System::nanoTime}
    */
   public void start(LongSupplier clock) {
     realClock = clock;
@@ -74,10 +75,10 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /**
-   * The same; first so much happens at once as real time has passed since the world's beginning was
-   * set, so that its clock shows the real time.
+   * Catches up with the real time spent since the world's start time was chosen, then starts the
+   * thread. The world's clock thus shows the real time.
    *
-   * @param sinceRealNanos what the real clock read then
+   * @param sinceRealNanos value of the real clock when the start time was chosen
    */
   public void start(LongSupplier clock, long sinceRealNanos) {
     if (pace.speed() > 0) {
@@ -86,40 +87,40 @@ public final class LiveWorld implements AutoCloseable {
     start(clock);
   }
 
-  /** Virtual seconds for each real one; 0 while it stands still. */
+  /** Returns virtual seconds per real second; 0 while paused. */
   public double speed() {
     return pace.speed();
   }
 
-  /** Virtual time now, in nanoseconds. */
+  /** Returns the current virtual time in nanoseconds. */
   public long nowNanos() {
     return stage.nowNanos();
   }
 
-  /** How far virtual time is behind what it should be at this speed, in virtual nanoseconds. */
+  /** Returns how far the world lags behind the requested speed, in virtual nanoseconds. */
   public long behindNanos() {
     return Math.max(0, pace.virtualAt(realClock.getAsLong()) - stage.nowNanos());
   }
 
-  /** What happened last, in words; to be read on the world's thread. */
+  /** Returns the recent log lines. Read them on the world's thread. */
   public LiveStory story() {
     return story;
   }
 
-  /** A reading of the real clock, in nanoseconds. */
+  /** Returns the value of the real clock in nanoseconds. */
   public long realNanos() {
     return realClock.getAsLong();
   }
 
-  /** What checks were broken so far. */
+  /** Returns the check violations so far. */
   public Breaches breaches() {
     return breaches;
   }
 
   /**
-   * Changes the speed from now on; 0 makes time stand still.
+   * Sets the speed; 0 pauses the world.
    *
-   * @throws IllegalArgumentException if it is not from 0 to 10,000
+   * @throws IllegalArgumentException if the speed is outside 0 to 10,000
    */
   public CompletableFuture<Void> speed(double speed) {
     return ask(
@@ -127,24 +128,24 @@ public final class LiveWorld implements AutoCloseable {
           double before = pace.speed();
           long real = realClock.getAsLong();
           Pace other = pace.changed(speed, real);
-          // Who falls behind does not catch up while time is to stand still.
+          // Drop the lag on pause, or the paused world would keep catching up.
           pace = speed == 0 ? other.from(world.nowNanos(), real) : other;
           speedBeforePause = before > 0 ? before : speedBeforePause;
           return null;
         });
   }
 
-  /** Makes time stand still. */
+  /** Pauses virtual time. */
   public CompletableFuture<Void> pause() {
     return speed(0);
   }
 
-  /** Lets time pass again, at the speed that it had before it stood still. */
+  /** Resumes at the speed before the pause. */
   public CompletableFuture<Void> resume() {
     return pace.speed() > 0 ? CompletableFuture.completedFuture(null) : speed(speedBeforePause);
   }
 
-  /** Lets so much virtual time pass at once, e.g. while it stands still. */
+  /** Advances virtual time immediately, even while paused. */
   public CompletableFuture<Void> skip(long nanos) {
     return ask(
         world -> {
@@ -154,9 +155,9 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /**
-   * Lets time pass at once up to the next moment at which anything happens.
+   * Advances virtual time immediately to the next event.
    *
-   * @return that moment, in virtual nanoseconds
+   * @return the new virtual time in nanoseconds
    */
   public CompletableFuture<Long> skipToNext() {
     return ask(
@@ -173,32 +174,32 @@ public final class LiveWorld implements AutoCloseable {
     pace = pace.from(stage.nowNanos(), realClock.getAsLong());
     show();
     if (failure != null) {
-      throw new IllegalStateException("the world has stopped", failure);
+      throw new IllegalStateException("the simulation has stopped", failure);
     }
   }
 
   /**
-   * Has something done on the world's thread.
+   * Runs a task on the world's thread.
    *
-   * @return what it gave; fails with what it threw, or with the world's own fault
+   * @return the task's result; fails with its exception, or with the error that stopped the world
    */
   public <T> CompletableFuture<T> ask(Function<WorldStage, T> question) {
     return await(stage -> CompletableFuture.completedFuture(question.apply(stage)));
   }
 
-  /** The same for what takes virtual time. The answer completes on the world's thread. */
+  /** Runs a task that takes virtual time. The result completes on the world's thread. */
   public <T> CompletableFuture<T> await(Function<WorldStage, CompletableFuture<T>> question) {
     if (Thread.currentThread().equals(owner)) {
       return asked(question);
     }
     var answer = new CompletableFuture<T>();
     if (closed) {
-      answer.completeExceptionally(new IllegalStateException("this world has ended"));
+      answer.completeExceptionally(new IllegalStateException("the session has ended"));
       return answer;
     }
     posted.add(
         () -> {
-          // Whatever is due comes first: at which place it comes in can then be repeated.
+          // Run due events first, so that a replay can insert the task at the same position.
           happen(stage.nowNanos());
           CompletableFuture<?> unused =
               asked(question)
@@ -221,7 +222,7 @@ public final class LiveWorld implements AutoCloseable {
     try {
       return question.apply(stage);
     } catch (RuntimeException | StackOverflowError refused) {
-      // Whoever asks for more than the stack holds, say with a search expression, has failed alone.
+      // A stack overflow, for example in a client's regular expression, fails only this task.
       return CompletableFuture.failedFuture(refused);
     } catch (Error fault) {
       failure = fault;
@@ -230,14 +231,14 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /**
-   * Whom to show the world, on its own thread, each time something may have changed in it; its
-   * fault stops the world.
+   * Sets a callback that runs on the world's thread whenever the world may have changed. An
+   * exception in it stops the world.
    */
   public void watch(Consumer<WorldStage> onlooker) {
     watcher = onlooker;
   }
 
-  /** What stopped the world; null while it lives. */
+  /** Returns the error that stopped the world, or null. */
   public Throwable failure() {
     return failure;
   }
@@ -261,7 +262,7 @@ public final class LiveWorld implements AutoCloseable {
     }
   }
 
-  /** Lets events happen that are due, but no more than a slice of them at a time. */
+  /** Runs due events, at most one time slice per call. */
   private void catchUp() {
     long due = pace.virtualAt(realClock.getAsLong());
     long now = stage.nowNanos();
@@ -279,8 +280,8 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /**
-   * Does a part of the world's own business, none once the world has failed or ended. A fault ends
-   * the world, but not its thread: that has to tell everybody who asks.
+   * Runs an action unless the world has failed or is closed. An exception stops the world but not
+   * its thread, which must still fail the posted tasks.
    */
   private void whileSound(Runnable part) {
     if (failure != null || closed) {
@@ -293,7 +294,7 @@ public final class LiveWorld implements AutoCloseable {
     }
   }
 
-  /** Waits for the next event or the next wish, whichever comes first. */
+  /** Waits for the next event or posted task, whichever comes first. */
   private void rest() throws InterruptedException {
     long next = failure == null ? stage.nextNanos() : Long.MAX_VALUE;
     long wait = Math.min(pace.realUntil(next, realClock.getAsLong()), NAP_NANOS);
@@ -305,7 +306,7 @@ public final class LiveWorld implements AutoCloseable {
     }
   }
 
-  /** Ends the world; what was posted and not done is dropped. */
+  /** Stops the world and drops pending tasks. */
   @Override
   public void close() {
     closed = true;

@@ -1,15 +1,15 @@
 package dev.swarmsim.server.live;
 
 /**
- * Which virtual time it should be now: a speed, and the two moments from which it counts.
- * Immutable; a change of speed gives a new pace that goes on from where the old one was.
+ * Linear mapping from real time to virtual time. Immutable: a speed change returns a new mapping
+ * that continues from the current virtual time.
  *
- * @param speed virtual seconds for each real one, from 0 (standing still) to {@link #FASTEST}
- * @param realNanos a reading of the real clock
- * @param virtualNanos the virtual time at that reading
+ * @param speed virtual seconds per real second, from 0 (paused) to {@link #MAX_SPEED}
+ * @param realNanos reference value of the real clock
+ * @param virtualNanos virtual time at that reference
  */
 record Pace(double speed, long realNanos, long virtualNanos) {
-  /** The fastest that a live world may be asked to run. */
+  /** Maximum virtual seconds per real second. */
   static final double FASTEST = 10_000;
 
   Pace {
@@ -19,14 +19,12 @@ record Pace(double speed, long realNanos, long virtualNanos) {
     }
   }
 
-  /** The virtual time that belongs to a reading of the real clock. */
+  /** Returns the virtual time for a value of the real clock. */
   long virtualAt(long nowNanos) {
     return virtualNanos + (long) ((nowNanos - realNanos) * speed);
   }
 
-  /**
-   * How long, in real nanoseconds, until it is that virtual time; for ever if time stands still.
-   */
+  /** Returns the real nanoseconds until a virtual time; {@link Long#MAX_VALUE} while paused. */
   long realUntil(long wantedVirtualNanos, long nowNanos) {
     if (wantedVirtualNanos == Long.MAX_VALUE || speed == 0) {
       return Long.MAX_VALUE;
@@ -35,12 +33,12 @@ record Pace(double speed, long realNanos, long virtualNanos) {
     return Math.max(0, (long) Math.min(left, Long.MAX_VALUE / 2.0));
   }
 
-  /** The same moment, at another speed from now on. */
+  /** Returns a mapping that continues at another speed. */
   Pace changed(double otherSpeed, long nowNanos) {
     return new Pace(otherSpeed, nowNanos, virtualAt(nowNanos));
   }
 
-  /** The same speed, going on from a virtual time that was reached otherwise. */
+  /** Returns a mapping that continues at the same speed from the given virtual time. */
   Pace from(long reachedVirtualNanos, long nowNanos) {
     return new Pace(speed, nowNanos, reachedVirtualNanos);
   }

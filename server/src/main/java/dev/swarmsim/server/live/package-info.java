@@ -1,5 +1,10 @@
 /**
- * A simulated world in real time. One thread owns the world; whoever wants something of it posts it
- * to that thread. This is the only place outside tests where virtual and real time meet.
+ * Runs a simulated world in real time. Start at {@link dev.swarmsim.server.live.LiveWorld}: one
+ * thread owns the world, and other threads post tasks to it.
+ *
+ * <p>A live world is the same world as in a scenario run; the real clock only decides when the next
+ * event runs. It starts at the virtual time that gives it today's date. No other product code links
+ * virtual time to real time, so the modules below {@code server} stay deterministic. This package
+ * neither handles HTTP nor records requests.
  */
 package dev.swarmsim.server.live;

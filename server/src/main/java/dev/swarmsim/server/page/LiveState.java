@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a live world stands now, as JSON for its page. To be made on the world's thread. */
+/** Current state of a live world as JSON for the page. Build it on the world's thread. */
 public final class LiveState {
   private static final int MOST_NODES = 200;
 
@@ -36,10 +36,10 @@ public final class LiveState {
   }
 
   /**
-   * The state.
+   * Returns the state as JSON.
    *
-   * @param recording what there is to say of the session's recording
-   * @param command what starts the program here, for the commands that the page shows
+   * @param recording status line of the session's recording
+   * @param command how swarmsim is invoked on this machine, for the commands that the page shows
    */
   public static String json(LiveWorld world, WorldStage stage, String recording, String command) {
     return Json.compact(
@@ -76,7 +76,7 @@ public final class LiveState {
     return speed == Math.rint(speed) ? Long.toString((long) speed) : Double.toString(speed);
   }
 
-  /** Whose word is taken for the swarm's objects: the leader's, or the best informed manager's. */
+  /** Returns the manager whose store is shown: the leader, or else the most up-to-date one. */
   private Optional<String> teller(QuorumState quorum) {
     if (!quorum.leader().isEmpty()) {
       return Optional.of(quorum.leader());

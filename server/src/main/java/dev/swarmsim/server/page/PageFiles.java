@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** The files of the page. Its browser is told to load nothing from anywhere else. */
+/** Static files of the page, with a content security policy that blocks other origins. */
 public final class PageFiles {
   private static final Map<String, String> POLICY =
       Map.of(
@@ -20,7 +20,7 @@ public final class PageFiles {
 
   private PageFiles() {}
 
-  /** The file at a path; empty if there is none. */
+  /** Returns the file for a URL path; empty if there is none. */
   public static Optional<HttpAnswer> at(String path) {
     return switch (path) {
       case "/" -> file("live.html", "text/html");
@@ -34,7 +34,7 @@ public final class PageFiles {
   private static Optional<HttpAnswer> file(String name, String type) {
     try (InputStream file = PageFiles.class.getResourceAsStream(name)) {
       if (file == null) {
-        throw new IllegalStateException("the page's file " + name + " is not in the program");
+        throw new IllegalStateException("page resource " + name + " is missing from the build");
       }
       String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
       return Optional.of(new HttpAnswer.Whole(200, type + "; charset=utf-8", POLICY, text));

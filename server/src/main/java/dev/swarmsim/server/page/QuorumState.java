@@ -11,11 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who can decide, computed from machines, links and votes; no manager is asked.
+ * Quorum status, computed from machines, links and membership. It does not rely on a manager's view
+ * of its peers, so that a stale leader can be shown as one.
  *
- * @param voters all who have a vote, as the newest membership has it
- * @param together the most voters that run and reach one of them both ways, that one included
- * @param leader who leads them in the highest term; empty for nobody
+ * @param voters voters of the newest membership
+ * @param together largest set of running voters with a two-way link to one of them, including that
+ *     one
+ * @param leader their leader with the highest term; empty if there is none
  */
 public record QuorumState(List<String> voters, List<String> together, String leader) {
 
@@ -24,12 +26,12 @@ public record QuorumState(List<String> voters, List<String> together, String lea
     together = List.copyOf(together);
   }
 
-  /** Computes it for a world as it stands; on the world's thread. */
+  /** Computes the current status. Call it on the world's thread. */
   public static QuorumState of(WorldStage stage) {
     return of(members(stage), stage.look().machines().cut());
   }
 
-  /** The Raft members that run, by the names of their nodes. */
+  /** Returns the running Raft members by node name. */
   static SortedMap<String, RaftPage> members(WorldStage stage) {
     var members = new TreeMap<String, RaftPage>();
     for (NodeView node : stage.nodes()) {
@@ -41,10 +43,10 @@ public record QuorumState(List<String> voters, List<String> together, String lea
   }
 
   /**
-   * Computes it.
+   * Computes the status.
    *
-   * @param members the Raft members that run, by the names of their nodes
-   * @param cut the links on which nothing passes
+   * @param members running Raft members by node name
+   * @param cut blocked links
    */
   static QuorumState of(SortedMap<String, RaftPage> members, List<CutLink> cut) {
     List<String> voters = List.of();
@@ -83,7 +85,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
     return new QuorumState(voters, best, leader);
   }
 
-  /** A forced new cluster is newer than any other group; then the longer committed log counts. */
+  /** Compares by group (a forced new cluster is newer), then by commit index. */
   private static boolean isNewer(RaftPage one, RaftPage other) {
     int byGroup = one.group().compareTo(other.group());
     return byGroup != 0 ? byGroup > 0 : one.log().commit() > other.log().commit();
@@ -94,17 +96,17 @@ public record QuorumState(List<String> voters, List<String> together, String lea
         || !(blocked.contains(new CutLink(a, b)) || blocked.contains(new CutLink(b, a)));
   }
 
-  /** How many make a majority. */
+  /** Returns the size of a majority. */
   public int majority() {
     return voters.size() / 2 + 1;
   }
 
-  /** How many may be missing. */
+  /** Returns how many voters may fail. */
   public int tolerance() {
     return voters.isEmpty() ? 0 : (voters.size() - 1) / 2;
   }
 
-  /** Whether a majority is together. */
+  /** Returns whether a majority of voters is connected. */
   public boolean writable() {
     return !voters.isEmpty() && together.size() >= majority();
   }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The services and tasks of a swarm, as one manager has them. */
+/** Services and tasks in one manager's store, as JSON for the page. */
 final class ServiceStates {
   private static final int MOST_SERVICES = 100;
   private static final int MOST_TASKS = 400;
@@ -50,7 +50,7 @@ final class ServiceStates {
       }
     }
     services.sort(Comparator.comparing(service -> service.get("name").toString()));
-    // Those that are still wanted first, then the newest.
+    // Active tasks first; within a slot, the newest first.
     tasks.sort(
         Comparator.comparing((Task task) -> ended(task))
             .thenComparing(task -> task.getServiceAnnotations().getName())
@@ -91,7 +91,7 @@ final class ServiceStates {
     };
   }
 
-  /** How many tasks are wanted; -1 for one on every node. */
+  /** Returns the desired number of tasks; -1 for one per node. */
   private static long wanted(ServiceSpec spec) {
     return switch (spec.getModeCase()) {
       case REPLICATED -> spec.getReplicated().getReplicas();

@@ -1,6 +1,8 @@
 /**
- * The page in front of a live swarm: three files without a library, and the state they draw as one
- * JSON object that {@link dev.swarmsim.server.page.LiveState} makes of the world. Whatever it shows
- * is what there is, not what a manager believes; beliefs are shown as such.
+ * The live page: static files that need no library, and the JSON state that they draw. Start at
+ * {@link dev.swarmsim.server.page.LiveState}.
+ *
+ * <p>The page shows the actual state of the world; a manager's view is labelled as such. This
+ * package only reads: the page's actions go to the control API.
  */
 package dev.swarmsim.server.page;

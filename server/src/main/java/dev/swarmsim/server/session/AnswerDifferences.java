@@ -8,16 +8,18 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Responses of a replayed session that are not as recorded. While the events are the same, every
- * response must be. In a world that has diverged times and ids differ in most texts, so there only
- * responses with another status are listed, and the others are counted.
+ * Collects the responses of a replay that differ from the recording.
+ *
+ * <p>While the events are equal, every response must be equal. After the world has diverged, most
+ * bodies have other times and ids, so only responses with another status are listed and the rest
+ * are counted.
  */
 final class AnswerDifferences {
   private static final int MAX_TEXT = 200;
 
   private final List<String> differences = new ArrayList<>();
 
-  /** Requests whose response has not come yet, by their numbers. */
+  /** Pending requests by number. */
   private final TreeMap<Long, Exchange> open = new TreeMap<>();
 
   private long compared;
@@ -56,11 +58,11 @@ final class AnswerDifferences {
 
   void streamed(Exchange recorded, Print expected, Print now, WorldStage stage) {
     differences.add(
-        "%s: its stream\n  recorded:  %s\n  now:       %s"
+        "%s: streamed body\n  recorded:  %s\n  now:       %s"
             .formatted(request(recorded, stage), expected.text(), now.text()));
   }
 
-  /** The first words of a response: of the recorded one only the length and sum are known. */
+  /** Returns the start of a body. The recording has only its length and hash. */
   private static String beginning(HttpAnswer answer) {
     return answer instanceof HttpAnswer.Whole whole && !whole.body().isEmpty()
         ? ": "
@@ -70,7 +72,7 @@ final class AnswerDifferences {
 
   private static String request(Exchange recorded, WorldStage stage) {
     SessionLine.Call call = recorded.call();
-    return "call %d, %s %s at %s, came in at %s"
+    return "call %d, %s %s at %s, received at %s"
         .formatted(
             call.number(),
             call.request().method(),
@@ -79,34 +81,34 @@ final class AnswerDifferences {
             Times.clock(call.mark().atNanos() - stage.beganNanos()));
   }
 
-  /** Whether any response differs. */
+  /** Returns whether any response differs. */
   boolean any() {
     return otherTexts > 0 || !differences.isEmpty();
   }
 
-  /** How many responses were compared. */
+  /** Returns the number of compared responses. */
   long compared() {
     return compared;
   }
 
-  /** How many responses have the recorded status and another text. */
+  /** Returns the number of responses with the recorded status but another body. */
   long otherTexts() {
     return otherTexts;
   }
 
-  /** The responses that differ, in the order in which they came. */
+  /** Returns the differences in the order of the responses. */
   List<String> lines() {
     return differences;
   }
 
-  /** The same, and those that did not come. */
+  /** Returns the differences, followed by the requests that got no response. */
   List<String> linesAtTheEnd(WorldStage stage) {
     var all = new ArrayList<>(differences);
     open.forEach(
         (number, recorded) -> {
           SessionLine.Answered expected = recorded.answer().orElseThrow();
           all.add(
-              "%s\n  recorded:  %s %s\n  now:       no answer by %s"
+              "%s\n  recorded:  %s %s\n  now:       no response by %s"
                   .formatted(
                       request(recorded, stage),
                       Times.clock(expected.atNanos() - stage.beganNanos()),

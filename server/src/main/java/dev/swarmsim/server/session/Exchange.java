@@ -3,21 +3,21 @@ package dev.swarmsim.server.session;
 import java.util.Optional;
 
 /**
- * A recorded request and its answer.
+ * Recorded request with its response.
  *
- * @param answer empty if the recording ended before it came
+ * @param answer empty if the recording ended before the response
  */
 record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> answer) {
   private static final int FIRST_ERROR = 400;
 
-  /** Whether the answer was no error. */
+  /** Returns whether the recorded response was a success. */
   boolean succeeded() {
     return answer.filter(known -> isSuccess(known.print().status())).isPresent();
   }
 
   /**
-   * Whether the request may succeed later if it fails now: it changed something through an Engine,
-   * and did so when it was recorded. A step at the control port belongs to its time.
+   * Returns whether to retry the request on failure: it is a write to an Engine that succeeded in
+   * the recording. Steps on the control port are tied to their time and are not retried.
    */
   boolean isRepeatable() {
     String method = call.request().method();
@@ -25,17 +25,17 @@ record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> answer) {
     return succeeded() && !reads && !isControl();
   }
 
-  /** Whether it let time pass and did nothing else. */
+  /** Returns whether the request only advanced virtual time. */
   boolean isSkip() {
     return isControl() && call.request().path().equals("/skip");
   }
 
-  /** Whether it came in at the control port. */
+  /** Returns whether the request was sent to the control port. */
   boolean isControl() {
     return call.door().equals("control");
   }
 
-  /** The object that the request updates, as its path names it; empty if it updates none. */
+  /** Returns the path that identifies the updated object; empty if this is not an update. */
   Optional<String> updated() {
     String path = call.request().path();
     return path.endsWith("/update")
@@ -43,7 +43,7 @@ record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> answer) {
         : Optional.empty();
   }
 
-  /** Whether that status is no error; 0 stands for a connection that was closed instead. */
+  /** Returns whether a status is a success; 0 means that the connection was closed. */
   static boolean isSuccess(int status) {
     return status > 0 && status < FIRST_ERROR;
   }

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a journal says that must come, held against what comes. */
+/** Compares a replay with its journal: every recorded trace hash, response and stream. */
 final class Expected implements Journal, JournalReplayer.Comparison {
-  /** The hash after so many events, wherever it is known; looked up only. */
+  /** Recorded trace hashes by event count; never iterated. */
   private final Map<Long, String> hashes = new HashMap<>();
 
-  /** What was streamed by the end of each stream; looked up only. */
+  /** Digest of each stream at its end, by request number; never iterated. */
   private final Map<Long, Print> streams = new HashMap<>();
 
   private final AnswerDifferences answers = new AnswerDifferences();
 
-  /** Replayed requests by their numbers, for what is said of their streams; looked up only. */
+  /** Replayed requests by number, to report differences in their streams; never iterated. */
   private final Map<Long, Exchange> exchanges = new HashMap<>();
 
   private final boolean ends;
@@ -29,7 +29,9 @@ final class Expected implements Journal, JournalReplayer.Comparison {
   private Optional<Replayed.Stretch> stretch = Optional.empty();
 
   /**
-   * @param ends whether the replay ends at the first event that differs
+   * Creates a comparison with the given journal lines.
+   *
+   * @param ends whether the replay stops at the first event that differs
    */
   Expected(List<SessionLine> lines, boolean ends) {
     this.ends = ends;
@@ -53,7 +55,7 @@ final class Expected implements Journal, JournalReplayer.Comparison {
     }
   }
 
-  /** Compares the events. */
+  /** Returns an observer that compares the trace hashes. */
   Observer events() {
     return new Observer() {
       @Override
@@ -72,7 +74,7 @@ final class Expected implements Journal, JournalReplayer.Comparison {
     };
   }
 
-  /** Whether an event differs. */
+  /** Returns whether an event differs. */
   @Override
   public boolean diverged() {
     return stretch.isPresent();
@@ -83,7 +85,7 @@ final class Expected implements Journal, JournalReplayer.Comparison {
     return ends;
   }
 
-  /** Compares how many events there are with how many there were at the same moment. */
+  /** Compares the event count with the recorded count at the same virtual time. */
   @Override
   public void reached(Mark wanted, Mark now) {
     if (!diverged() && wanted.events() != now.events()) {
@@ -94,7 +96,7 @@ final class Expected implements Journal, JournalReplayer.Comparison {
 
   @Override
   public String about() {
-    return "it is repeated";
+    return "replaying";
   }
 
   @Override
@@ -104,7 +106,7 @@ final class Expected implements Journal, JournalReplayer.Comparison {
     answers.submitted(recorded);
   }
 
-  /** The recorded number, by which the ends of streams are compared. */
+  /** Returns the recorded request number, which identifies the stream to compare with. */
   @Override
   public long called(WorldStage stage, String door, HttpRequest request) {
     return current;
@@ -132,17 +134,17 @@ final class Expected implements Journal, JournalReplayer.Comparison {
     }
   }
 
-  /** How many answers were compared. */
+  /** Returns the number of compared responses. */
   long compared() {
     return answers.compared();
   }
 
-  /** Where the events part. */
+  /** Returns the range of events in which the replay diverged. */
   Optional<Replayed.Stretch> stretch() {
     return stretch;
   }
 
-  /** The responses that differ, and those that did not come, unless the replay ended early. */
+  /** Returns the differing responses and, unless the replay stopped early, the missing ones. */
   List<String> otherAnswers(WorldStage stage) {
     return diverged() && ends ? answers.lines() : answers.linesAtTheEnd(stage);
   }

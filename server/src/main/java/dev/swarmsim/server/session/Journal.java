@@ -5,9 +5,9 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 
-/** Is told what enters a live world and what comes out. On the world's thread only. */
+/** Receives every input and output of a live world. Called only on the world's thread. */
 public interface Journal {
-  /** Keeps nothing. */
+  /** Records nothing. */
   Journal NONE =
       new Journal() {
         @Override
@@ -21,37 +21,37 @@ public interface Journal {
         }
       };
 
-  /** What is kept and where, in a line for people. */
+  /** Returns a status line for users: what is recorded and where. */
   String about();
 
   /**
-   * A request is about to enter.
+   * Called before a request is handled.
    *
-   * @param door through which door
-   * @return its number
+   * @param door name of the endpoint that received it
+   * @return the request's number
    */
   long called(WorldStage stage, String door, HttpRequest request);
 
-  /** A request is answered; if in pieces, none of them is there yet. */
+  /** Called with the response; for a stream, before its first chunk. */
   default void answered(long number, WorldStage stage, HttpAnswer answer) {}
 
-  /** A streamed answer is about to begin. */
+  /** Called before a stream starts. */
   default void opened(long number, WorldStage stage) {}
 
   /**
-   * The reader of a streamed answer is about to send something.
+   * Called before client input on a stream is handled.
    *
-   * @param text empty if it will send no more
+   * @param text empty at the end of input
    */
   default void sent(long number, WorldStage stage, Optional<String> text) {}
 
-  /** A streamed answer has ended by itself. */
+  /** Called when the server ends a stream. */
   default void ended(long number, WorldStage stage, Print streamed) {}
 
   /**
-   * The reader of a streamed answer is gone.
+   * Called when the client of a stream has disconnected.
    *
-   * @param streamed what it was given; empty if the answer had ended before
+   * @param streamed digest of the data sent to it; empty if the stream had already ended
    */
   default void gone(long number, WorldStage stage, Optional<Print> streamed) {}
 }

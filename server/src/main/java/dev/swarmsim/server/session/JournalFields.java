@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The fields of one line of a journal, {@link SessionLine} says which. */
+/** Parser for one journal line; {@link SessionLine} describes the format. */
 record JournalFields(long number, Map<?, ?> values) {
   JournalFields(long number, String text) throws SessionException {
     this(number, object(number, text));
@@ -22,16 +22,16 @@ record JournalFields(long number, Map<?, ?> values) {
         return fields;
       }
     } catch (JsonException malformed) {
-      throw new SessionException(number, "this is no JSON: " + malformed.getMessage());
+      throw new SessionException(number, "invalid JSON: " + malformed.getMessage());
     }
-    throw new SessionException(number, "this is no JSON object");
+    throw new SessionException(number, "expected a JSON object");
   }
 
   SessionHeader header() throws SessionException {
     Object format = values.get("format");
     if (!SessionHeader.FORMAT.equals(format) && !SessionHeader.FIRST_FORMAT.equals(format)) {
       throw new SessionException(
-          number, "this is no session: one begins with the format «" + SessionHeader.FORMAT + "»");
+          number, "not a session journal: expected the format \"" + SessionHeader.FORMAT + "\"");
     }
     return new SessionHeader(
         whole("seed"),
@@ -70,7 +70,7 @@ record JournalFields(long number, Map<?, ?> values) {
     } else if (values.containsKey("full")) {
       return new SessionLine.Full(mark());
     }
-    throw new SessionException(number, "a line of no known kind: " + values.keySet());
+    throw new SessionException(number, "unknown kind of line, with the fields " + values.keySet());
   }
 
   private Mark mark() throws SessionException {
@@ -113,13 +113,13 @@ record JournalFields(long number, Map<?, ?> values) {
     if (values.get(name) instanceof Long found) {
       return found;
     }
-    throw new SessionException(number, "\"" + name + "\" is no whole number");
+    throw new SessionException(number, "\"" + name + "\" must be an integer");
   }
 
   private String text(String name) throws SessionException {
     if (values.get(name) instanceof String found) {
       return found;
     }
-    throw new SessionException(number, "\"" + name + "\" is no text");
+    throw new SessionException(number, "\"" + name + "\" must be a string");
   }
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a journal line by line, up to the first that was changed after it had been written. */
+/** Reads a journal up to the first damaged line. */
 final class JournalReader {
   private final List<SessionLine> lines = new ArrayList<>();
   private long atNanos;
@@ -19,7 +19,7 @@ final class JournalReader {
           stored
               .next()
               .filter(line -> line.state() != StoredLines.State.CUT_OFF)
-              .orElseThrow(() -> new SessionException(1, "there is no whole line in it"));
+              .orElseThrow(() -> new SessionException(1, "the file has no complete line"));
       demandWhole(first);
       SessionHeader header = new JournalFields(first.number(), first.text()).header();
       atNanos = header.beginsNanos();
@@ -38,7 +38,7 @@ final class JournalReader {
     }
   }
 
-  /** Adds a line; returns what is wrong with it instead. */
+  /** Adds a line, or returns the error if it is damaged. */
   private Optional<SessionException> add(StoredLines.Line stored) {
     try {
       demandWhole(stored);
@@ -61,12 +61,12 @@ final class JournalReader {
     return new SessionException(number, "it was changed after it had been written");
   }
 
-  /** Finds changed digits where lines have no checksums. */
+  /** Checks the order of times and request numbers, to detect damage without checksums. */
   private void demandOrder(long number, SessionLine line) throws SessionException {
     long now = SessionFile.atNanos(line);
     if (now < atNanos) {
       throw new SessionException(
-          number, "its time is before that of an earlier line, so one of them was changed");
+          number, "time goes backwards; this line or an earlier one was changed");
     }
     atNanos = now;
     if (line instanceof SessionLine.Call call) {

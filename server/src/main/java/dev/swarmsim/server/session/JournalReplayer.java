@@ -20,18 +20,18 @@ import java.util.function.BooleanSupplier;
  * Replays the journal of a recorded session into a paused world: the same requests at the same
  * virtual times, as fast as possible.
  *
- * <p>Another build of swarmsim may make another world of the same requests. From the first
- * difference on, requests are {@linkplain Translation translated}, and a change that succeeded in
- * the recording and fails now, say because an election takes longer, is repeated until it succeeds.
+ * <p>On another build of swarmsim the world may diverge. From the first difference on, requests are
+ * {@linkplain Translation translated}, and a write that succeeded in the recording but fails now,
+ * for example because an election takes longer, is retried.
  */
 final class JournalReplayer {
-  /** How long a change waits that failed the first time; then twice as long, and so on. */
+  /** Delay before the first retry; it doubles with each further retry. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The last try comes a minute after the first. */
+  /** The last attempt comes a minute after the first. */
   private static final int MAX_TRIES = 7;
 
-  /** How long changes that are under way at the end of the journal may take: all their tries. */
+  /** Time allowed for writes that are pending at the end of the journal, with all retries. */
   private static final long LAST_ANSWERS_NANOS = TimeUnit.MINUTES.toNanos(4);
 
   private final SessionWorld world;
@@ -40,7 +40,7 @@ final class JournalReplayer {
   private final Comparison comparison;
   private final Translation translation;
 
-  /** Recorded answers by request number; looked up only. */
+  /** Recorded responses by request number; never iterated. */
   private final Map<Long, SessionLine.Answered> answers = new HashMap<>();
 
   private final Queue<Retry> retries =
@@ -60,35 +60,35 @@ final class JournalReplayer {
      * Called before each replayed input.
      *
      * @param expected time, event count and trace hash in the recording
-     * @param actual the same of the replayed world
+     * @param actual the same values in the replayed world
      */
     void reached(Mark expected, Mark actual);
 
-    /** Whether the events differ. */
+    /** Returns whether the events differ. */
     boolean diverged();
 
-    /** Whether the rest of the journal is to be left out, now that they do. */
+    /** Returns whether to skip the rest of the journal once the events differ. */
     boolean endsThere();
 
-    /** Called before a request is replayed, and before it is repeated. */
+    /** Called before a request is replayed, and before each retry. */
     void submitted(Exchange recorded);
 
-    /** Called with the response to a replayed request; the last one if it was repeated. */
+    /** Called with the response to a replayed request; after retries, with the last one. */
     void answered(Exchange recorded, HttpAnswer answer, WorldStage stage);
   }
 
   private long requests;
 
-  /** Changes of a diverged world that have neither succeeded nor been given up. */
+  /** Number of writes in a diverged world that have neither succeeded nor been abandoned. */
   private long unanswered;
 
-  /** The last request that updated each object, by its path; looked up only. */
+  /** Number of the last request that updated each object, by path; never iterated. */
   private final Map<String, Long> updates = new HashMap<>();
 
   /**
-   * A change that failed.
+   * Scheduled retry of a failed write.
    *
-   * @param answer how it failed
+   * @param answer the last error response
    */
   private record Retry(long atNanos, Exchange recorded, int tries, HttpAnswer answer) {}
 
@@ -215,7 +215,7 @@ final class JournalReplayer {
     run(toNanos);
   }
 
-  /** Whether the same object was updated again: an update has the whole specification. */
+  /** Returns whether a later update of the object supersedes this one; each has the full spec. */
   private boolean isReplaced(Exchange recorded) {
     return recorded
         .updated()
@@ -239,7 +239,7 @@ final class JournalReplayer {
   private void begin(Exchange recorded) {
     requests++;
     if (comparison.diverged() && recorded.isSkip()) {
-      // All that it did is that time passed, which the next lines say, too.
+      // A skip only advances time, and the following lines do that too.
       return;
     }
     unanswered += comparison.diverged() && recorded.isRepeatable() ? 1 : 0;
@@ -273,7 +273,7 @@ final class JournalReplayer {
     comparison.answered(recorded, answer, stage);
   }
 
-  /** How many requests were replayed. */
+  /** Returns the number of replayed requests. */
   long requests() {
     return requests;
   }

@@ -4,11 +4,11 @@ import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.WorldStage;
 
 /**
- * How far a world was.
+ * Position of a world in its trace.
  *
- * @param atNanos its virtual time, in nanoseconds
- * @param events how many records its trace had
- * @param hash the trace's hash then, 16 hexadecimal digits
+ * @param atNanos virtual time in nanoseconds
+ * @param events number of trace records so far
+ * @param hash trace hash at that position, 16 hexadecimal digits
  */
 public record Mark(long atNanos, long events, String hash) {
   static Mark of(WorldStage stage) {

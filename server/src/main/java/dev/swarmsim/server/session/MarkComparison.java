@@ -4,7 +4,7 @@ import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 
-/** Compares worlds where something entered, which is enough to know whether they are the same. */
+/** Compares trace positions only at inputs, which is enough to detect that a replay diverged. */
 final class MarkComparison implements JournalReplayer.Comparison {
   private final AnswerDifferences answers = new AnswerDifferences();
   private Optional<Mark> diverged = Optional.empty();
@@ -16,7 +16,9 @@ final class MarkComparison implements JournalReplayer.Comparison {
     }
   }
 
-  /** Other ids or versions are not among the events, but later requests contain them. */
+  /**
+   * Also considers responses: ids and versions are not in the trace, but later requests use them.
+   */
   @Override
   public boolean diverged() {
     return diverged.isPresent() || answers.any();
@@ -37,7 +39,7 @@ final class MarkComparison implements JournalReplayer.Comparison {
     answers.answered(recorded, answer, stage, true);
   }
 
-  /** What was found by now. */
+  /** Returns the result so far. */
   Relived relived(long requests, WorldStage stage) {
     return new Relived(requests, diverged, answers.linesAtTheEnd(stage), answers.otherTexts());
   }

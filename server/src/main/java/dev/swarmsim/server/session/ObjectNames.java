@@ -22,13 +22,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Translates ids, join tokens and unlock keys of a world into names and back. Another build may
- * draw other ids for the same objects; names stay: {@code service web}, {@code node w1}, {@code
- * task web.2 1} (the newest task of slot 2), {@code container task web.2 1}, {@code container m1
- * tool}, {@code token worker}, {@code key unlock}.
+ * Maps ids, join tokens and unlock keys of a world to names and back.
+ *
+ * <p>Another build may generate different ids for the same objects, but names are stable: {@code
+ * service web}, {@code node w1}, {@code task web.2 1} (the newest task of slot 2), {@code container
+ * task web.2 1}, {@code container m1 tool}, {@code token worker}, {@code key unlock}.
  */
 final class ObjectNames {
-  /** Ids in full, and as docker abbreviates them: 25 or 64 characters, or the first 12 or more. */
+  /** Full id of 25 or 64 characters, or a prefix of at least 12 as docker prints it. */
   private static final Pattern ID =
       Pattern.compile("(?<![0-9A-Za-z_-])[0-9a-z]{12,64}(?![0-9A-Za-z_-])");
 
@@ -41,7 +42,7 @@ final class ObjectNames {
   private static final String MANAGER_TOKEN = "token manager";
   private static final String UNLOCK_KEY = "key unlock";
 
-  /** The kinds of objects that have a name of their own which does not change. */
+  /** Object kinds with a unique, immutable name. */
   private static final List<ObjectKind<?>> NAMED =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK, ObjectKind.SECRET, ObjectKind.CONFIG);
 
@@ -51,7 +52,7 @@ final class ObjectNames {
     this.stage = stage;
   }
 
-  /** Everything in a request that has the form of an id, a join token or an unlock key. */
+  /** Returns the strings in a request that look like an id, a join token or an unlock key. */
   static List<String> ids(HttpRequest request) {
     var found = new ArrayList<String>();
     Stream.concat(
@@ -66,9 +67,7 @@ final class ObjectNames {
     return found;
   }
 
-  /**
-   * Replaces ids in a text, all at once: the new id of one object may be the old one of another.
-   */
+  /** Replaces ids in a single pass, since one object's new id may be another's old id. */
   static String replace(String text, SortedMap<String, String> ids) {
     return ids.isEmpty() ? text : replace(SECRET, replace(ID, text, ids), ids);
   }
@@ -80,9 +79,9 @@ final class ObjectNames {
   }
 
   /**
-   * The names of all that a request mentions by id, by id.
+   * Returns the name for each id in a request.
    *
-   * @param door where it enters: an Engine knows only its own containers
+   * @param door endpoint that received it; container ids are local to a node
    */
   SortedMap<String, String> in(String door, HttpRequest request) {
     var names = new TreeMap<String, String>();
@@ -92,7 +91,7 @@ final class ObjectNames {
     }
     List<String> nodes = stage.names().stream().filter(node -> door.endsWith(" " + node)).toList();
     for (String id : ids) {
-      // In JSON ids are whole, and most of what looks like one is a word or the digest of an image.
+      // JSON bodies have full ids; most other matches there are words or image digests.
       boolean abbreviated = !request.body().startsWith("{") || !request.body().contains(id);
       Optional<String> name =
           abbreviated || id.length() == ID_LENGTH || id.startsWith(SECRET_PREFIX)
@@ -104,7 +103,7 @@ final class ObjectNames {
     return names;
   }
 
-  /** The objects as the leader has them, or else as any manager has. */
+  /** Returns the leader's store, or else that of any manager. */
   private Optional<StoreView> store() {
     return stage
         .facts()
@@ -169,7 +168,7 @@ final class ObjectNames {
             1 + line.stream().map(Task::getId).toList().indexOf(task.getId()));
   }
 
-  /** The slot of a task, or the node of one that has none. */
+  /** Returns the slot of a task, or its node if it has no slot. */
   private static String place(StoreView objects, Task task) {
     return task.getSlot() > 0
         ? Long.toString(task.getSlot())
@@ -179,7 +178,7 @@ final class ObjectNames {
             .orElse(task.getNodeId());
   }
 
-  /** The tasks of one place, the newest first. */
+  /** Returns the tasks of one slot or node, newest first. */
   private static List<Task> line(StoreView objects, String serviceId, String place) {
     return objects.tasksOfService(serviceId).stream()
         .filter(task -> place(objects, task).equals(place))
@@ -218,7 +217,7 @@ final class ObjectNames {
     return stage.engine(node).map(Engine::containers).orElse(List.of()).stream();
   }
 
-  /** The id, token or key that has a name now; empty if there is no such object. */
+  /** Returns the current id, token or key for a name; empty if there is no such object. */
   Optional<String> id(String name) {
     String[] words = name.split(" ", -1);
     return switch (words[0]) {
@@ -283,9 +282,9 @@ final class ObjectNames {
   }
 
   /**
-   * The version that an object has now, which an update of it must name.
+   * Returns the current version of an object, which an update must specify.
    *
-   * @param kind as in the path of the request: {@code services}, {@code nodes}, {@code swarm}, ...
+   * @param kind as in the request path: {@code services}, {@code nodes}, {@code swarm}, ...
    * @param id the object's id; ignored for {@code swarm}
    */
   OptionalLong version(String kind, String id) {

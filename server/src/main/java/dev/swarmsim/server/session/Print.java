@@ -4,15 +4,15 @@ import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.simulator.json.JsonObject;
 
 /**
- * An answer in short: enough to tell whether another is the same.
+ * Digest of a response, to compare it without storing its body.
  *
- * @param status its status code; 0 if the connection was closed instead
- * @param length how long its body was: of a text in characters, of a stream in bytes
- * @param sum {@link String#hashCode} of the text, the same sum over a stream's bytes
+ * @param status status code; 0 if the connection was closed without a response
+ * @param length body length: characters for a complete body, bytes for a stream
+ * @param sum {@link String#hashCode} of the body, or the same formula over a stream's bytes
  */
 public record Print(int status, long length, int sum) {
 
-  /** An answer's; for a streamed one, that of nothing. */
+  /** Returns the digest of a response; a stream starts as an empty body. */
   static Print of(HttpAnswer answer) {
     return switch (answer) {
       case HttpAnswer.Whole whole ->
@@ -22,7 +22,7 @@ public record Print(int status, long length, int sum) {
     };
   }
 
-  /** The same with a further piece of a stream. */
+  /** Returns the digest after one more chunk of a stream. */
   Print with(byte[] piece) {
     int added = sum;
     for (byte next : piece) {
@@ -35,7 +35,7 @@ public record Print(int status, long length, int sum) {
     return line.put("status", status).put("length", length).put("sum", sum);
   }
 
-  /** For people. */
+  /** Formats the digest for users. */
   String text() {
     return status == 0
         ? "the connection closed"

@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the names of ids in the requests of a {@code swarmsim session 1}, which did not record
- * them. Clients look an object up by its name before they change it by its id, and a change of a
- * service, secret or config contains the name. Ids that a response gave are found by {@link
- * Translation}.
+ * Infers the names for ids in a {@code swarmsim session 1} journal, which did not record them.
+ *
+ * <p>Clients look up an object by name before they update it by id, and an update of a service,
+ * secret or config contains the name. {@link Translation} handles ids that came from a response.
  */
 final class RecordedNames {
   private static final Pattern OBJECT =
@@ -27,12 +27,12 @@ final class RecordedNames {
 
   private final Map<String, String> names = new HashMap<>();
 
-  /** What was looked up by its name since the last change, by door and kind. */
+  /** Objects looked up by name since the last write, by endpoint and kind. */
   private final Map<String, Set<String>> lookedUp = new HashMap<>();
 
   private RecordedNames() {}
 
-  /** The same lines, with the names that could be found in them. */
+  /** Returns the lines with the inferred names added. */
   static List<SessionLine> added(List<SessionLine> lines) {
     if (calls(lines).anyMatch(call -> !call.names().isEmpty())) {
       return lines;
@@ -84,7 +84,7 @@ final class RecordedNames {
     }
   }
 
-  /** The one object that was looked up; of several, nobody can tell which is meant. */
+  /** Returns the object that was looked up; empty if there were none or several. */
   private Optional<String> lookedUp(String place) {
     return Optional.ofNullable(lookedUp.get(place))
         .filter(all -> all.size() == 1)
@@ -112,7 +112,7 @@ final class RecordedNames {
         : Optional.empty();
   }
 
-  /** Secrets and configs of a service with their names, and its network, looked up before. */
+  /** Collects the names of a service's secrets and configs, and of a network looked up earlier. */
   private void references(Object value, String door) {
     if (value instanceof List<?> all) {
       all.forEach(one -> references(one, door));

@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of a recorded session whose requests were replayed into a world.
+ * Result of restoring a world from a recorded session.
  *
- * @param requests how many were replayed
- * @param diverged the first recorded mark that this world does not have; empty if it is the same
- *     world, event for event
- * @param otherAnswers each response with another status than the recorded one, in lines for people
- * @param otherTexts how many responses have the recorded status and another text
+ * @param requests number of replayed requests
+ * @param diverged first recorded position that this world did not match; empty if all events are
+ *     equal
+ * @param otherAnswers a message for each response whose status differs from the recording
+ * @param otherTexts number of responses with the recorded status but another body
  */
 public record Relived(
     long requests, Optional<Mark> diverged, List<String> otherAnswers, long otherTexts) {
-  /** What becomes of a session without a past. */
+  /** Result for a new session, which has nothing to restore. */
   public static final Relived NOTHING = new Relived(0, Optional.empty(), List.of(), 0);
 
   public Relived {
     otherAnswers = List.copyOf(otherAnswers);
   }
 
-  /** Whether everything was as recorded. */
+  /** Returns whether everything matched the recording. */
   public boolean same() {
     return diverged.isEmpty() && otherAnswers.isEmpty() && otherTexts == 0;
   }

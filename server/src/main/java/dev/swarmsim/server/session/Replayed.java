@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of a session that was repeated.
+ * Result of replaying a session and comparing it with its recording.
  *
- * @param calls how many requests entered
- * @param answers how many answers were compared
- * @param reached how far the world came
- * @param beganNanos when it began, in virtual nanoseconds
- * @param parted where its events part from the recorded ones; empty if they do not
- * @param otherAnswers each answer that differs, in lines for people
- * @param failure with what the world itself failed; empty if it did not
- * @param breaches the checks that were broken, at most a hundred
- * @param tape the events
+ * @param calls number of replayed requests
+ * @param answers number of compared responses
+ * @param reached position at which the replay ended
+ * @param beganNanos start time of the world, in virtual nanoseconds
+ * @param parted range in which the events diverged from the recording; empty if they did not
+ * @param otherAnswers a message for each response that differs
+ * @param failure message of the error that stopped the world; empty if there was none
+ * @param breaches check violations, at most 100
+ * @param tape events of the replay
  */
 public record Replayed(
     long calls,
@@ -33,16 +33,16 @@ public record Replayed(
     breaches = List.copyOf(breaches);
   }
 
-  /** Whether everything that could be compared was the same. */
+  /** Returns whether all compared events and responses were equal. */
   public boolean same() {
     return parted.isEmpty() && otherAnswers.isEmpty();
   }
 
   /**
-   * Events among which is the first that differs.
+   * Range of events that contains the first difference.
    *
-   * @param equal up to which event the runs are known to be the same
-   * @param differsBy by which event they are known to differ
+   * @param equal last event up to which the runs are known to be equal
+   * @param differsBy first event at which they are known to differ
    */
   public record Stretch(long equal, long differsBy) {}
 }

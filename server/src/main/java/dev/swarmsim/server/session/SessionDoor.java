@@ -7,9 +7,11 @@ import dev.swarmsim.server.live.LiveWorld;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets requests into a live world: each at one virtual moment, after everything that was due, on
- * the world's thread, and told to the journal first. What the handler asks of the world while it
- * answers then happens at that moment, too, or at moments of virtual time that follow from it.
+ * Handler that writes each request to the journal before it enters the world.
+ *
+ * <p>A request runs on the world's thread at a single virtual time, after all due events. Whatever
+ * the wrapped handler does happens at that time or at virtual times that follow from it, so the
+ * journal is enough to reproduce the session.
  */
 public final class SessionDoor implements HttpHandler {
   private final String name;
@@ -18,8 +20,10 @@ public final class SessionDoor implements HttpHandler {
   private final Journal journal;
 
   /**
-   * @param name what the journal calls the door
-   * @param inside answers
+   * Wraps a handler.
+   *
+   * @param name endpoint name for the journal
+   * @param inside handler that produces the responses
    */
   public SessionDoor(String name, HttpHandler inside, LiveWorld world, Journal journal) {
     this.name = name;
@@ -42,7 +46,7 @@ public final class SessionDoor implements HttpHandler {
                         return streamed(number, answer);
                       });
             })
-        // A world that has failed or ended lets nobody in; the handler has the words for that.
+        // A failed or closed world rejects the task; let the handler format the error.
         .exceptionallyCompose(refused -> inside.handle(request));
   }
 

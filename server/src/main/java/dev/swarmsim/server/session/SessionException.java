@@ -1,11 +1,13 @@
 package dev.swarmsim.server.session;
 
-/** A file is no journal of a session, or was changed. */
+/** Thrown if a file is not a session journal or is damaged. */
 public final class SessionException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param line the number of the line that is wrong, from 1
+   * Creates an error for one line.
+   *
+   * @param line line number, starting at 1
    */
   SessionException(long line, String message) {
     super("line " + line + ": " + message);

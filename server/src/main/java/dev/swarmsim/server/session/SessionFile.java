@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A journal that was read.
+ * Contents of a journal file.
  *
- * @param header from what the world was made
- * @param lines what came after it, in order
- * @param torn whether the last line was cut off: the process was killed while it wrote
- * @param damage what is wrong with the first line that was changed; the lines end before it
+ * @param header parameters from which the world was created
+ * @param lines lines after the header, in order
+ * @param torn whether the last line is truncated because the process was killed while writing it
+ * @param damage error for the first damaged line; {@code lines} ends before it
  */
 public record SessionFile(
     SessionHeader header,
@@ -25,10 +25,10 @@ public record SessionFile(
   }
 
   /**
-   * Reads a journal. A last line that was cut off is left out.
+   * Reads a journal, ignoring a truncated last line.
    *
    * @throws IOException if the file cannot be read
-   * @throws SessionException if it is no journal, or a line in it was changed
+   * @throws SessionException if it is not a journal or a line is damaged
    */
   public static SessionFile read(Path file) throws IOException, SessionException {
     SessionFile found = readSoundPart(file);
@@ -39,23 +39,23 @@ public record SessionFile(
   }
 
   /**
-   * Reads a journal up to the first line that was changed after it had been written.
+   * Reads a journal up to the first damaged line.
    *
    * @throws IOException if the file cannot be read
-   * @throws SessionException if it is no journal, or its first line was changed
+   * @throws SessionException if it is not a journal or its header is damaged
    */
   public static SessionFile readSoundPart(Path file) throws IOException, SessionException {
     return new JournalReader().read(file);
   }
 
-  /** How far the world came, in virtual nanoseconds. */
+  /** Returns the virtual time of the last line, in nanoseconds. */
   public long endNanos() {
     return lines.isEmpty() ? header.beginsNanos() : atNanos(lines.getLast());
   }
 
   /**
-   * What came up to that virtual time. A skip that had not ended by then is left out: all that it
-   * did is that time passed.
+   * Returns the lines up to a virtual time. Omits a skip that ends later, since it only advances
+   * time.
    */
   List<SessionLine> until(long nanos) {
     List<SessionLine> early = lines.stream().takeWhile(line -> atNanos(line) <= nanos).toList();
@@ -97,7 +97,7 @@ public record SessionFile(
     };
   }
 
-  /** How many requests entered. */
+  /** Returns the number of recorded requests. */
   public long calls() {
     return lines.stream().filter(SessionLine.Call.class::isInstance).count();
   }

@@ -5,23 +5,23 @@ import dev.swarmsim.simulator.stored.Build;
 import java.util.Map;
 
 /**
- * From what a live world was made.
+ * First line of a journal: the parameters from which the world is created.
  *
- * @param seed the seed of all dice
- * @param beginsNanos when the world began, in virtual nanoseconds
- * @param speed virtual seconds for each real one at the beginning
- * @param steps whether the scenario's steps come at their times
- * @param build the build of swarmsim that made it
- * @param scenario the scenario, as text that stands alone
+ * @param seed seed of all random streams
+ * @param beginsNanos start time of the world, in virtual nanoseconds
+ * @param speed initial virtual seconds per real second
+ * @param steps whether the scenario's steps are scheduled
+ * @param build build of swarmsim that recorded the session
+ * @param scenario self-contained text of the scenario
  */
 public record SessionHeader(
     long seed, long beginsNanos, double speed, boolean steps, Build build, String scenario) {
   static final String FORMAT = "swarmsim session 2";
 
-  /** Lines had no checksums, and ids in requests no names. */
+  /** Older format, without line checksums and without names for ids. */
   static final String FIRST_FORMAT = "swarmsim session 1";
 
-  /** The same world, made by another build. */
+  /** Returns a copy with another build. */
   public SessionHeader madeBy(Build other) {
     return new SessionHeader(seed, beginsNanos, speed, steps, other, scenario);
   }

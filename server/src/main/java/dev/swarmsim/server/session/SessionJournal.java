@@ -31,22 +31,24 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A journal in a file: one JSON object a line with its checksum, added at the end and handed to the
- * system at once, so that what was told is there even if the process is killed. A request's line is
- * written before the request enters. Besides what is told, it notes how far the world was every
- * {@link Track#EVERY} events: give it to the world as an observer.
+ * Writes a journal to a file, in the format described in {@link SessionLine}.
  *
- * <p>While it is written nobody else can go on with it: {@link #isBeingWritten}. If the file cannot
- * be written any more, or becomes too large, nothing more is; the world goes on. Secrets that
- * clients create are in it, so the file is its owner's alone; credentials in headers are not.
+ * <p>Lines are appended without buffering, so a killed process loses none. A request is written
+ * before it is handled. Register the journal as an observer of the world, so that it also writes
+ * the trace hash every {@link Track#EVERY} events.
+ *
+ * <p>The file is locked while it is written, so the session cannot be resumed a second time ({@link
+ * #isBeingWritten}). A write error or the size limit stops the recording but not the world. Only
+ * the owner can read the file, because request bodies contain the secrets that clients create.
+ * Credential headers are omitted.
  */
 public final class SessionJournal implements Journal, Observer, Closeable {
-  /** Headers that are nobody's business, and that no answer depends on. */
+  /** Credential headers. No response depends on them, so they are not recorded. */
   private static final Set<String> UNTOLD =
       Set.of(
           "authorization", "cookie", "proxy-authorization", "x-registry-auth", "x-registry-config");
 
-  /** The place that is locked: beyond the text, where it is in no reader's way. */
+  /** Offset of the locked byte: beyond the data, so that the lock does not block readers. */
   private static final long LOCKED = Long.MAX_VALUE - 1;
 
   private final FileOutputStream out;
@@ -56,10 +58,10 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   private long calls;
   private volatile String stopped = "";
 
-  /** The request whose step is being taken; 0 for none. */
+  /** Number of the request whose step is running; 0 for none. */
   private long stepping;
 
-  /** What that step does, to the machines that its targets stand for. */
+  /** That step, with its targets resolved to machines. */
   private Optional<Step> taken = Optional.empty();
 
   private SessionJournal(Path file, FileOutputStream out, long mostBytes) {
@@ -69,19 +71,19 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   /**
-   * Begins a journal.
+   * Creates a journal and writes its header.
    *
-   * @param file written anew
-   * @param mostBytes how large it may become
-   * @throws IOException if it cannot be written, or somebody else writes it now
+   * @param file overwritten if it exists
+   * @param mostBytes size limit
+   * @throws IOException if the file cannot be written or another session is writing it
    */
   public static SessionJournal begin(Path file, SessionHeader header, long mostBytes)
       throws IOException {
-    // Not taken away first: it may be another's, who would go on writing what nobody finds.
+    // Lock before truncating, and never delete: another session may be writing this file.
     var out = new FileOutputStream(file.toFile(), true);
     if (!lock(out.getChannel())) {
       out.close();
-      throw new IOException("another swarm is about to be recorded there");
+      throw new IOException("another swarm is already recording there");
     }
     out.getChannel().truncate(0);
     if (Files.getFileStore(file).supportsFileAttributeView(PosixFileAttributeView.class)) {
@@ -95,7 +97,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     return journal;
   }
 
-  /** Keeps others from writing a file until it is closed; whether nobody else does. */
+  /** Locks the file until it is closed; returns false if it is already locked. */
   private static boolean lock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock(LOCKED, 1, false) != null;
@@ -105,9 +107,9 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   /**
-   * Whether the world of a journal still lives, in this process or another one.
+   * Returns whether a running session, in this or another process, is writing a journal.
    *
-   * @throws IOException if it cannot be read
+   * @throws IOException if the file cannot be opened
    */
   public static boolean isBeingWritten(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
@@ -119,17 +121,17 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   /**
-   * Takes the place of another journal, or a free one.
+   * Renames the file atomically, replacing any existing journal.
    *
-   * @param place in the same folder
-   * @throws IOException if it cannot be moved there; it is written on where it was then
+   * @param place path in the same directory
+   * @throws IOException if the rename fails; recording then continues in the old file
    */
   public synchronized void moveTo(Path place) throws IOException {
     Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
     file = place;
   }
 
-  /** How many requests are in it. Any thread may ask. */
+  /** Returns the number of recorded requests. Thread-safe. */
   public synchronized long calls() {
     return calls;
   }
@@ -141,7 +143,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
         : "no longer recorded: " + stopped;
   }
 
-  /** Why nothing more is written; empty while all is well. */
+  /** Returns why the recording stopped; empty while it is running. */
   public String stopped() {
     return stopped;
   }
@@ -217,26 +219,26 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     }
   }
 
-  /** The session ends here; nothing that comes later is written. */
+  /** Records a clean shutdown and stops recording. */
   public void end(WorldStage stage) {
     put(Mark.of(stage).into(new JsonObject().put("closed", true)).build());
     stop("the session has ended");
   }
 
-  /** The world has failed. */
+  /** Records the error that stopped the world and stops recording. */
   public void failed(WorldStage stage, Throwable failure) {
     put(
         Mark.of(stage)
             .into(new JsonObject().put("failed", String.valueOf(failure.getMessage())))
             .build());
-    stop("the world has failed");
+    stop("the simulation has failed");
   }
 
   private void put(JsonObject line, WorldStage stage) {
     put(line.build());
     if (bytes > mostBytes && stopped.isEmpty()) {
       put(Mark.of(stage).into(new JsonObject().put("full", true)).build());
-      stop("it has %d MiB, the most that is kept".formatted(mostBytes >> 20));
+      stop("the journal reached its limit of %d MiB".formatted(mostBytes >> 20));
     }
   }
 
@@ -261,7 +263,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
 
   @Override
   public synchronized void close() throws IOException {
-    stop("it is closed");
+    stop("the journal is closed");
     out.close();
   }
 }

@@ -6,16 +6,45 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** One line of a session's journal after its first. */
+/**
+ * Line of {@code session.jsonl} after the {@link SessionHeader}.
+ *
+ * <p>Each line is one JSON object, and its first field gives its kind. N is a request number;
+ * fields in brackets are optional.
+ *
+ * <pre>
+ * format         seed begins speed steps swarmsim commit java scenario   (the header)
+ * call: N        POSITION door method path [query] [headers] [body] [names]
+ * answer: N      at [step] DIGEST
+ * opened: N      POSITION
+ * sent: N        POSITION [text]
+ * ended: N       at DIGEST
+ * gone: N        POSITION [DIGEST]
+ * passed: COUNT  POSITION                                                (every 1,024 events)
+ * closed: true   POSITION
+ * failed: TEXT   POSITION
+ * full: true     POSITION
+ * </pre>
+ *
+ * <p>POSITION is {@code at} (virtual nanoseconds), {@code events} (the event count) and {@code
+ * hash} (the trace hash). DIGEST is {@code status}, {@code length} and {@code sum} of a response.
+ * Every line ends with {@code crc}, its checksum. Readers ignore a truncated last line and report a
+ * damaged line by its number.
+ *
+ * <p>The journal has every request that can affect the world: all requests to an Engine (a follower
+ * forwards even reads to the leader), actions on the control port, and requests to published ports.
+ * The page, {@code /nodes}, {@code /explain} and {@code /metrics} on the control port are not
+ * recorded.
+ */
 public sealed interface SessionLine {
 
   /**
-   * A request came in.
+   * A request arrived.
    *
-   * @param number its number, from 1
-   * @param door through which door, as in {@code engine m1}, {@code control}
-   * @param names what the ids in it mean, by id ({@link ObjectNames}), so that another build, which
-   *     may draw other ids, knows it; {@code swarmsim session 1} had none
+   * @param number request number, starting at 1
+   * @param door endpoint that received it, such as {@code engine m1} or {@code control}
+   * @param names name for each id in the request ({@link ObjectNames}), for builds that generate
+   *     other ids; absent in {@code swarmsim session 1}
    */
   record Call(
       long number, Mark mark, String door, HttpRequest request, SortedMap<String, String> names)
@@ -26,53 +55,53 @@ public sealed interface SessionLine {
   }
 
   /**
-   * A request was answered.
+   * A response was sent.
    *
-   * @param number the request's
-   * @param print what the answer was, in short
-   * @param step of a step that was taken by hand the same step with the machines that its targets
-   *     stood for, as in <code>{crash: m2}</code> for <code>{crash: leader}</code>
+   * @param number request number
+   * @param print digest of the response
+   * @param step for a step sent to the control port, that step with its targets resolved, such as
+   *     <code>{crash: m2}</code> for <code>{crash: leader}</code>
    */
   record Answered(long number, long atNanos, Print print, Optional<String> step)
       implements SessionLine {}
 
-  /** The reader of a streamed answer is there, and the stream begins. */
+  /** A streamed response started. */
   record Opened(long number, Mark mark) implements SessionLine {}
 
   /**
-   * The reader of a streamed answer sent something.
+   * The client of a stream sent input.
    *
-   * @param text empty if it would send no more
+   * @param text empty at the end of input
    */
   record Sent(long number, Mark mark, Optional<String> text) implements SessionLine {}
 
   /**
-   * A streamed answer ended by itself.
+   * The server ended a stream.
    *
-   * @param print all that was streamed, in short
+   * @param print digest of the whole stream
    */
   record Ended(long number, long atNanos, Print print) implements SessionLine {}
 
   /**
-   * The reader of a streamed answer is gone.
+   * The client of a stream disconnected.
    *
-   * @param print what was streamed so far, in short; empty if it had ended before
+   * @param print digest of the data so far; empty if the stream had already ended
    */
   record Gone(long number, Mark mark, Optional<Print> print) implements SessionLine {}
 
-  /** How far the world was; nothing came in. */
+  /** Periodic checkpoint of the trace, without input. */
   record Passed(Mark mark) implements SessionLine {}
 
-  /** The session was ended in good order. */
+  /** The session was shut down cleanly. */
   record Closed(Mark mark) implements SessionLine {}
 
   /**
-   * The world itself failed, or was to stop at a broken check.
+   * An internal error or a check violation stopped the world.
    *
-   * @param text with what
+   * @param text the error message
    */
   record Failed(Mark mark, String text) implements SessionLine {}
 
-  /** Nothing more was written, because the journal became too large. */
+  /** The recording stopped at its size limit. */
   record Full(Mark mark) implements SessionLine {}
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Where the pieces of an answer go, with the journal looking on. Used on the world's thread; that
- * the reader is gone is told there, too, at one virtual moment.
+ * Writes a streamed response and records it in the journal. Confined to the world's thread; a
+ * disconnect is posted to that thread, so that it gets a virtual time.
  */
 final class SessionOutlet implements HttpAnswer.Outlet {
   private static final int OK = 200;
@@ -31,7 +31,7 @@ final class SessionOutlet implements HttpAnswer.Outlet {
     outside.whenClosed(this::closed);
   }
 
-  /** On the connection's thread. */
+  /** Called on the connection's thread. */
   private void closed() {
     CompletableFuture<?> unused =
         world.ask(
@@ -67,7 +67,7 @@ final class SessionOutlet implements HttpAnswer.Outlet {
     outside.end();
   }
 
-  /** What the client sends enters the world as a request does, and is told to the journal first. */
+  /** Treats client input like a request: it is written to the journal before it is handled. */
   @Override
   public void whenSent(HttpAnswer.Listener listener) {
     outside.whenSent(

@@ -9,24 +9,21 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
-/**
- * Replays a recorded session and compares it with the recording: the trace's hash wherever the
- * journal has it, and every response.
- */
+/** Replays a session and compares every recorded trace hash and response. */
 public final class SessionReplay {
   private SessionReplay() {}
 
   /**
-   * Repeats a session.
+   * Replays a session.
    *
-   * @param scenario the header's, read
-   * @param options who else looks
-   * @param doors what answers at a door of that name
-   * @param tape keeps the events of the repeated run, as many as are wanted
-   * @param ends whether to end at the first event that differs; else the rest is replayed as far as
-   *     it fits the other world
-   * @param interrupted whether somebody has had enough of it
-   * @throws CancellationException if it was interrupted
+   * @param scenario the header's scenario, parsed
+   * @param options run options, with any additional observers
+   * @param doors creates the handler for an endpoint name
+   * @param tape buffer for the events of the replay
+   * @param ends whether to stop at the first event that differs; otherwise the remaining requests
+   *     are translated for the diverged world
+   * @param interrupted returns true to cancel the replay
+   * @throws CancellationException if the replay was cancelled
    */
   public static Replayed run(
       SessionFile file,

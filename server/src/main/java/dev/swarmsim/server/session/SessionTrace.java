@@ -15,9 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Writes every event of a live world to a file, in the form of a run's trace. The last events,
- * those of a tenth of a virtual second, are lost if the process is killed. If the file cannot be
- * written, or becomes too large, it ends there: it only serves to name an event that differs.
+ * Writes every event of a live world to a file, in the trace format of a run.
+ *
+ * <p>A killed process loses the last 100 ms of virtual time. A write error or the size limit
+ * silently ends the file, which is only needed to name the event at which a replay diverges.
  */
 public final class SessionTrace implements Observer, Closeable {
   private static final long FLUSHED_EVERY_NANOS = 100_000_000;
@@ -39,12 +40,12 @@ public final class SessionTrace implements Observer, Closeable {
   }
 
   /**
-   * Begins a trace.
+   * Creates a trace file and writes its header.
    *
-   * @param file written anew
-   * @param build the build that runs
-   * @param mostBytes how large it may become
-   * @throws IOException if it cannot be written
+   * @param file overwritten if it exists
+   * @param build the running build
+   * @param mostBytes size limit
+   * @throws IOException if the file cannot be written
    */
   public static SessionTrace begin(Path file, Build build, long mostBytes) throws IOException {
     BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.UTF_8);
@@ -56,10 +57,10 @@ public final class SessionTrace implements Observer, Closeable {
   }
 
   /**
-   * Takes the place of another trace, or a free one.
+   * Renames the file atomically, replacing any existing trace.
    *
-   * @param place in the same folder
-   * @throws IOException if it cannot be moved there
+   * @param place path in the same directory
+   * @throws IOException if the rename fails
    */
   public synchronized void moveTo(Path place) throws IOException {
     Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);

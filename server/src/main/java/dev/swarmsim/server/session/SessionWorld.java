@@ -12,8 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
- * The world of a session, and the doors by which anything enters it. Each door is made once and has
- * the same journal, so a session that was lived again goes on behind the same ones.
+ * World of a session, with the endpoints through which all input enters it. Each endpoint is
+ * created once and all share one journal, so a restored session continues with the same handlers.
  */
 public final class SessionWorld {
   private final WorldStage stage;
@@ -21,7 +21,7 @@ public final class SessionWorld {
   private final BiFunction<LiveWorld, String, HttpHandler> inside;
   private final Journal journal;
 
-  /** By their names; looked up only. */
+  /** Handlers by endpoint name; never iterated. */
   private final Map<String, HttpHandler> doors = new ConcurrentHashMap<>();
 
   private SessionWorld(
@@ -36,12 +36,12 @@ public final class SessionWorld {
   }
 
   /**
-   * Makes a world that is still and has lived nothing but its beginning.
+   * Creates the world in its initial state, not yet started.
    *
-   * @param scenario the header's, read
-   * @param options who else looks
-   * @param inside what answers behind a door of that name
-   * @param journal is told what enters
+   * @param scenario the header's scenario, parsed
+   * @param options run options, with any additional observers
+   * @param inside creates the handler for an endpoint name
+   * @param journal receives all input
    */
   public static SessionWorld open(
       SessionHeader header,
@@ -60,14 +60,14 @@ public final class SessionWorld {
   }
 
   /**
-   * Replays a recorded session, as fast as possible. Clients that read streams at its end have left
-   * then. To be done while the world is paused. Where another build makes another world of it, the
-   * rest of the requests is translated for that world.
+   * Restores the world by replaying a recorded session, then disconnects the clients of open
+   * streams. Call it before the world is started. If the world diverges, as it may on another
+   * build, the remaining requests are translated.
    *
-   * @param untilNanos the virtual time at which to end, if the session did not end before
-   * @param interrupted whether somebody has had enough of it
-   * @return whether it is the recorded world, and what differs
-   * @throws CancellationException if it was interrupted
+   * @param untilNanos virtual time at which to stop, unless the session ends earlier
+   * @param interrupted returns true to cancel the replay
+   * @return the differences from the recording, if any
+   * @throws CancellationException if the replay was cancelled
    */
   public Relived relive(SessionFile past, long untilNanos, BooleanSupplier interrupted) {
     var comparison = new MarkComparison();
@@ -78,25 +78,25 @@ public final class SessionWorld {
     return comparison.relived(replayer.requests(), stage);
   }
 
-  /** Its time, and all that can be done to it. */
+  /** Returns the world's event loop. */
   public LiveWorld live() {
     return live;
   }
 
-  /** What the world is played on. */
+  /** Returns the stage that holds the world. */
   public WorldStage stage() {
     return stage;
   }
 
-  /** Is told what enters. */
+  /** Returns the journal that receives all input. */
   public Journal journal() {
     return journal;
   }
 
   /**
-   * The door of that name.
+   * Returns the recording handler for an endpoint.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   public HttpHandler door(String name) {
     return doors.computeIfAbsent(

@@ -16,26 +16,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates recorded requests for a world that is no longer the recorded one: to the ids and
- * versions that the same objects have there. A change of a service names the service's id and the
- * version that the client read before; both come from the recorded world.
+ * Rewrites recorded requests for a diverged world, in which the same objects have other ids and
+ * versions. A service update, for example, contains the id and the version that the client read in
+ * the recorded world.
  */
 final class Translation {
   private static final Pattern UPDATE =
       Pattern.compile("(?:/v[0-9.]+)?/([a-z]+)(?:/([^/]+))?/update");
 
-  /** Answers that are longer than that name more than the one object that was created. */
+  /** Maximum length of a create response; longer bodies mention more than the new object. */
   private static final int LONGEST_CREATED = 400;
 
   private final ObjectNames names;
 
-  /** What 31 is multiplied by to give 1, in 32 bits. */
+  /** Multiplicative inverse of 31 modulo 2^32. */
   private static final int INVERSE_OF_31 = 0xBDEF7BDF;
 
   /** Ids in recorded requests, by their {@link String#hashCode}. */
   private final Map<Integer, Set<String>> recorded = new HashMap<>();
 
-  /** Ids of this world by recorded ones, where an answer told it. */
+  /** Current id for each recorded id that was recovered from a response. */
   private final NavigableMap<String, String> created = new TreeMap<>();
 
   Translation(ObjectNames names, List<SessionLine> lines) {
@@ -49,7 +49,7 @@ final class Translation {
     }
   }
 
-  /** The request that means the same now. */
+  /** Returns the equivalent request for the current world. */
   HttpRequest translate(Exchange exchange) {
     SessionLine.Call call = exchange.call();
     HttpRequest request = call.request();
@@ -74,7 +74,7 @@ final class Translation {
         request.method(), path, query, request.headers(), ObjectNames.replace(request.body(), ids));
   }
 
-  /** Steps hit the machines that they hit. */
+  /** Makes a step target the same machines as in the recording. */
   private HttpRequest control(Exchange exchange) {
     HttpRequest request = exchange.call().request();
     String body =
@@ -101,9 +101,9 @@ final class Translation {
   }
 
   /**
-   * Learns the id of what a request has created. Of the recorded response only the length and sum
-   * are known. The sum is {@link String#hashCode}, so it tells the hash of the id that stood in the
-   * place of the new one.
+   * Maps the recorded id of a created object to its current id. The recording has only the length
+   * and {@link String#hashCode} of the response. That hash is linear, so its difference from the
+   * current one yields the hash of the recorded id.
    */
   void answered(Exchange exchange, HttpAnswer now) {
     if (!exchange.succeeded()

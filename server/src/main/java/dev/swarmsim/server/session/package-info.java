@@ -1,15 +1,18 @@
 /**
- * Records what enters a served swarm, and replays it.
+ * Records the input of a served swarm and replays it.
  *
- * <p>A {@link dev.swarmsim.server.session.SessionDoor} stands in front of every handler through
- * which requests enter the simulation: that of an Engine, of the control port, of a published port.
- * It gives each request one virtual time and writes it to a {@link
- * dev.swarmsim.server.session.SessionJournal} first; {@link
- * dev.swarmsim.server.session.SessionLine} has the kinds of lines. {@link
- * dev.swarmsim.server.session.JournalReplayer} replays a journal into a paused world: for {@link
- * dev.swarmsim.server.session.SessionReplay}, which compares every event and response, and for
- * {@link dev.swarmsim.server.session.SessionWorld#relive}, which brings a swarm back. If the world
- * becomes another one than the recorded, as with another build, {@code Translation} finds the ids
- * and versions that the requests mean there.
+ * <p>A served swarm has no saved state but its journal: the simulation is deterministic, so the
+ * same requests at the same virtual times rebuild the same world. Sessions are not converted to
+ * scenarios or shrunk.
+ *
+ * <p>Start at {@link dev.swarmsim.server.session.SessionDoor}, which wraps the handler of every
+ * Engine API, of the control port and of every published port. It gives each request a virtual time
+ * and first writes it to the {@link dev.swarmsim.server.session.SessionJournal}; {@link
+ * dev.swarmsim.server.session.SessionLine} describes the format.
+ *
+ * <p>{@code JournalReplayer} replays a journal into a paused world. {@link
+ * dev.swarmsim.server.session.SessionReplay} uses it to compare every event and response, {@link
+ * dev.swarmsim.server.session.SessionWorld} to resume a swarm. If the world diverges, as it may on
+ * another build, {@code Translation} rewrites the ids and versions in the requests.
  */
 package dev.swarmsim.server.session;

@@ -12,6 +12,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,11 @@ final class HttpDocker implements AutoCloseable {
       HttpHandler queued =
           request -> CompletableFuture.supplyAsync(() -> handle(api, request), tasks::add);
       ports.put(
-          node, server.open(new InetSocketAddress("127.0.0.1", 0), queued).address().getPort());
+          node,
+          server
+              .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), queued)
+              .address()
+              .getPort());
     }
   }
 
