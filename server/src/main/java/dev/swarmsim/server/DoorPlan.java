@@ -13,7 +13,7 @@ import java.util.Optional;
  *     for free ports
  * @param controlPort port of the control API and the page, always on loopback; 0 for a free port
  * @param certificates enables TLS for the Engine APIs; empty for plain HTTP
- * @param socketFolder directory for an additional Unix socket per node, such as {@code m1.sock};
+ * @param socketDirectory directory for an additional Unix socket per node, such as {@code m1.sock};
  *     empty for none
  * @param publishes whether to listen on the services' published ports
  * @param command how swarmsim is invoked on this machine, for the commands that the page shows
@@ -23,7 +23,7 @@ public record DoorPlan(
     int firstPort,
     int controlPort,
     Optional<Certificates> certificates,
-    Optional<Path> socketFolder,
+    Optional<Path> socketDirectory,
     boolean publishes,
     String command) {
 
@@ -42,17 +42,17 @@ public record DoorPlan(
   /** Returns a copy with TLS. */
   public DoorPlan with(Certificates other) {
     return new DoorPlan(
-        host, firstPort, controlPort, Optional.of(other), socketFolder, publishes, command);
+        host, firstPort, controlPort, Optional.of(other), socketDirectory, publishes, command);
   }
 
   /** Returns a copy with Unix sockets. */
-  public DoorPlan withSocketsIn(Path folder) {
+  public DoorPlan withSocketsIn(Path directory) {
     return new DoorPlan(
-        host, firstPort, controlPort, certificates, Optional.of(folder), publishes, command);
+        host, firstPort, controlPort, certificates, Optional.of(directory), publishes, command);
   }
 
   /** Returns a copy that listens on published ports. */
   public DoorPlan publishing() {
-    return new DoorPlan(host, firstPort, controlPort, certificates, socketFolder, true, command);
+    return new DoorPlan(host, firstPort, controlPort, certificates, socketDirectory, true, command);
   }
 }

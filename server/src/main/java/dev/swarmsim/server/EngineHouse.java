@@ -2,8 +2,8 @@ package dev.swarmsim.server;
 
 import dev.swarmsim.server.api.ControlDoor;
 import dev.swarmsim.server.http.HttpHandler;
+import dev.swarmsim.server.http.HttpLimits;
 import dev.swarmsim.server.http.HttpServer;
-import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -29,42 +29,44 @@ import java.util.function.BiFunction;
 public final class EngineHouse implements AutoCloseable {
   private final LiveWorld world;
   private final HttpServer server;
-  private final Map<String, EngineDoors> engines = new LinkedHashMap<>();
+  private final Map<String, EngineListeners> engines = new LinkedHashMap<>();
   private final Optional<PublishedPorts> published;
   private final InetSocketAddress control;
 
-  private EngineHouse(SessionWorld world, List<String> nodes, DoorPlan plan, HttpServer server)
+  private EngineHouse(SessionWorld world, List<String> nodes, DoorPlan options, HttpServer server)
       throws IOException {
     this.world = world.live();
     this.server = server;
     this.control =
         server
             .open(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), plan.controlPort()),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()),
                 new ControlDoor(
                     world.live(),
-                    world.door(DoorName.CONTROL),
+                    world.endpoint(EndpointName.CONTROL),
                     world.journal()::about,
-                    plan.command()))
+                    options.command()))
             .address();
-    if (plan.socketFolder().isPresent()) {
-      Files.createDirectories(plan.socketFolder().get());
+    if (options.socketDirectory().isPresent()) {
+      Files.createDirectories(options.socketDirectory().get());
     }
-    int port = plan.firstPort();
+    int port = options.firstPort();
     for (String node : nodes) {
       engines.put(
           node,
-          EngineDoors.open(
-              world.door(DoorName.engine(node)),
+          EngineListeners.open(
+              world.endpoint(EndpointName.engine(node)),
               server,
-              plan.certificates(),
-              new InetSocketAddress(plan.host(), port),
-              plan.socketFolder().map(folder -> folder.resolve(node + ".sock"))));
+              options.certificates(),
+              new InetSocketAddress(options.host(), port),
+              options.socketDirectory().map(directory -> directory.resolve(node + ".sock"))));
       port = port == 0 ? 0 : port + 1;
     }
     this.published =
-        plan.publishes() ? Optional.of(new PublishedPorts(world, nodes, server)) : Optional.empty();
-    this.world.watch(this::follow);
+        options.publishes()
+            ? Optional.of(new PublishedPorts(world, nodes, server))
+            : Optional.empty();
+    this.world.watch(this::updateListeners);
   }
 
   /**
@@ -74,11 +76,11 @@ public final class EngineHouse implements AutoCloseable {
    * @throws IOException if a port or socket is in use
    * @throws IllegalArgumentException if a node's port would exceed 65535
    */
-  public static EngineHouse open(SessionWorld world, List<String> nodes, DoorPlan plan)
+  public static EngineHouse open(SessionWorld world, List<String> nodes, DoorPlan options)
       throws IOException {
-    var server = new HttpServer(Limits.DEFAULT);
+    var server = new HttpServer(HttpLimits.DEFAULT);
     try {
-      return new EngineHouse(world, nodes, plan, server);
+      return new EngineHouse(world, nodes, options, server);
     } catch (IOException | IllegalArgumentException taken) {
       server.close();
       throw taken;
@@ -92,26 +94,27 @@ public final class EngineHouse implements AutoCloseable {
    */
   public static BiFunction<LiveWorld, String, HttpHandler> doors(
       ClusterPlan nodes, ScenarioReader reader) {
-    return (world, door) -> DoorName.handler(door, world, nodes, reader);
+    return (world, endpoint) -> EndpointName.handler(endpoint, world, nodes, reader);
   }
 
   /** Opens and closes listeners to match the running daemons and the published ports. */
-  private void follow(WorldStage stage) {
-    engines.forEach((node, doors) -> doors.follow(stage.runs(node)));
-    published.ifPresent(ports -> ports.follow(stage));
+  private void updateListeners(WorldStage stage) {
+    engines.forEach((node, listeners) -> listeners.update(stage.runs(node)));
+    published.ifPresent(ports -> ports.update(stage));
   }
 
   /** Returns the address of each node's Engine API, in node order. */
   public Map<String, InetSocketAddress> addresses() {
     var addresses = new LinkedHashMap<String, InetSocketAddress>();
-    engines.forEach((node, doors) -> addresses.put(node, doors.address()));
+    engines.forEach((node, listeners) -> addresses.put(node, listeners.address()));
     return addresses;
   }
 
   /** Returns the Unix socket of each node's Engine API, in node order; empty if disabled. */
   public Map<String, Path> sockets() {
     var sockets = new LinkedHashMap<String, Path>();
-    engines.forEach((node, doors) -> doors.socket().ifPresent(path -> sockets.put(node, path)));
+    engines.forEach(
+        (node, listeners) -> listeners.socket().ifPresent(path -> sockets.put(node, path)));
     return sockets;
   }
 
@@ -129,7 +132,7 @@ public final class EngineHouse implements AutoCloseable {
   @Override
   public void close() {
     world.watch(stage -> {});
-    engines.values().forEach(EngineDoors::shut);
+    engines.values().forEach(EngineListeners::close);
     server.close();
   }
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.server;
 
-import dev.swarmsim.server.http.Door;
 import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
+import dev.swarmsim.server.http.HttpListener;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
@@ -29,11 +29,11 @@ final class PublishedPorts {
   private static final int HIGHEST_BYTE = 254;
 
   /** Virtual time between two polls of the published ports. */
-  private static final long LOOK_NANOS = 100_000_000;
+  private static final long POLL_NANOS = 100_000_000;
 
-  private record Place(String node, int port) implements Comparable<Place> {
+  private record Binding(String node, int port) implements Comparable<Binding> {
     @Override
-    public int compareTo(Place other) {
+    public int compareTo(Binding other) {
       int byNode = node.compareTo(other.node);
       return byNode != 0 ? byNode : Integer.compare(port, other.port);
     }
@@ -42,9 +42,9 @@ final class PublishedPorts {
   private final SessionWorld world;
   private final HttpServer server;
   private final Map<String, InetAddress> addresses = new TreeMap<>();
-  private final Map<Place, Door> open = new TreeMap<>();
-  private final SortedSet<Place> taken = new TreeSet<>();
-  private long lookedAtNanos = -LOOK_NANOS;
+  private final Map<Binding, HttpListener> open = new TreeMap<>();
+  private final SortedSet<Binding> unavailable = new TreeSet<>();
+  private long polledAtNanos = -POLL_NANOS;
 
   PublishedPorts(SessionWorld world, List<String> nodes, HttpServer server) {
     this.world = world;
@@ -70,38 +70,38 @@ final class PublishedPorts {
   }
 
   /** Opens and closes listeners to match the published ports. Runs on the world's thread. */
-  void follow(WorldStage stage) {
-    if (lookedAtNanos > stage.nowNanos() - LOOK_NANOS) {
+  void update(WorldStage stage) {
+    if (polledAtNanos > stage.nowNanos() - POLL_NANOS) {
       return;
     }
-    lookedAtNanos = stage.nowNanos();
-    var wanted = new TreeSet<Place>();
+    polledAtNanos = stage.nowNanos();
+    var desired = new TreeSet<Binding>();
     for (String node : addresses.keySet()) {
-      stage.publishedPorts(node).forEach(port -> wanted.add(new Place(node, port)));
+      stage.publishedPorts(node).forEach(port -> desired.add(new Binding(node, port)));
     }
-    for (Place place : List.copyOf(open.keySet())) {
-      if (!wanted.contains(place)) {
-        open.remove(place).close();
+    for (Binding binding : List.copyOf(open.keySet())) {
+      if (!desired.contains(binding)) {
+        open.remove(binding).close();
       }
     }
-    taken.retainAll(wanted);
-    for (Place place : wanted) {
-      if (!open.containsKey(place) && !taken.contains(place)) {
-        open(place);
+    unavailable.retainAll(desired);
+    for (Binding binding : desired) {
+      if (!open.containsKey(binding) && !unavailable.contains(binding)) {
+        open(binding);
       }
     }
   }
 
-  private void open(Place place) {
+  private void open(Binding binding) {
     try {
       open.put(
-          place,
+          binding,
           server.open(
-              new InetSocketAddress(addresses.get(place.node()), place.port()),
-              world.door(DoorName.mesh(place.node(), place.port()))));
+              new InetSocketAddress(addresses.get(binding.node()), binding.port()),
+              world.endpoint(EndpointName.mesh(binding.node(), binding.port()))));
     } catch (IOException inUse) {
       // The port is privileged (below 1024) or in use. Retry only when it is published again.
-      taken.add(place);
+      unavailable.add(binding);
     }
   }
 
@@ -116,7 +116,7 @@ final class PublishedPorts {
                           200,
                           "%s on %s, from image %s\n"
                               .formatted(served.task(), served.node(), served.image()));
-                  case Answer.Refused refused -> HttpAnswer.hangUp();
+                  case Answer.Refused rejected -> HttpAnswer.hangUp();
                   case Answer.Silent silent -> HttpAnswer.hangUp();
                 });
   }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * response. Request bodies are omitted, because they may contain secrets.
  */
 public final class RequestReel implements Journal {
-  private static final int FIRST_REFUSAL = 400;
+  private static final int FIRST_ERROR = 400;
   private static final String VERSION = "^/v[0-9]+\\.[0-9]+(?=/)";
 
   /** Id of an object or container; group 1 is the prefix that docker prints. */
@@ -29,7 +29,7 @@ public final class RequestReel implements Journal {
       Pattern.compile("(?<=/)([0-9a-z]{12})([0-9a-z]{13}|[0-9a-f]{52})(?=/|$)");
 
   private final Camera camera;
-  private final Map<Long, Asked> open = new TreeMap<>();
+  private final Map<Long, Pending> open = new TreeMap<>();
   private long calls;
 
   /**
@@ -37,7 +37,7 @@ public final class RequestReel implements Journal {
    *
    * @param reads whether it is read-only
    */
-  private record Asked(Film.Request request, boolean reads) {}
+  private record Pending(Film.Request request, boolean reads) {}
 
   public RequestReel(Camera camera) {
     this.camera = camera;
@@ -45,7 +45,7 @@ public final class RequestReel implements Journal {
 
   /** Reports the requests that are still pending at the end of the session. */
   public void end() {
-    open.values().forEach(asked -> camera.asked(asked.request()));
+    open.values().forEach(pending -> camera.asked(pending.request()));
     open.clear();
   }
 
@@ -55,15 +55,15 @@ public final class RequestReel implements Journal {
   }
 
   @Override
-  public long called(WorldStage stage, String door, HttpRequest request) {
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
     calls++;
-    Optional<String> node = DoorName.node(door);
+    Optional<String> node = EndpointName.node(endpoint);
     if (node.isPresent()) {
       long now = stage.nowNanos();
-      String line = line(door, request);
+      String line = line(endpoint, request);
       boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-      var asked = new Film.Request(now, OptionalLong.empty(), node.get(), line, 0, "");
-      open.put(calls, new Asked(asked, reads));
+      var pending = new Film.Request(now, OptionalLong.empty(), node.get(), line, 0, "");
+      open.put(calls, new Pending(pending, reads));
       if (!reads) {
         camera.told(new StoryLine(now, StoryLine.Kind.COMMAND, node.get(), line));
       }
@@ -72,8 +72,8 @@ public final class RequestReel implements Journal {
   }
 
   /** Formats method and path, plus the published port and the name of a new object, if any. */
-  private static String line(String door, HttpRequest request) {
-    String place = DoorName.port(door).map(port -> ":" + port).orElse("");
+  private static String line(String endpoint, HttpRequest request) {
+    String place = EndpointName.port(endpoint).map(port -> ":" + port).orElse("");
     String path = request.path().replaceFirst(VERSION, "");
     Optional<String> specified = nameIn(request.body());
     if (specified.isPresent() && ID.matcher(path).find()) {
@@ -102,15 +102,15 @@ public final class RequestReel implements Journal {
   }
 
   @Override
-  public void answered(long number, WorldStage stage, HttpAnswer answer) {
-    Asked asked = open.remove(number);
-    if (asked == null) {
+  public void responded(long number, WorldStage stage, HttpAnswer response) {
+    Pending pending = open.remove(number);
+    if (pending == null) {
       return;
     }
-    int status = answer instanceof HttpAnswer.HangUp ? 0 : answer.status();
-    boolean refused = status == 0 || status >= FIRST_REFUSAL;
-    if (refused || !asked.reads()) {
-      Film.Request request = asked.request();
+    int status = response instanceof HttpAnswer.HangUp ? 0 : response.status();
+    boolean failed = status == 0 || status >= FIRST_ERROR;
+    if (failed || !pending.reads()) {
+      Film.Request request = pending.request();
       camera.asked(
           new Film.Request(
               request.askedNanos(),
@@ -118,13 +118,13 @@ public final class RequestReel implements Journal {
               request.node(),
               request.line(),
               status,
-              refused ? words(answer) : ""));
+              failed ? errorMessage(response) : ""));
     }
   }
 
   /** Returns the error message of a response. */
-  private static String words(HttpAnswer answer) {
-    if (!(answer instanceof HttpAnswer.Whole whole)) {
+  private static String errorMessage(HttpAnswer response) {
+    if (!(response instanceof HttpAnswer.Whole whole)) {
       return "";
     }
     try {

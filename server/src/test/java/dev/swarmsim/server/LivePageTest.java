@@ -81,7 +81,7 @@ class LivePageTest {
   @Test
   void onlyThisMachineAndThePageItselfMayAct() throws IOException {
     try (Served swarm = Served.swarm(1, 0, 0, 0)) {
-      int port = swarm.house().control().getPort();
+      int port = swarm.server().control().getPort();
 
       assertEquals(200, status(port, "GET /nodes", "Host: localhost:" + port));
       assertEquals(200, status(port, "GET /nodes", "Host: [::1]:" + port));
@@ -200,7 +200,7 @@ class LivePageTest {
                     "--virtual-time-budget=5000",
                     "--user-data-dir=" + folder.resolve("profile"),
                     "--dump-dom",
-                    "http://127.0.0.1:" + swarm.house().control().getPort() + "/"))
+                    "http://127.0.0.1:" + swarm.server().control().getPort() + "/"))
             .redirectOutput(dom.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();

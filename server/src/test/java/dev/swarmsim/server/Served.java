@@ -41,13 +41,13 @@ final class Served implements AutoCloseable {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final LiveWorld world;
-  private final EngineHouse house;
+  private final EngineHouse server;
 
   private final Optional<SessionJournal> journal;
 
-  private Served(LiveWorld world, EngineHouse house, Optional<SessionJournal> journal) {
+  private Served(LiveWorld world, EngineHouse server, Optional<SessionJournal> journal) {
     this.world = world;
-    this.house = house;
+    this.server = server;
     this.journal = journal;
   }
 
@@ -61,13 +61,14 @@ final class Served implements AutoCloseable {
   }
 
   /** The same with other doors. */
-  static Served swarm(int managers, int workers, int spares, double speed, DoorPlan doors) {
-    return swarm(managers, workers, spares, speed, doors, Optional.empty());
+  static Served swarm(int managers, int workers, int spares, double speed, DoorPlan listenOptions) {
+    return swarm(managers, workers, spares, speed, listenOptions, Optional.empty());
   }
 
   /** The same, written down in a journal. */
-  static Served recorded(int managers, int workers, double speed, DoorPlan doors, Path journal) {
-    return swarm(managers, workers, 0, speed, doors, Optional.of(journal));
+  static Served recorded(
+      int managers, int workers, double speed, DoorPlan listenOptions, Path journal) {
+    return swarm(managers, workers, 0, speed, listenOptions, Optional.of(journal));
   }
 
   /** The same with spare nodes, at free ports. */
@@ -80,7 +81,7 @@ final class Served implements AutoCloseable {
       int workers,
       int spares,
       double speed,
-      DoorPlan doors,
+      DoorPlan listenOptions,
       Optional<Path> recording) {
     try {
       Scenario scenario =
@@ -99,7 +100,7 @@ final class Served implements AutoCloseable {
       return served(
           new SessionFile(header, List.of(), false, Optional.empty()),
           Long.MAX_VALUE,
-          doors,
+          listenOptions,
           recording);
     } catch (ScenarioException failure) {
       throw new IllegalStateException(failure);
@@ -117,7 +118,7 @@ final class Served implements AutoCloseable {
   }
 
   private static Served served(
-      SessionFile past, long untilNanos, DoorPlan doors, Optional<Path> recording) {
+      SessionFile past, long untilNanos, DoorPlan listenOptions, Optional<Path> recording) {
     try {
       Scenario scenario = reader().read("served", past.header().scenario());
       Optional<SessionJournal> journal = Optional.empty();
@@ -134,9 +135,9 @@ final class Served implements AutoCloseable {
               EngineHouse.doors(scenario.cluster(), reader()),
               journal.<Journal>map(kept -> kept).orElse(Journal.NONE));
       assertTrue(world.relive(past, untilNanos, () -> false).same());
-      EngineHouse house = EngineHouse.open(world, scenario.cluster().names(), doors);
+      EngineHouse server = EngineHouse.open(world, scenario.cluster().names(), listenOptions);
       world.live().start(System::nanoTime);
-      return new Served(world.live(), house, journal);
+      return new Served(world.live(), server, journal);
     } catch (ScenarioException | IOException failure) {
       throw new IllegalStateException(failure);
     }
@@ -163,13 +164,13 @@ final class Served implements AutoCloseable {
   }
 
   /** All doors. */
-  EngineHouse house() {
-    return house;
+  EngineHouse server() {
+    return server;
   }
 
   /** Where a node's Engine listens. */
   InetSocketAddress address(String node) {
-    return house.addresses().get(node);
+    return server.addresses().get(node);
   }
 
   HttpResponse<String> get(String node, String path) {
@@ -201,11 +202,11 @@ final class Served implements AutoCloseable {
 
   /** Takes a step of the scenario language. */
   HttpResponse<String> step(String step) {
-    return send(house.control(), "POST", "/step", step);
+    return send(server.control(), "POST", "/step", step);
   }
 
   HttpResponse<String> control(String method, String path) {
-    return send(house.control(), method, path, "");
+    return send(server.control(), method, path, "");
   }
 
   /** Lets virtual time pass. */
@@ -221,7 +222,7 @@ final class Served implements AutoCloseable {
 
   /** Types a docker command. */
   HttpResponse<String> type(String node, String line) {
-    return send(house.control(), "POST", "/docker?on=" + node, line);
+    return send(server.control(), "POST", "/docker?on=" + node, line);
   }
 
   /** Begins to read a stream, and leaves after its head. */
@@ -238,7 +239,7 @@ final class Served implements AutoCloseable {
 
   /** What a published port answers. */
   String published(String node, int port) {
-    var address = new InetSocketAddress(house.publishedAt(node).orElseThrow(), port);
+    var address = new InetSocketAddress(server.publishedAt(node).orElseThrow(), port);
     return send(address, "GET", "/", "").body();
   }
 
@@ -268,7 +269,7 @@ final class Served implements AutoCloseable {
 
   @Override
   public void close() {
-    house.close();
+    server.close();
     world.close();
     client.close();
     if (journal.isPresent()) {

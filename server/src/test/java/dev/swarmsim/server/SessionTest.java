@@ -407,7 +407,7 @@ class SessionTest {
 
     var refused = assertThrows(SessionException.class, () -> SessionFile.read(other));
 
-    assertTrue(refused.getMessage().contains("this is no session"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("not a session journal"), refused.getMessage());
   }
 
   @Test

@@ -43,21 +43,21 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   private static final String TRANSFER_ENCODING = "Transfer-Encoding";
 
   private final HttpHandler handler;
-  private final Limits limits;
-  private final RequestClock clock;
+  private final HttpLimits limits;
+  private final RequestTimeout timeout;
   private final ArrayDeque<FullHttpRequest> waiting = new ArrayDeque<>();
-  private boolean answering;
+  private boolean responding;
 
-  ConnectionHandler(HttpHandler handler, Limits limits, RequestClock clock) {
-    this.clock = clock;
+  ConnectionHandler(HttpHandler handler, HttpLimits limits, RequestTimeout timeout) {
+    this.timeout = timeout;
     this.handler = handler;
     this.limits = limits;
   }
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-    clock.stop();
-    if (answering) {
+    timeout.stop();
+    if (responding) {
       waiting.add(request.retain());
       context.channel().config().setAutoRead(false);
     } else {
@@ -66,17 +66,17 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   }
 
   private void begin(ChannelHandlerContext context, FullHttpRequest request) {
-    var manner = Manner.of(request);
-    answering = true;
+    var framing = Framing.of(request);
+    responding = true;
     if (request.decoderResult().isFailure()) {
-      answer(context, unreadable(request.decoderResult()), manner.last());
+      respond(context, unreadable(request.decoderResult()), framing.last());
       return;
     }
     HttpRequest read;
     try {
       read = read(request);
     } catch (IllegalArgumentException malformed) {
-      answer(context, error(400, malformed.getMessage()), manner.last());
+      respond(context, error(400, malformed.getMessage()), framing.last());
       return;
     }
     CompletableFuture<?> unused =
@@ -84,12 +84,12 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
             .handle(read)
             .exceptionally(failure -> error(500, String.valueOf(failure.getMessage())))
             .thenAccept(
-                answer -> context.executor().execute(() -> answer(context, answer, manner)));
+                response -> context.executor().execute(() -> respond(context, response, framing)));
   }
 
   /** Continues with the next request after a response has been written. */
-  private void answered(ChannelHandlerContext context) {
-    answering = false;
+  private void responseWritten(ChannelHandlerContext context) {
+    responding = false;
     FullHttpRequest next = waiting.poll();
     if (next == null) {
       context.channel().config().setAutoRead(true);
@@ -129,17 +129,17 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     return HttpAnswer.text(status, message);
   }
 
-  private void answer(ChannelHandlerContext context, HttpAnswer answer, Manner manner) {
+  private void respond(ChannelHandlerContext context, HttpAnswer response, Framing framing) {
     if (!context.channel().isActive()) {
       return;
     }
-    switch (answer) {
-      case HttpAnswer.Whole whole -> whole(context, whole, manner);
-      case HttpAnswer.Pieces pieces -> {
-        if (pieces.status() == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {
-          Upgrade.begin(context, pieces, limits.waitingBytes(), List.of(clock, this));
+    switch (response) {
+      case HttpAnswer.Whole complete -> writeComplete(context, complete, framing);
+      case HttpAnswer.Pieces streamed -> {
+        if (streamed.status() == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {
+          Upgrade.begin(context, streamed, limits.bufferBytes(), List.of(timeout, this));
         } else {
-          pieces(context, pieces, manner);
+          writeStreamed(context, streamed, framing);
         }
       }
       case HttpAnswer.HangUp gone -> {
@@ -148,31 +148,32 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     }
   }
 
-  private void whole(ChannelHandlerContext context, HttpAnswer.Whole answer, Manner manner) {
-    byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-    var response =
+  private void writeComplete(
+      ChannelHandlerContext context, HttpAnswer.Whole response, Framing framing) {
+    byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+    var message =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
-            HttpResponseStatus.valueOf(answer.status()),
-            manner.withoutBody() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
-    sorted(answer.headers(), answer.contentType()).forEach(response.headers()::set);
-    if (answer.status() != HttpResponseStatus.NO_CONTENT.code()
-        && answer.status() != HttpResponseStatus.NOT_MODIFIED.code()) {
-      response.headers().setInt(CONTENT_LENGTH, body.length);
+            HttpResponseStatus.valueOf(response.status()),
+            framing.withoutBody() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+    sorted(response.headers(), response.contentType()).forEach(message.headers()::set);
+    if (response.status() != HttpResponseStatus.NO_CONTENT.code()
+        && response.status() != HttpResponseStatus.NOT_MODIFIED.code()) {
+      message.headers().setInt(CONTENT_LENGTH, body.length);
     }
-    if (manner.keepAlive()) {
+    if (framing.keepAlive()) {
       var unused =
           context
-              .writeAndFlush(response)
+              .writeAndFlush(message)
               .addListener(
                   written -> {
                     if (written.isSuccess()) {
-                      answered(context);
+                      responseWritten(context);
                     }
                   });
     } else {
-      response.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
-      var unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+      message.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
+      var unused = context.writeAndFlush(message).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
@@ -185,35 +186,37 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     return all;
   }
 
-  private void pieces(ChannelHandlerContext context, HttpAnswer.Pieces answer, Manner manner) {
+  private void writeStreamed(
+      ChannelHandlerContext context, HttpAnswer.Pieces response, Framing framing) {
     var head =
-        new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
-    sorted(answer.headers(), answer.contentType()).forEach(head.headers()::set);
-    if (manner.chunks()) {
+        new DefaultHttpResponse(
+            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
+    sorted(response.headers(), response.contentType()).forEach(head.headers()::set);
+    if (framing.chunks()) {
       head.headers().set(TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
     }
-    boolean goesOn = manner.keepAlive() && manner.chunks();
-    if (!goesOn) {
+    boolean keepAlive = framing.keepAlive() && framing.chunks();
+    if (!keepAlive) {
       head.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
     }
     var unused = context.writeAndFlush(head);
-    var outlet =
-        new ChunkedOutlet(
+    var writer =
+        new ChunkedWriter(
             context.channel(),
-            limits.waitingBytes(),
+            limits.bufferBytes(),
             () -> {
-              if (goesOn) {
-                answered(context);
+              if (keepAlive) {
+                responseWritten(context);
               } else {
                 var ignored = context.close();
               }
             });
-    answer.source().accept(outlet);
+    response.source().accept(writer);
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof IdleStateEvent && !answering) {
+    if (event instanceof IdleStateEvent && !responding) {
       var unused = context.close();
     }
   }
@@ -221,12 +224,12 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     boolean gone = cause instanceof IOException || cause instanceof ChannelException;
-    if (answering || gone) {
+    if (responding || gone) {
       var unused = context.close();
     } else if (cause instanceof TooLongFrameException) {
-      answer(context, HttpAnswer.text(413, "request body too large"), Manner.LAST);
+      respond(context, HttpAnswer.text(413, "request body too large"), Framing.LAST);
     } else {
-      answer(context, error(500, "internal error: " + cause), Manner.LAST);
+      respond(context, error(500, "internal error: " + cause), Framing.LAST);
     }
   }
 
@@ -243,19 +246,19 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
    * @param withoutBody whether to send headers only
    * @param chunks whether the client supports chunked transfer encoding
    */
-  private record Manner(boolean keepAlive, boolean withoutBody, boolean chunks) {
-    private static final Manner LAST = new Manner(false, false, true);
+  private record Framing(boolean keepAlive, boolean withoutBody, boolean chunks) {
+    private static final Framing LAST = new Framing(false, false, true);
 
-    private static Manner of(FullHttpRequest request) {
-      return new Manner(
+    private static Framing of(FullHttpRequest request) {
+      return new Framing(
           HttpUtil.isKeepAlive(request),
           request.method().equals(HttpMethod.HEAD),
           request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) >= 0);
     }
 
     /** Returns a copy that closes the connection. */
-    private Manner last() {
-      return new Manner(false, withoutBody, chunks);
+    private Framing last() {
+      return new Framing(false, withoutBody, chunks);
     }
   }
 }

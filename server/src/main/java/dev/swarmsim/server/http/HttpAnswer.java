@@ -58,7 +58,7 @@ public sealed interface HttpAnswer {
   /** Writer for a streamed body. Thread-safe. */
   interface Outlet {
     /** Writes a chunk. A client that reads too slowly is disconnected, which bounds the buffer. */
-    void write(byte[] piece);
+    void write(byte[] chunk);
 
     /** Ends the body. */
     void end();
@@ -84,16 +84,20 @@ public sealed interface HttpAnswer {
   /** Returns a copy with additional headers; existing headers take precedence. */
   default HttpAnswer with(Map<String, String> more) {
     return switch (this) {
-      case Whole whole ->
-          new Whole(whole.status, whole.contentType, joined(more, whole.headers), whole.body);
-      case Pieces pieces ->
+      case Whole complete ->
+          new Whole(
+              complete.status, complete.contentType, merge(more, complete.headers), complete.body);
+      case Pieces streamed ->
           new Pieces(
-              pieces.status, pieces.contentType, joined(more, pieces.headers), pieces.source);
+              streamed.status,
+              streamed.contentType,
+              merge(more, streamed.headers),
+              streamed.source);
       case HangUp gone -> gone;
     };
   }
 
-  private static Map<String, String> joined(Map<String, String> more, Map<String, String> own) {
+  private static Map<String, String> merge(Map<String, String> more, Map<String, String> own) {
     var all = new TreeMap<>(more);
     all.putAll(own);
     return all;

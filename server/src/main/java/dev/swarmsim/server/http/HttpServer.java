@@ -26,15 +26,15 @@ public final class HttpServer implements AutoCloseable {
   private static final int THREADS = 2;
   private static final int BACKLOG = 1024;
   private static final long QUIET_MILLIS = 0;
-  static final long PATIENCE_MILLIS = 2_000;
+  static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
-  private final Limits limits;
+  private final HttpLimits limits;
   private final Optional<ByteBufAllocator> buffers;
   private final ListeningSockets sockets;
   private final MultiThreadIoEventLoopGroup loops;
 
   /** Creates a server without listeners. */
-  public HttpServer(Limits limits) {
+  public HttpServer(HttpLimits limits) {
     this(limits, Optional.empty(), ListeningSockets.best());
   }
 
@@ -44,7 +44,7 @@ public final class HttpServer implements AutoCloseable {
    * @param buffers empty for Netty's default allocator
    * @param sockets epoll or NIO
    */
-  HttpServer(Limits limits, Optional<ByteBufAllocator> buffers, ListeningSockets sockets) {
+  HttpServer(HttpLimits limits, Optional<ByteBufAllocator> buffers, ListeningSockets sockets) {
     this.limits = limits;
     this.buffers = buffers;
     this.sockets = sockets;
@@ -56,7 +56,7 @@ public final class HttpServer implements AutoCloseable {
    *
    * @throws IOException if the address is in use or not local
    */
-  public Door open(InetSocketAddress address, HttpHandler handler) throws IOException {
+  public HttpListener open(InetSocketAddress address, HttpHandler handler) throws IOException {
     return open(address, Optional.empty(), handler);
   }
 
@@ -65,13 +65,14 @@ public final class HttpServer implements AutoCloseable {
    *
    * @throws IOException if the address is in use or not local
    */
-  public Door open(InetSocketAddress address, Certificates certificates, HttpHandler handler)
+  public HttpListener open(
+      InetSocketAddress address, Certificates certificates, HttpHandler handler)
       throws IOException {
     return open(address, Optional.of(certificates.context()), handler);
   }
 
-  private Door open(InetSocketAddress address, Optional<SslContext> tls, HttpHandler handler)
-      throws IOException {
+  private HttpListener open(
+      InetSocketAddress address, Optional<SslContext> tls, HttpHandler handler) throws IOException {
     var channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     ChannelFuture bound =
         bootstrap(channels, tls, handler)
@@ -89,7 +90,8 @@ public final class HttpServer implements AutoCloseable {
           bound.cause());
     }
     channels.add(bound.channel());
-    return new Door((InetSocketAddress) bound.channel().localAddress(), channels, Optional.empty());
+    return new HttpListener(
+        (InetSocketAddress) bound.channel().localAddress(), channels, Optional.empty());
   }
 
   /**
@@ -99,8 +101,8 @@ public final class HttpServer implements AutoCloseable {
    * @param path limited to about 100 bytes by the operating system
    * @throws IOException if the socket cannot be created
    */
-  public Door open(Path path, HttpHandler handler) throws IOException {
-    UnixSockets.makeRoom(path);
+  public HttpListener open(Path path, HttpHandler handler) throws IOException {
+    UnixSockets.removeStale(path);
     var channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     ChannelFuture bound =
         bootstrap(channels, Optional.empty(), handler)
@@ -111,9 +113,9 @@ public final class HttpServer implements AutoCloseable {
       throw new IOException(
           "cannot listen on %s: %s".formatted(path, bound.cause().getMessage()), bound.cause());
     }
-    UnixSockets.keepForOwner(path);
+    UnixSockets.restrictToOwner(path);
     channels.add(bound.channel());
-    return new Door(new InetSocketAddress(0), channels, Optional.of(path));
+    return new HttpListener(new InetSocketAddress(0), channels, Optional.of(path));
   }
 
   private ServerBootstrap bootstrap(
@@ -140,24 +142,24 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private void install(Channel channel, HttpHandler handler) {
-    long patience = limits.headPatience().toMillis();
-    var clock = new RequestClock(patience);
+    long timeoutMillis = limits.timeout().toMillis();
+    var requestTimeout = new RequestTimeout(timeoutMillis);
     channel
         .pipeline()
-        .addLast(clock)
-        .addLast(new IdleStateHandler(patience, 0, 0, TimeUnit.MILLISECONDS))
-        .addLast(new WriteTimeoutHandler(patience, TimeUnit.MILLISECONDS))
+        .addLast(requestTimeout)
+        .addLast(new IdleStateHandler(timeoutMillis, 0, 0, TimeUnit.MILLISECONDS))
+        .addLast(new WriteTimeoutHandler(timeoutMillis, TimeUnit.MILLISECONDS))
         .addLast(new HttpServerCodec(limits.lineBytes(), limits.headerBytes(), 8192))
         .addLast(new HttpObjectAggregator(limits.bodyBytes()))
         .addLast(new FlowControlHandler())
-        .addLast(new ConnectionHandler(handler, limits, clock));
+        .addLast(new ConnectionHandler(handler, limits, requestTimeout));
   }
 
   /** Closes all listeners and connections. */
   @Override
   public void close() {
     loops
-        .shutdownGracefully(QUIET_MILLIS, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(PATIENCE_MILLIS);
+        .shutdownGracefully(QUIET_MILLIS, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS);
   }
 }

@@ -56,7 +56,7 @@ record ListeningSockets(
    * Returns whether a connection supports half-close. Netty closes a NIO Unix socket at the end of
    * input, regardless of its configuration.
    */
-  static boolean canCloseByHalves(Channel channel) {
+  static boolean supportsHalfClose(Channel channel) {
     return !(channel instanceof NioDomainSocketChannel);
   }
 }

@@ -13,7 +13,7 @@ final class UnixSockets {
   private UnixSockets() {}
 
   /** Deletes a stale socket file; fails if the socket is in use or the file is not a socket. */
-  static void makeRoom(Path path) throws IOException {
+  static void removeStale(Path path) throws IOException {
     if (!Files.exists(path)) {
       return;
     }
@@ -24,9 +24,9 @@ final class UnixSockets {
       if (probe.connect(UnixDomainSocketAddress.of(path))) {
         throw new InUse(path);
       }
-    } catch (InUse somebody) {
-      throw somebody;
-    } catch (IOException nobody) {
+    } catch (InUse inUse) {
+      throw inUse;
+    } catch (IOException stale) {
       Files.delete(path);
     }
   }
@@ -39,7 +39,7 @@ final class UnixSockets {
     }
   }
 
-  static void keepForOwner(Path path) throws IOException {
+  static void restrictToOwner(Path path) throws IOException {
     if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
     }

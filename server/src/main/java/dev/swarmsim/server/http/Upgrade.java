@@ -27,37 +27,37 @@ final class Upgrade {
   /**
    * Sends status 101 and passes the connection to the response's source.
    *
-   * @param spent the caller's HTTP handlers, which are removed from the pipeline
+   * @param httpHandlers the caller's HTTP handlers, which are removed from the pipeline
    */
   static void begin(
       ChannelHandlerContext context,
-      HttpAnswer.Pieces answer,
-      int mostWaiting,
-      List<ChannelHandler> spent) {
+      HttpAnswer.Pieces response,
+      int maxBufferedBytes,
+      List<ChannelHandler> httpHandlers) {
     var head =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
-            new HttpResponseStatus(answer.status(), "UPGRADED"),
+            new HttpResponseStatus(response.status(), "UPGRADED"),
             Unpooled.EMPTY_BUFFER);
-    answer.headers().forEach((name, value) -> head.headers().set(name, value));
-    head.headers().set(CONTENT_TYPE, answer.contentType());
+    response.headers().forEach((name, value) -> head.headers().set(name, value));
+    head.headers().set(CONTENT_TYPE, response.contentType());
     var unused = context.writeAndFlush(head);
-    var incoming = new Incoming(context.channel());
-    var outlet = new RawOutlet(context.channel(), mostWaiting, incoming);
+    var incoming = new RawInput(context.channel());
+    var writer = new RawWriter(context.channel(), maxBufferedBytes, incoming);
     ChannelPipeline pipeline = context.pipeline();
     pipeline.addLast(incoming);
-    spent.forEach(pipeline::remove);
+    httpHandlers.forEach(pipeline::remove);
     pipeline.remove(IdleStateHandler.class);
     pipeline.remove(HttpObjectAggregator.class);
     pipeline.remove(FlowControlHandler.class);
     pipeline.remove(HttpServerCodec.class);
-    readOn(context.channel());
-    answer.source().accept(outlet);
+    allowHalfClose(context.channel());
+    response.source().accept(writer);
   }
 
   /** Allows half-close: a client closes its side at the end of input and keeps reading. */
-  private static void readOn(Channel channel) {
-    if (ListeningSockets.canCloseByHalves(channel)) {
+  private static void allowHalfClose(Channel channel) {
+    if (ListeningSockets.supportsHalfClose(channel)) {
       ((DuplexChannelConfig) channel.config()).setAllowHalfClosure(true);
       channel.config().setAutoRead(true);
     } else {

@@ -27,12 +27,12 @@ public final class LiveWorld implements AutoCloseable {
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** Maximum sleep, so that the thread ends soon after {@link #close}. */
-  private static final long NAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final WorldStage stage;
   private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
-  private final Breaches breaches = new Breaches();
-  private final LiveStory story;
+  private final ViolationLog breaches = new ViolationLog();
+  private final LiveLog log;
   private volatile Thread owner = Thread.currentThread();
   private volatile LongSupplier realClock = () -> 0;
   private volatile Pace pace;
@@ -50,8 +50,8 @@ public final class LiveWorld implements AutoCloseable {
     this.stage = stage;
     this.pace = new Pace(speed, 0, stage.nowNanos());
     this.speedBeforePause = speed > 0 ? speed : 1;
-    this.story = new LiveStory(stage.beganNanos());
-    stage.watchedBy(story);
+    this.log = new LiveLog(stage.beganNanos());
+    stage.watchedBy(log);
     stage.breaches().listen(breaches::add);
   }
 
@@ -68,7 +68,7 @@ public final class LiveWorld implements AutoCloseable {
   public void start(LongSupplier clock) {
     realClock = clock;
     pace = pace.from(stage.nowNanos(), clock.getAsLong());
-    var thread = new Thread(this::live, "swarmsim-world");
+    var thread = new Thread(this::eventLoop, "swarmsim-world");
     thread.setDaemon(true);
     owner = thread;
     thread.start();
@@ -82,7 +82,7 @@ public final class LiveWorld implements AutoCloseable {
    */
   public void start(LongSupplier clock, long sinceRealNanos) {
     if (pace.speed() > 0) {
-      happen(stage.nowNanos() + Math.max(0, clock.getAsLong() - sinceRealNanos));
+      runEvents(stage.nowNanos() + Math.max(0, clock.getAsLong() - sinceRealNanos));
     }
     start(clock);
   }
@@ -103,8 +103,8 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /** Returns the recent log lines. Read them on the world's thread. */
-  public LiveStory story() {
-    return story;
+  public LiveLog log() {
+    return log;
   }
 
   /** Returns the value of the real clock in nanoseconds. */
@@ -113,7 +113,7 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /** Returns the check violations so far. */
-  public Breaches breaches() {
+  public ViolationLog breaches() {
     return breaches;
   }
 
@@ -170,9 +170,9 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   private void runTo(long nanos) {
-    happen(nanos);
+    runEvents(nanos);
     pace = pace.from(stage.nowNanos(), realClock.getAsLong());
-    show();
+    notifyWatcher();
     if (failure != null) {
       throw new IllegalStateException("the simulation has stopped", failure);
     }
@@ -183,50 +183,50 @@ public final class LiveWorld implements AutoCloseable {
    *
    * @return the task's result; fails with its exception, or with the error that stopped the world
    */
-  public <T> CompletableFuture<T> ask(Function<WorldStage, T> question) {
-    return await(stage -> CompletableFuture.completedFuture(question.apply(stage)));
+  public <T> CompletableFuture<T> ask(Function<WorldStage, T> task) {
+    return await(stage -> CompletableFuture.completedFuture(task.apply(stage)));
   }
 
   /** Runs a task that takes virtual time. The result completes on the world's thread. */
-  public <T> CompletableFuture<T> await(Function<WorldStage, CompletableFuture<T>> question) {
+  public <T> CompletableFuture<T> await(Function<WorldStage, CompletableFuture<T>> task) {
     if (Thread.currentThread().equals(owner)) {
-      return asked(question);
+      return execute(task);
     }
-    var answer = new CompletableFuture<T>();
+    var future = new CompletableFuture<T>();
     if (closed) {
-      answer.completeExceptionally(new IllegalStateException("the session has ended"));
-      return answer;
+      future.completeExceptionally(new IllegalStateException("the session has ended"));
+      return future;
     }
     posted.add(
         () -> {
           // Run due events first, so that a replay can insert the task at the same position.
-          happen(stage.nowNanos());
+          runEvents(stage.nowNanos());
           CompletableFuture<?> unused =
-              asked(question)
+              execute(task)
                   .whenComplete(
-                      (result, refused) -> {
-                        if (refused == null) {
-                          answer.complete(result);
+                      (result, error) -> {
+                        if (error == null) {
+                          future.complete(result);
                         } else {
-                          answer.completeExceptionally(refused);
+                          future.completeExceptionally(error);
                         }
                       });
         });
-    return answer;
+    return future;
   }
 
-  private <T> CompletableFuture<T> asked(Function<WorldStage, CompletableFuture<T>> question) {
+  private <T> CompletableFuture<T> execute(Function<WorldStage, CompletableFuture<T>> task) {
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }
     try {
-      return question.apply(stage);
-    } catch (RuntimeException | StackOverflowError refused) {
+      return task.apply(stage);
+    } catch (RuntimeException | StackOverflowError error) {
       // A stack overflow, for example in a client's regular expression, fails only this task.
-      return CompletableFuture.failedFuture(refused);
-    } catch (Error fault) {
-      failure = fault;
-      return CompletableFuture.failedFuture(fault);
+      return CompletableFuture.failedFuture(error);
+    } catch (Error fatal) {
+      failure = fatal;
+      return CompletableFuture.failedFuture(fatal);
     }
   }
 
@@ -234,8 +234,8 @@ public final class LiveWorld implements AutoCloseable {
    * Sets a callback that runs on the world's thread whenever the world may have changed. An
    * exception in it stops the world.
    */
-  public void watch(Consumer<WorldStage> onlooker) {
-    watcher = onlooker;
+  public void watch(Consumer<WorldStage> callback) {
+    watcher = callback;
   }
 
   /** Returns the error that stopped the world, or null. */
@@ -243,20 +243,20 @@ public final class LiveWorld implements AutoCloseable {
     return failure;
   }
 
-  private void live() {
+  private void eventLoop() {
     while (!closed) {
       try {
-        doPosted();
+        runPosted();
         catchUp();
-        show();
-        rest();
+        notifyWatcher();
+        awaitWork();
       } catch (InterruptedException ended) {
         return;
       }
     }
   }
 
-  private void doPosted() {
+  private void runPosted() {
     for (Runnable task = posted.poll(); task != null && !closed; task = posted.poll()) {
       task.run();
     }
@@ -267,37 +267,37 @@ public final class LiveWorld implements AutoCloseable {
     long due = pace.virtualAt(realClock.getAsLong());
     long now = stage.nowNanos();
     if (due > now) {
-      happen(Math.min(due, now + SLICE_NANOS));
+      runEvents(Math.min(due, now + SLICE_NANOS));
     }
   }
 
-  private void happen(long untilNanos) {
-    whileSound(() -> stage.runTo(untilNanos));
+  private void runEvents(long untilNanos) {
+    runGuarded(() -> stage.runTo(untilNanos));
   }
 
-  private void show() {
-    whileSound(() -> watcher.accept(stage));
+  private void notifyWatcher() {
+    runGuarded(() -> watcher.accept(stage));
   }
 
   /**
    * Runs an action unless the world has failed or is closed. An exception stops the world but not
    * its thread, which must still fail the posted tasks.
    */
-  private void whileSound(Runnable part) {
+  private void runGuarded(Runnable action) {
     if (failure != null || closed) {
       return;
     }
     try {
-      part.run();
-    } catch (RuntimeException | Error fault) {
-      failure = fault;
+      action.run();
+    } catch (RuntimeException | Error fatal) {
+      failure = fatal;
     }
   }
 
   /** Waits for the next event or posted task, whichever comes first. */
-  private void rest() throws InterruptedException {
+  private void awaitWork() throws InterruptedException {
     long next = failure == null ? stage.nextNanos() : Long.MAX_VALUE;
-    long wait = Math.min(pace.realUntil(next, realClock.getAsLong()), NAP_NANOS);
+    long wait = Math.min(pace.realUntil(next, realClock.getAsLong()), MAX_SLEEP_NANOS);
     if (wait > 0) {
       Runnable task = posted.poll(wait, TimeUnit.NANOSECONDS);
       if (task != null && !closed) {

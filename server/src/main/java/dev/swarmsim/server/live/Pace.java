@@ -10,12 +10,12 @@ package dev.swarmsim.server.live;
  */
 record Pace(double speed, long realNanos, long virtualNanos) {
   /** Maximum virtual seconds per real second. */
-  static final double FASTEST = 10_000;
+  static final double MAX_SPEED = 10_000;
 
   Pace {
-    if (!(speed >= 0 && speed <= FASTEST)) {
+    if (!(speed >= 0 && speed <= MAX_SPEED)) {
       throw new IllegalArgumentException(
-          "a speed is a number from 0 to %s, not %s".formatted((long) FASTEST, speed));
+          "a speed is a number from 0 to %s, not %s".formatted((long) MAX_SPEED, speed));
     }
   }
 
@@ -25,11 +25,11 @@ record Pace(double speed, long realNanos, long virtualNanos) {
   }
 
   /** Returns the real nanoseconds until a virtual time; {@link Long#MAX_VALUE} while paused. */
-  long realUntil(long wantedVirtualNanos, long nowNanos) {
-    if (wantedVirtualNanos == Long.MAX_VALUE || speed == 0) {
+  long realUntil(long targetVirtualNanos, long nowNanos) {
+    if (targetVirtualNanos == Long.MAX_VALUE || speed == 0) {
       return Long.MAX_VALUE;
     }
-    double left = (wantedVirtualNanos - virtualAt(nowNanos)) / speed;
+    double left = (targetVirtualNanos - virtualAt(nowNanos)) / speed;
     return Math.max(0, (long) Math.min(left, Long.MAX_VALUE / 2.0));
   }
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /** Current state of a live world as JSON for the page. Build it on the world's thread. */
 public final class LiveState {
-  private static final int MOST_NODES = 200;
+  private static final int MAX_NODES = 200;
 
   private final LiveWorld world;
   private final WorldStage stage;
@@ -48,8 +48,8 @@ public final class LiveState {
 
   private JsonObject state(String recording) {
     QuorumState quorum = QuorumState.of(members, machines.cut());
-    Optional<String> teller = teller(quorum);
-    Optional<StoreView> store = teller.flatMap(stage::objects);
+    Optional<String> sourceManager = sourceManager(quorum);
+    Optional<StoreView> store = sourceManager.flatMap(stage::objects);
     var state =
         new JsonObject()
             .put("nanos", stage.nowNanos() - stage.beganNanos())
@@ -61,13 +61,13 @@ public final class LiveState {
             .put("recording", recording)
             .put("breaches", breaches())
             .put("quorum", quorum(quorum))
-            .put("teller", teller.orElse(""))
+            .put("teller", sourceManager.orElse(""))
             .put("nodes", nodes(store))
-            .put("moreNodes", Math.max(0, stage.names().size() - MOST_NODES))
+            .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
             .put(
                 "cut",
                 machines.cut().stream().map(link -> List.of(link.from(), link.to())).toList())
-            .put("story", world.story().lines());
+            .put("story", world.log().lines());
     store.ifPresent(objects -> new ServiceStates(stage, objects).into(state));
     return state;
   }
@@ -77,7 +77,7 @@ public final class LiveState {
   }
 
   /** Returns the manager whose store is shown: the leader, or else the most up-to-date one. */
-  private Optional<String> teller(QuorumState quorum) {
+  private Optional<String> sourceManager(QuorumState quorum) {
     if (!quorum.leader().isEmpty()) {
       return Optional.of(quorum.leader());
     }
@@ -124,7 +124,7 @@ public final class LiveState {
                 .forEach(node -> known.put(node.getDescription().getHostname(), node)));
     var listed = new ArrayList<Map<String, Object>>();
     for (NodeView view : stage.nodes()) {
-      if (listed.size() == MOST_NODES) {
+      if (listed.size() == MAX_NODES) {
         break;
       }
       var node =

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 
 /** Services and tasks in one manager's store, as JSON for the page. */
 final class ServiceStates {
-  private static final int MOST_SERVICES = 100;
-  private static final int MOST_TASKS = 400;
+  private static final int MAX_SERVICES = 100;
+  private static final int MAX_TASKS = 400;
 
   private final WorldStage stage;
   private final StoreView store;
@@ -45,7 +45,7 @@ final class ServiceStates {
     }
     var services = new ArrayList<Map<String, Object>>();
     for (Service service : store.all(ObjectKind.SERVICE)) {
-      if (services.size() < MOST_SERVICES) {
+      if (services.size() < MAX_SERVICES) {
         services.add(service(service, running.getOrDefault(service.getId(), 0)));
       }
     }
@@ -60,8 +60,8 @@ final class ServiceStates {
     state
         .put("services", services)
         .put("moreServices", Math.max(0, store.all(ObjectKind.SERVICE).size() - services.size()))
-        .put("tasks", tasks.stream().limit(MOST_TASKS).map(this::task).toList())
-        .put("moreTasks", Math.max(0, tasks.size() - MOST_TASKS));
+        .put("tasks", tasks.stream().limit(MAX_TASKS).map(this::task).toList())
+        .put("moreTasks", Math.max(0, tasks.size() - MAX_TASKS));
   }
 
   private static boolean ended(Task task) {
@@ -75,7 +75,7 @@ final class ServiceStates {
         .put("name", spec.getAnnotations().getName())
         .put("image", ImageName.of(spec.getTask().getContainer().getImage()).tagged())
         .put("mode", mode(spec))
-        .put("wanted", wanted(spec))
+        .put("wanted", desiredTasks(spec))
         .put("running", running)
         .put("update", update == UpdateStatus.State.UNKNOWN ? "" : word(update.name()))
         .build();
@@ -92,7 +92,7 @@ final class ServiceStates {
   }
 
   /** Returns the desired number of tasks; -1 for one per node. */
-  private static long wanted(ServiceSpec spec) {
+  private static long desiredTasks(ServiceSpec spec) {
     return switch (spec.getModeCase()) {
       case REPLICATED -> spec.getReplicated().getReplicas();
       case REPLICATED_JOB -> spec.getReplicatedJob().getTotalCompletions();

@@ -5,21 +5,21 @@ import java.util.Optional;
 /**
  * Recorded request with its response.
  *
- * @param answer empty if the recording ended before the response
+ * @param response empty if the recording ended before the response
  */
-record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> answer) {
+record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> response) {
   private static final int FIRST_ERROR = 400;
 
   /** Returns whether the recorded response was a success. */
   boolean succeeded() {
-    return answer.filter(known -> isSuccess(known.print().status())).isPresent();
+    return response.filter(known -> isSuccess(known.digest().status())).isPresent();
   }
 
   /**
    * Returns whether to retry the request on failure: it is a write to an Engine that succeeded in
    * the recording. Steps on the control port are tied to their time and are not retried.
    */
-  boolean isRepeatable() {
+  boolean isRetryable() {
     String method = call.request().method();
     boolean reads = method.equals("GET") || method.equals("HEAD");
     return succeeded() && !reads && !isControl();
@@ -32,7 +32,7 @@ record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> answer) {
 
   /** Returns whether the request was sent to the control port. */
   boolean isControl() {
-    return call.door().equals("control");
+    return call.endpoint().equals("control");
   }
 
   /** Returns the path that identifies the updated object; empty if this is not an update. */

@@ -16,7 +16,7 @@ public interface Journal {
         }
 
         @Override
-        public long called(WorldStage stage, String door, HttpRequest request) {
+        public long called(WorldStage stage, String endpoint, HttpRequest request) {
           return 0;
         }
       };
@@ -27,13 +27,13 @@ public interface Journal {
   /**
    * Called before a request is handled.
    *
-   * @param door name of the endpoint that received it
+   * @param endpoint name of the endpoint that received it
    * @return the request's number
    */
-  long called(WorldStage stage, String door, HttpRequest request);
+  long called(WorldStage stage, String endpoint, HttpRequest request);
 
   /** Called with the response; for a stream, before its first chunk. */
-  default void answered(long number, WorldStage stage, HttpAnswer answer) {}
+  default void responded(long number, WorldStage stage, HttpAnswer response) {}
 
   /** Called before a stream starts. */
   default void opened(long number, WorldStage stage) {}
@@ -46,12 +46,12 @@ public interface Journal {
   default void sent(long number, WorldStage stage, Optional<String> text) {}
 
   /** Called when the server ends a stream. */
-  default void ended(long number, WorldStage stage, Print streamed) {}
+  default void ended(long number, WorldStage stage, ResponseDigest streamed) {}
 
   /**
    * Called when the client of a stream has disconnected.
    *
    * @param streamed digest of the data sent to it; empty if the stream had already ended
    */
-  default void gone(long number, WorldStage stage, Optional<Print> streamed) {}
+  default void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {}
 }

@@ -34,8 +34,8 @@ record JournalFields(long number, Map<?, ?> values) {
           number, "not a session journal: expected the format \"" + SessionHeader.FORMAT + "\"");
     }
     return new SessionHeader(
-        whole("seed"),
-        whole("begins"),
+        integer("seed"),
+        integer("begins"),
         values.get("speed") instanceof Number speed ? speed.doubleValue() : 1,
         Boolean.TRUE.equals(values.get("steps")),
         new Build(
@@ -48,19 +48,19 @@ record JournalFields(long number, Map<?, ?> values) {
   SessionLine line() throws SessionException {
     if (values.containsKey("call")) {
       return new SessionLine.Call(
-          whole("call"), mark(), text("door"), request(), new TreeMap<>(texts("names")));
+          integer("call"), mark(), text("door"), request(), new TreeMap<>(texts("names")));
     } else if (values.containsKey("answer")) {
-      return new SessionLine.Answered(whole("answer"), whole("at"), print(), optional("step"));
+      return new SessionLine.Answered(integer("answer"), integer("at"), digest(), optional("step"));
     } else if (values.containsKey("opened")) {
-      return new SessionLine.Opened(whole("opened"), mark());
+      return new SessionLine.Opened(integer("opened"), mark());
     } else if (values.containsKey("sent")) {
-      return new SessionLine.Sent(whole("sent"), mark(), optional("text"));
+      return new SessionLine.Sent(integer("sent"), mark(), optional("text"));
     } else if (values.containsKey("ended")) {
-      return new SessionLine.Ended(whole("ended"), whole("at"), print());
+      return new SessionLine.Ended(integer("ended"), integer("at"), digest());
     } else if (values.containsKey("gone")) {
-      Optional<Print> print =
-          values.containsKey("status") ? Optional.of(print()) : Optional.empty();
-      return new SessionLine.Gone(whole("gone"), mark(), print);
+      Optional<ResponseDigest> digest =
+          values.containsKey("status") ? Optional.of(digest()) : Optional.empty();
+      return new SessionLine.Gone(integer("gone"), mark(), digest);
     } else if (values.containsKey("passed")) {
       return new SessionLine.Passed(mark());
     } else if (values.containsKey("closed")) {
@@ -74,11 +74,11 @@ record JournalFields(long number, Map<?, ?> values) {
   }
 
   private Mark mark() throws SessionException {
-    return new Mark(whole("at"), whole("events"), text("hash"));
+    return new Mark(integer("at"), integer("events"), text("hash"));
   }
 
-  private Print print() throws SessionException {
-    return new Print((int) whole("status"), whole("length"), (int) whole("sum"));
+  private ResponseDigest digest() throws SessionException {
+    return new ResponseDigest((int) integer("status"), integer("length"), (int) integer("sum"));
   }
 
   private HttpRequest request() throws SessionException {
@@ -109,7 +109,7 @@ record JournalFields(long number, Map<?, ?> values) {
     return values.get(name) instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  private long whole(String name) throws SessionException {
+  private long integer(String name) throws SessionException {
     if (values.get(name) instanceof Long found) {
       return found;
     }

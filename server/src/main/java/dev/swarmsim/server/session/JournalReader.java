@@ -20,7 +20,7 @@ final class JournalReader {
               .next()
               .filter(line -> line.state() != StoredLines.State.CUT_OFF)
               .orElseThrow(() -> new SessionException(1, "the file has no complete line"));
-      demandWhole(first);
+      requireIntact(first);
       SessionHeader header = new JournalFields(first.number(), first.text()).header();
       atNanos = header.beginsNanos();
       boolean torn = false;
@@ -41,9 +41,9 @@ final class JournalReader {
   /** Adds a line, or returns the error if it is damaged. */
   private Optional<SessionException> add(StoredLines.Line stored) {
     try {
-      demandWhole(stored);
+      requireIntact(stored);
       SessionLine line = new JournalFields(stored.number(), stored.text()).line();
-      demandOrder(stored.number(), line);
+      requireOrder(stored.number(), line);
       lines.add(line);
       return Optional.empty();
     } catch (SessionException damage) {
@@ -51,7 +51,7 @@ final class JournalReader {
     }
   }
 
-  private static void demandWhole(StoredLines.Line line) throws SessionException {
+  private static void requireIntact(StoredLines.Line line) throws SessionException {
     if (line.state() == StoredLines.State.DAMAGED) {
       throw changed(line.number());
     }
@@ -62,7 +62,7 @@ final class JournalReader {
   }
 
   /** Checks the order of times and request numbers, to detect damage without checksums. */
-  private void demandOrder(long number, SessionLine line) throws SessionException {
+  private void requireOrder(long number, SessionLine line) throws SessionException {
     long now = SessionFile.atNanos(line);
     if (now < atNanos) {
       throw new SessionException(

@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
  * virtual times, as fast as possible.
  *
  * <p>On another build of swarmsim the world may diverge. From the first difference on, requests are
- * {@linkplain Translation translated}, and a write that succeeded in the recording but fails now,
- * for example because an election takes longer, is retried.
+ * {@linkplain RequestTranslator translated}, and a write that succeeded in the recording but fails
+ * now, for example because an election takes longer, is retried.
  */
 final class JournalReplayer {
   /** Delay before the first retry; it doubles with each further retry. */
@@ -32,16 +32,16 @@ final class JournalReplayer {
   private static final int MAX_TRIES = 7;
 
   /** Time allowed for writes that are pending at the end of the journal, with all retries. */
-  private static final long LAST_ANSWERS_NANOS = TimeUnit.MINUTES.toNanos(4);
+  private static final long DRAIN_NANOS = TimeUnit.MINUTES.toNanos(4);
 
   private final SessionWorld world;
   private final WorldStage stage;
   private final List<SessionLine> lines;
   private final Comparison comparison;
-  private final Translation translation;
+  private final RequestTranslator translation;
 
   /** Recorded responses by request number; never iterated. */
-  private final Map<Long, SessionLine.Answered> answers = new HashMap<>();
+  private final Map<Long, SessionLine.Answered> responses = new HashMap<>();
 
   private final Queue<Retry> retries =
       new PriorityQueue<>(
@@ -68,19 +68,19 @@ final class JournalReplayer {
     boolean diverged();
 
     /** Returns whether to skip the rest of the journal once the events differ. */
-    boolean endsThere();
+    boolean stopsAtDivergence();
 
     /** Called before a request is replayed, and before each retry. */
     void submitted(Exchange recorded);
 
     /** Called with the response to a replayed request; after retries, with the last one. */
-    void answered(Exchange recorded, HttpAnswer answer, WorldStage stage);
+    void responded(Exchange recorded, HttpAnswer response, WorldStage stage);
   }
 
   private long requests;
 
   /** Number of writes in a diverged world that have neither succeeded nor been abandoned. */
-  private long unanswered;
+  private long pendingWrites;
 
   /** Number of the last request that updated each object, by path; never iterated. */
   private final Map<String, Long> updates = new HashMap<>();
@@ -88,9 +88,9 @@ final class JournalReplayer {
   /**
    * Scheduled retry of a failed write.
    *
-   * @param answer the last error response
+   * @param response the last error response
    */
-  private record Retry(long atNanos, Exchange recorded, int tries, HttpAnswer answer) {}
+  private record Retry(long atNanos, Exchange recorded, int tries, HttpAnswer response) {}
 
   /** Client of a streamed response. Discards the data and replays what the client sent. */
   private static final class StreamClient implements HttpAnswer.Outlet {
@@ -134,10 +134,10 @@ final class JournalReplayer {
     this.stage = world.stage();
     this.lines = lines;
     this.comparison = comparison;
-    this.translation = new Translation(new ObjectNames(stage), lines);
+    this.translation = new RequestTranslator(new ObjectNames(stage), lines);
     for (SessionLine line : lines) {
-      if (line instanceof SessionLine.Answered answered) {
-        answers.put(answered.number(), answered);
+      if (line instanceof SessionLine.Answered responded) {
+        responses.put(responded.number(), responded);
       }
     }
   }
@@ -158,21 +158,21 @@ final class JournalReplayer {
         return;
       }
     }
-    long latest = stage.nowNanos() + LAST_ANSWERS_NANOS;
-    while (unanswered > 0 && stage.nowNanos() < latest) {
+    long latest = stage.nowNanos() + DRAIN_NANOS;
+    while (pendingWrites > 0 && stage.nowNanos() < latest) {
       advance(stage.nowNanos() + RETRY_NANOS);
     }
   }
 
   private boolean isOver() {
-    return comparison.diverged() && comparison.endsThere();
+    return comparison.diverged() && comparison.stopsAtDivergence();
   }
 
   private void replay(SessionLine line) {
     switch (line) {
       case SessionLine.Call call -> {
         if (advanceAndCompare(call.mark())) {
-          begin(new Exchange(call, Optional.ofNullable(answers.get(call.number()))));
+          begin(new Exchange(call, Optional.ofNullable(responses.get(call.number()))));
         }
       }
       case SessionLine.Opened opened -> {
@@ -196,7 +196,7 @@ final class JournalReplayer {
       // Not compared: these marks can lie between two events with the same virtual time.
       case SessionLine.Passed passed -> advance(passed.mark().atNanos());
       case SessionLine.Failed failed -> advance(failed.mark().atNanos());
-      case SessionLine.Answered answered -> {}
+      case SessionLine.Answered responded -> {}
       case SessionLine.Ended ended -> {}
     }
   }
@@ -206,8 +206,8 @@ final class JournalReplayer {
       Retry next = retries.remove();
       run(next.atNanos());
       if (isReplaced(next.recorded())) {
-        unanswered--;
-        comparison.answered(next.recorded(), next.answer(), stage);
+        pendingWrites--;
+        comparison.responded(next.recorded(), next.response(), stage);
       } else {
         submit(next.recorded(), next.tries() + 1);
       }
@@ -242,7 +242,7 @@ final class JournalReplayer {
       // A skip only advances time, and the following lines do that too.
       return;
     }
-    unanswered += comparison.diverged() && recorded.isRepeatable() ? 1 : 0;
+    pendingWrites += comparison.diverged() && recorded.isRetryable() ? 1 : 0;
     submit(recorded, 1);
   }
 
@@ -253,24 +253,24 @@ final class JournalReplayer {
     recorded.updated().ifPresent(object -> updates.merge(object, call.number(), Math::max));
     CompletableFuture<?> unused =
         world
-            .door(call.door())
+            .endpoint(call.endpoint())
             .handle(diverged ? translation.translate(recorded) : call.request())
-            .thenAccept(answer -> answered(recorded, answer, tries, diverged));
+            .thenAccept(response -> responded(recorded, response, tries, diverged));
   }
 
-  private void answered(Exchange recorded, HttpAnswer answer, int tries, boolean diverged) {
-    boolean fails = !Exchange.isSuccess(Print.of(answer).status());
-    if (diverged && fails && recorded.isRepeatable() && tries < MAX_TRIES) {
+  private void responded(Exchange recorded, HttpAnswer response, int tries, boolean diverged) {
+    boolean fails = !Exchange.isSuccess(ResponseDigest.of(response).status());
+    if (diverged && fails && recorded.isRetryable() && tries < MAX_TRIES) {
       long atNanos = stage.nowNanos() + (RETRY_NANOS << (tries - 1));
-      retries.add(new Retry(atNanos, recorded, tries, answer));
+      retries.add(new Retry(atNanos, recorded, tries, response));
       return;
     }
-    unanswered -= diverged && recorded.isRepeatable() ? 1 : 0;
-    translation.answered(recorded, answer);
-    if (answer instanceof HttpAnswer.Pieces pieces) {
-      streams.put(recorded.call().number(), pieces);
+    pendingWrites -= diverged && recorded.isRetryable() ? 1 : 0;
+    translation.responded(recorded, response);
+    if (response instanceof HttpAnswer.Pieces streamed) {
+      streams.put(recorded.call().number(), streamed);
     }
-    comparison.answered(recorded, answer, stage);
+    comparison.responded(recorded, response, stage);
   }
 
   /** Returns the number of replayed requests. */

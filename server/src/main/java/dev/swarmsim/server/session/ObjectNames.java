@@ -81,15 +81,16 @@ final class ObjectNames {
   /**
    * Returns the name for each id in a request.
    *
-   * @param door endpoint that received it; container ids are local to a node
+   * @param endpoint endpoint that received it; container ids are local to a node
    */
-  SortedMap<String, String> in(String door, HttpRequest request) {
+  SortedMap<String, String> in(String endpoint, HttpRequest request) {
     var names = new TreeMap<String, String>();
     List<String> ids = ids(request);
     if (ids.isEmpty()) {
       return names;
     }
-    List<String> nodes = stage.names().stream().filter(node -> door.endsWith(" " + node)).toList();
+    List<String> nodes =
+        stage.names().stream().filter(node -> endpoint.endsWith(" " + node)).toList();
     for (String id : ids) {
       // JSON bodies have full ids; most other matches there are words or image digests.
       boolean abbreviated = !request.body().startsWith("{") || !request.body().contains(id);
@@ -160,16 +161,16 @@ final class ObjectNames {
   }
 
   private static String taskName(StoreView objects, Task task) {
-    List<Task> line = line(objects, task.getServiceId(), place(objects, task));
+    List<Task> history = history(objects, task.getServiceId(), slotOrNode(objects, task));
     return "task %s.%s %d"
         .formatted(
             task.getServiceAnnotations().getName(),
-            place(objects, task),
-            1 + line.stream().map(Task::getId).toList().indexOf(task.getId()));
+            slotOrNode(objects, task),
+            1 + history.stream().map(Task::getId).toList().indexOf(task.getId()));
   }
 
   /** Returns the slot of a task, or its node if it has no slot. */
-  private static String place(StoreView objects, Task task) {
+  private static String slotOrNode(StoreView objects, Task task) {
     return task.getSlot() > 0
         ? Long.toString(task.getSlot())
         : objects
@@ -179,15 +180,15 @@ final class ObjectNames {
   }
 
   /** Returns the tasks of one slot or node, newest first. */
-  private static List<Task> line(StoreView objects, String serviceId, String place) {
+  private static List<Task> history(StoreView objects, String serviceId, String slotOrNode) {
     return objects.tasksOfService(serviceId).stream()
-        .filter(task -> place(objects, task).equals(place))
+        .filter(task -> slotOrNode(objects, task).equals(slotOrNode))
         .sorted(Comparator.comparingLong((Task task) -> task.getMeta().getVersion()).reversed())
-        .sorted(Comparator.comparing((Task task) -> !isWanted(task)))
+        .sorted(Comparator.comparing((Task task) -> !isDesired(task)))
         .toList();
   }
 
-  private static boolean isWanted(Task task) {
+  private static boolean isDesired(Task task) {
     return task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE;
   }
 
@@ -268,9 +269,9 @@ final class ObjectNames {
                     .named(ObjectKind.SERVICE, serviceAndPlace.substring(0, dot))
                     .map(
                         service ->
-                            line(objects, service.getId(), serviceAndPlace.substring(dot + 1))))
-        .filter(line -> line.size() >= number)
-        .map(line -> line.get(number - 1));
+                            history(objects, service.getId(), serviceAndPlace.substring(dot + 1))))
+        .filter(history -> history.size() >= number)
+        .map(history -> history.get(number - 1));
   }
 
   private Optional<String> container(Task task) {

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * Infers the names for ids in a {@code swarmsim session 1} journal, which did not record them.
  *
  * <p>Clients look up an object by name before they update it by id, and an update of a service,
- * secret or config contains the name. {@link Translation} handles ids that came from a response.
+ * secret or config contains the name. {@link RequestTranslator} handles ids that came from a
+ * response.
  */
 final class RecordedNames {
   private static final Pattern OBJECT =
@@ -38,7 +39,7 @@ final class RecordedNames {
       return lines;
     }
     var found = new RecordedNames();
-    calls(lines).forEach(found::look);
+    calls(lines).forEach(found::scan);
     return found.names.isEmpty() ? lines : lines.stream().map(found::named).toList();
   }
 
@@ -58,16 +59,16 @@ final class RecordedNames {
     }
     return known.isEmpty()
         ? call
-        : new SessionLine.Call(call.number(), call.mark(), call.door(), call.request(), known);
+        : new SessionLine.Call(call.number(), call.mark(), call.endpoint(), call.request(), known);
   }
 
-  private void look(SessionLine.Call call) {
+  private void scan(SessionLine.Call call) {
     HttpRequest request = call.request();
     Matcher object = OBJECT.matcher(request.path());
     Optional<Map<?, ?>> body = body(request);
     if (object.matches()) {
       String kind = object.group(1).substring(0, object.group(1).length() - 1);
-      String place = call.door() + " " + kind;
+      String place = call.endpoint() + " " + kind;
       String reference = object.group(2);
       if (object.group(3) == null && !isId(reference)) {
         lookedUp.computeIfAbsent(place, any -> new TreeSet<>()).add(kind + " " + reference);
@@ -78,9 +79,9 @@ final class RecordedNames {
             .ifPresent(name -> names.putIfAbsent(reference, name));
       }
     }
-    body.ifPresent(fields -> references(fields, call.door()));
+    body.ifPresent(fields -> references(fields, call.endpoint()));
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-      lookedUp.keySet().removeIf(place -> place.startsWith(call.door() + " "));
+      lookedUp.keySet().removeIf(place -> place.startsWith(call.endpoint() + " "));
     }
   }
 
@@ -113,9 +114,9 @@ final class RecordedNames {
   }
 
   /** Collects the names of a service's secrets and configs, and of a network looked up earlier. */
-  private void references(Object value, String door) {
+  private void references(Object value, String endpoint) {
     if (value instanceof List<?> all) {
-      all.forEach(one -> references(one, door));
+      all.forEach(one -> references(one, endpoint));
     } else if (value instanceof Map<?, ?> fields) {
       for (String kind : List.of("Secret", "Config")) {
         text(fields, kind + "ID")
@@ -129,8 +130,8 @@ final class RecordedNames {
       text(fields, "Target")
           .filter(RecordedNames::isId)
           .ifPresent(
-              id -> lookedUp(door + " network").ifPresent(name -> names.putIfAbsent(id, name)));
-      fields.values().forEach(one -> references(one, door));
+              id -> lookedUp(endpoint + " network").ifPresent(name -> names.putIfAbsent(id, name)));
+      fields.values().forEach(one -> references(one, endpoint));
     }
   }
 }

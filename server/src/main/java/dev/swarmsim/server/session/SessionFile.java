@@ -59,10 +59,10 @@ public record SessionFile(
    */
   List<SessionLine> until(long nanos) {
     List<SessionLine> early = lines.stream().takeWhile(line -> atNanos(line) <= nanos).toList();
-    Set<Long> answered = new HashSet<>();
+    Set<Long> responded = new HashSet<>();
     for (SessionLine line : early) {
-      if (line instanceof SessionLine.Answered answer) {
-        answered.add(answer.number());
+      if (line instanceof SessionLine.Answered response) {
+        responded.add(response.number());
       }
     }
     return early.stream()
@@ -70,13 +70,13 @@ public record SessionFile(
             line ->
                 !(line instanceof SessionLine.Call call
                     && call.request().path().equals("/skip")
-                    && !answered.contains(call.number())))
+                    && !responded.contains(call.number())))
         .toList();
   }
 
   static long atNanos(SessionLine line) {
     return switch (line) {
-      case SessionLine.Answered answered -> answered.atNanos();
+      case SessionLine.Answered responded -> responded.atNanos();
       case SessionLine.Ended ended -> ended.atNanos();
       default -> mark(line).orElseThrow().atNanos();
     };
@@ -85,7 +85,7 @@ public record SessionFile(
   static Optional<Mark> mark(SessionLine line) {
     return switch (line) {
       case SessionLine.Call call -> Optional.of(call.mark());
-      case SessionLine.Answered answered -> Optional.empty();
+      case SessionLine.Answered responded -> Optional.empty();
       case SessionLine.Opened opened -> Optional.of(opened.mark());
       case SessionLine.Sent sent -> Optional.of(sent.mark());
       case SessionLine.Ended ended -> Optional.empty();

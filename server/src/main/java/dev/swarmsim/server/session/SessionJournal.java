@@ -44,7 +44,7 @@ import java.util.TreeMap;
  */
 public final class SessionJournal implements Journal, Observer, Closeable {
   /** Credential headers. No response depends on them, so they are not recorded. */
-  private static final Set<String> UNTOLD =
+  private static final Set<String> CREDENTIAL_HEADERS =
       Set.of(
           "authorization", "cookie", "proxy-authorization", "x-registry-auth", "x-registry-config");
 
@@ -52,7 +52,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   private static final long LOCKED = Long.MAX_VALUE - 1;
 
   private final FileOutputStream out;
-  private final long mostBytes;
+  private final long maxBytes;
   private Path file;
   private long bytes;
   private long calls;
@@ -64,20 +64,20 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   /** That step, with its targets resolved to machines. */
   private Optional<Step> taken = Optional.empty();
 
-  private SessionJournal(Path file, FileOutputStream out, long mostBytes) {
+  private SessionJournal(Path file, FileOutputStream out, long maxBytes) {
     this.file = file;
     this.out = out;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   /**
    * Creates a journal and writes its header.
    *
    * @param file overwritten if it exists
-   * @param mostBytes size limit
+   * @param maxBytes size limit
    * @throws IOException if the file cannot be written or another session is writing it
    */
-  public static SessionJournal begin(Path file, SessionHeader header, long mostBytes)
+  public static SessionJournal begin(Path file, SessionHeader header, long maxBytes)
       throws IOException {
     // Lock before truncating, and never delete: another session may be writing this file.
     var out = new FileOutputStream(file.toFile(), true);
@@ -89,7 +89,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     if (Files.getFileStore(file).supportsFileAttributeView(PosixFileAttributeView.class)) {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
-    var journal = new SessionJournal(file, out, mostBytes);
+    var journal = new SessionJournal(file, out, maxBytes);
     journal.put(header.json());
     if (!journal.stopped.isEmpty()) {
       throw new IOException(journal.stopped);
@@ -123,12 +123,12 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   /**
    * Renames the file atomically, replacing any existing journal.
    *
-   * @param place path in the same directory
+   * @param target path in the same directory
    * @throws IOException if the rename fails; recording then continues in the old file
    */
-  public synchronized void moveTo(Path place) throws IOException {
-    Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
-    file = place;
+  public synchronized void moveTo(Path target) throws IOException {
+    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    file = target;
   }
 
   /** Returns the number of recorded requests. Thread-safe. */
@@ -149,19 +149,19 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public synchronized long called(WorldStage stage, String door, HttpRequest request) {
+  public synchronized long called(WorldStage stage, String endpoint, HttpRequest request) {
     if (!stopped.isEmpty()) {
       return 0;
     }
     calls++;
     var line = new JsonObject().put("call", calls);
-    Mark.of(stage).into(line).put("door", door);
+    Mark.of(stage).into(line).put("door", endpoint);
     line.put("method", request.method()).put("path", request.path());
     line.putIfAny("query", new TreeMap<>(request.query()));
     Map<String, String> headers = new TreeMap<>(request.headers());
-    headers.keySet().removeAll(UNTOLD);
+    headers.keySet().removeAll(CREDENTIAL_HEADERS);
     line.putIfAny("headers", headers).putIfAny("body", request.body());
-    line.putIfAny("names", new ObjectNames(stage).in(door, request));
+    line.putIfAny("names", new ObjectNames(stage).in(endpoint, request));
     put(line, stage);
     stepping = request.path().equals("/step") ? calls : 0;
     taken = Optional.empty();
@@ -176,13 +176,13 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public void answered(long number, WorldStage stage, HttpAnswer answer) {
+  public void responded(long number, WorldStage stage, HttpAnswer response) {
     var line = new JsonObject().put("answer", number).put("at", stage.nowNanos());
     if (number == stepping) {
       taken.ifPresent(step -> line.put("step", ScenarioWriter.untimed(step)));
       stepping = 0;
     }
-    put(Print.of(answer).into(line), stage);
+    put(ResponseDigest.of(response).into(line), stage);
   }
 
   @Override
@@ -198,15 +198,15 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public void ended(long number, WorldStage stage, Print streamed) {
+  public void ended(long number, WorldStage stage, ResponseDigest streamed) {
     var line = new JsonObject().put("ended", number).put("at", stage.nowNanos());
     put(streamed.into(line), stage);
   }
 
   @Override
-  public void gone(long number, WorldStage stage, Optional<Print> streamed) {
+  public void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {
     var line = Mark.of(stage).into(new JsonObject().put("gone", number));
-    streamed.ifPresent(print -> print.into(line));
+    streamed.ifPresent(digest -> digest.into(line));
     put(line, stage);
   }
 
@@ -236,9 +236,9 @@ public final class SessionJournal implements Journal, Observer, Closeable {
 
   private void put(JsonObject line, WorldStage stage) {
     put(line.build());
-    if (bytes > mostBytes && stopped.isEmpty()) {
+    if (bytes > maxBytes && stopped.isEmpty()) {
       put(Mark.of(stage).into(new JsonObject().put("full", true)).build());
-      stop("the journal reached its limit of %d MiB".formatted(mostBytes >> 20));
+      stop("the journal reached its limit of %d MiB".formatted(maxBytes >> 20));
     }
   }
 

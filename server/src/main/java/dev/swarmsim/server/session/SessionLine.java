@@ -42,12 +42,12 @@ public sealed interface SessionLine {
    * A request arrived.
    *
    * @param number request number, starting at 1
-   * @param door endpoint that received it, such as {@code engine m1} or {@code control}
+   * @param endpoint endpoint that received it, such as {@code engine m1} or {@code control}
    * @param names name for each id in the request ({@link ObjectNames}), for builds that generate
    *     other ids; absent in {@code swarmsim session 1}
    */
   record Call(
-      long number, Mark mark, String door, HttpRequest request, SortedMap<String, String> names)
+      long number, Mark mark, String endpoint, HttpRequest request, SortedMap<String, String> names)
       implements SessionLine {
     public Call {
       names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
@@ -58,11 +58,11 @@ public sealed interface SessionLine {
    * A response was sent.
    *
    * @param number request number
-   * @param print digest of the response
+   * @param digest digest of the response
    * @param step for a step sent to the control port, that step with its targets resolved, such as
    *     <code>{crash: m2}</code> for <code>{crash: leader}</code>
    */
-  record Answered(long number, long atNanos, Print print, Optional<String> step)
+  record Answered(long number, long atNanos, ResponseDigest digest, Optional<String> step)
       implements SessionLine {}
 
   /** A streamed response started. */
@@ -78,16 +78,16 @@ public sealed interface SessionLine {
   /**
    * The server ended a stream.
    *
-   * @param print digest of the whole stream
+   * @param digest digest of the whole stream
    */
-  record Ended(long number, long atNanos, Print print) implements SessionLine {}
+  record Ended(long number, long atNanos, ResponseDigest digest) implements SessionLine {}
 
   /**
    * The client of a stream disconnected.
    *
-   * @param print digest of the data so far; empty if the stream had already ended
+   * @param digest digest of the data so far; empty if the stream had already ended
    */
-  record Gone(long number, Mark mark, Optional<Print> print) implements SessionLine {}
+  record Gone(long number, Mark mark, Optional<ResponseDigest> digest) implements SessionLine {}
 
   /** Periodic checkpoint of the trace, without input. */
   record Passed(Mark mark) implements SessionLine {}

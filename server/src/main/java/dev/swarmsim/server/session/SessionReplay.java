@@ -18,10 +18,10 @@ public final class SessionReplay {
    *
    * @param scenario the header's scenario, parsed
    * @param options run options, with any additional observers
-   * @param doors creates the handler for an endpoint name
-   * @param tape buffer for the events of the replay
-   * @param ends whether to stop at the first event that differs; otherwise the remaining requests
-   *     are translated for the diverged world
+   * @param handlers creates the handler for an endpoint name
+   * @param events buffer for the events of the replay
+   * @param stopsAtDivergence whether to stop at the first event that differs; otherwise the
+   *     remaining requests are translated for the diverged world
    * @param interrupted returns true to cancel the replay
    * @throws CancellationException if the replay was cancelled
    */
@@ -29,24 +29,24 @@ public final class SessionReplay {
       SessionFile file,
       Scenario scenario,
       RunOptions options,
-      BiFunction<LiveWorld, String, HttpHandler> doors,
-      Tape tape,
-      boolean ends,
+      BiFunction<LiveWorld, String, HttpHandler> handlers,
+      Tape events,
+      boolean stopsAtDivergence,
       BooleanSupplier interrupted) {
-    var expected = new Expected(file.lines(), ends);
+    var expected = new FullComparison(file.lines(), stopsAtDivergence);
     SessionWorld world =
         SessionWorld.open(
             file.header(),
             scenario,
-            options.watchedBy(tape).watchedBy(expected.events()),
-            doors,
+            options.watchedBy(events).watchedBy(expected.events()),
+            handlers,
             expected);
     var replayer = new JournalReplayer(world, file.lines(), expected);
     String failure = "";
     try {
       replayer.replay(interrupted);
-    } catch (CancellationException enough) {
-      throw enough;
+    } catch (CancellationException cancelled) {
+      throw cancelled;
     } catch (RuntimeException | AssertionError failed) {
       failure = String.valueOf(failed.getMessage());
     }
@@ -55,10 +55,10 @@ public final class SessionReplay {
         expected.compared(),
         Mark.of(world.stage()),
         world.stage().beganNanos(),
-        expected.stretch(),
-        expected.otherAnswers(world.stage()),
+        expected.divergence(),
+        expected.differingResponses(world.stage()),
         failure,
         world.live().breaches().first(),
-        tape);
+        events);
   }
 }

@@ -24,7 +24,7 @@ public final class SessionTrace implements Observer, Closeable {
   private static final long FLUSHED_EVERY_NANOS = 100_000_000;
 
   private final BufferedWriter out;
-  private final long mostBytes;
+  private final long maxBytes;
   private final Checksum sum = new Checksum();
   private Path file;
   private long bytes;
@@ -33,10 +33,10 @@ public final class SessionTrace implements Observer, Closeable {
   private long hash;
   private boolean broken;
 
-  private SessionTrace(Path file, BufferedWriter out, long mostBytes) {
+  private SessionTrace(Path file, BufferedWriter out, long maxBytes) {
     this.file = file;
     this.out = out;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   /**
@@ -44,12 +44,12 @@ public final class SessionTrace implements Observer, Closeable {
    *
    * @param file overwritten if it exists
    * @param build the running build
-   * @param mostBytes size limit
+   * @param maxBytes size limit
    * @throws IOException if the file cannot be written
    */
-  public static SessionTrace begin(Path file, Build build, long mostBytes) throws IOException {
+  public static SessionTrace begin(Path file, Build build, long maxBytes) throws IOException {
     BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.UTF_8);
-    var trace = new SessionTrace(file, out, mostBytes);
+    var trace = new SessionTrace(file, out, maxBytes);
     trace.write(TraceText.FIRST_LINE);
     trace.write("level events");
     trace.write(TraceText.buildLine(build));
@@ -59,12 +59,12 @@ public final class SessionTrace implements Observer, Closeable {
   /**
    * Renames the file atomically, replacing any existing trace.
    *
-   * @param place path in the same directory
+   * @param target path in the same directory
    * @throws IOException if the rename fails
    */
-  public synchronized void moveTo(Path place) throws IOException {
-    Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
-    file = place;
+  public synchronized void moveTo(Path target) throws IOException {
+    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    file = target;
   }
 
   @Override
@@ -99,7 +99,7 @@ public final class SessionTrace implements Observer, Closeable {
       out.write('\n');
       sum.add(line).add("\n");
       bytes += line.length() + 1;
-      broken = bytes > mostBytes;
+      broken = bytes > maxBytes;
     } catch (IOException full) {
       broken = true;
     }

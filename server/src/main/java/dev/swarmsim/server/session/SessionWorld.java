@@ -18,20 +18,20 @@ import java.util.function.BooleanSupplier;
 public final class SessionWorld {
   private final WorldStage stage;
   private final LiveWorld live;
-  private final BiFunction<LiveWorld, String, HttpHandler> inside;
+  private final BiFunction<LiveWorld, String, HttpHandler> handlerFactory;
   private final Journal journal;
 
   /** Handlers by endpoint name; never iterated. */
-  private final Map<String, HttpHandler> doors = new ConcurrentHashMap<>();
+  private final Map<String, HttpHandler> endpoints = new ConcurrentHashMap<>();
 
   private SessionWorld(
       WorldStage stage,
       LiveWorld live,
-      BiFunction<LiveWorld, String, HttpHandler> inside,
+      BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
     this.stage = stage;
     this.live = live;
-    this.inside = inside;
+    this.handlerFactory = handlerFactory;
     this.journal = journal;
   }
 
@@ -40,14 +40,14 @@ public final class SessionWorld {
    *
    * @param scenario the header's scenario, parsed
    * @param options run options, with any additional observers
-   * @param inside creates the handler for an endpoint name
+   * @param handlerFactory creates the handler for an endpoint name
    * @param journal receives all input
    */
   public static SessionWorld open(
       SessionHeader header,
       Scenario scenario,
       RunOptions options,
-      BiFunction<LiveWorld, String, HttpHandler> inside,
+      BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
     WorldStage stage =
         WorldStage.open(
@@ -56,7 +56,7 @@ public final class SessionWorld {
     if (header.steps()) {
       stage.schedule(scenario.steps());
     }
-    return new SessionWorld(stage, live, inside, journal);
+    return new SessionWorld(stage, live, handlerFactory, journal);
   }
 
   /**
@@ -70,12 +70,12 @@ public final class SessionWorld {
    * @throws CancellationException if the replay was cancelled
    */
   public Relived relive(SessionFile past, long untilNanos, BooleanSupplier interrupted) {
-    var comparison = new MarkComparison();
+    var comparison = new PositionComparison();
     var replayer = new JournalReplayer(this, past.until(untilNanos), comparison);
     replayer.replay(interrupted);
     stage.runTo(Math.min(untilNanos, past.endNanos()));
     replayer.disconnectAll();
-    return comparison.relived(replayer.requests(), stage);
+    return comparison.result(replayer.requests(), stage);
   }
 
   /** Returns the world's event loop. */
@@ -98,8 +98,9 @@ public final class SessionWorld {
    *
    * @throws IllegalArgumentException if there is no such endpoint
    */
-  public HttpHandler door(String name) {
-    return doors.computeIfAbsent(
-        name, known -> new SessionDoor(known, inside.apply(live, known), live, journal));
+  public HttpHandler endpoint(String name) {
+    return endpoints.computeIfAbsent(
+        name,
+        known -> new RecordingHandler(known, handlerFactory.apply(live, known), live, journal));
   }
 }

@@ -5,14 +5,14 @@
  * same requests at the same virtual times rebuild the same world. Sessions are not converted to
  * scenarios or shrunk.
  *
- * <p>Start at {@link dev.swarmsim.server.session.SessionDoor}, which wraps the handler of every
- * Engine API, of the control port and of every published port. It gives each request a virtual time
- * and first writes it to the {@link dev.swarmsim.server.session.SessionJournal}; {@link
- * dev.swarmsim.server.session.SessionLine} describes the format.
+ * <p>Start at {@link dev.swarmsim.server.session.RecordingHandler}, which wraps the handler of
+ * every Engine API, of the control port and of every published port. It gives each request a
+ * virtual time and first writes it to the {@link dev.swarmsim.server.session.SessionJournal};
+ * {@link dev.swarmsim.server.session.SessionLine} describes the format.
  *
  * <p>{@code JournalReplayer} replays a journal into a paused world. {@link
  * dev.swarmsim.server.session.SessionReplay} uses it to compare every event and response, {@link
  * dev.swarmsim.server.session.SessionWorld} to resume a swarm. If the world diverges, as it may on
- * another build, {@code Translation} rewrites the ids and versions in the requests.
+ * another build, {@code RequestTranslator} rewrites the ids and versions in the requests.
  */
 package dev.swarmsim.server.session;

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
  * Decodes client input on an upgraded connection as UTF-8, with backpressure: reading pauses while
  * too much input is unconsumed.
  */
-final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
-  private static final int MOST_WAITING = 1 << 20;
+final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
+  private static final int MAX_BUFFERED_CHARS = 1 << 20;
   private static final long PAUSE_MILLIS = 100;
 
   private final Channel channel;
@@ -33,18 +33,18 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
   private final List<Optional<String>> early = new ArrayList<>();
   private ByteBuffer rest = ByteBuffer.allocate(0);
   private Optional<HttpAnswer.Listener> listener = Optional.empty();
-  private long waiting;
+  private long bufferedChars;
 
-  Incoming(Channel channel) {
+  RawInput(Channel channel) {
     this.channel = channel;
   }
 
   /** Delivers buffered and future input to a listener. */
-  synchronized void tell(HttpAnswer.Listener who) {
-    listener = Optional.of(who);
-    early.forEach(text -> hand(who, text));
+  synchronized void subscribe(HttpAnswer.Listener subscriber) {
+    listener = Optional.of(subscriber);
+    early.forEach(text -> deliver(subscriber, text));
     early.clear();
-    if (isReadNowAndThen()) {
+    if (isPolled()) {
       var unused = channel.read();
     }
   }
@@ -53,44 +53,44 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
    * Returns whether the channel is read at intervals. Without half-close support the end of input
    * closes the connection, so the pauses give the client time to receive its output.
    */
-  private boolean isReadNowAndThen() {
-    return !ListeningSockets.canCloseByHalves(channel);
+  private boolean isPolled() {
+    return !ListeningSockets.supportsHalfClose(channel);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    if (isReadNowAndThen()) {
-      came(Optional.empty());
+    if (isPolled()) {
+      receive(Optional.empty());
     }
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    if (isReadNowAndThen()) {
-      var unused = context.executor().schedule(this::readOn, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    if (isPolled()) {
+      var unused = context.executor().schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private synchronized void readOn() {
-    if (waiting <= MOST_WAITING) {
+  private synchronized void poll() {
+    if (bufferedChars <= MAX_BUFFERED_CHARS) {
       var unused = channel.read();
     } else {
-      var unused = channel.eventLoop().schedule(this::readOn, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var unused = channel.eventLoop().schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private synchronized void came(Optional<String> text) {
+  private synchronized void receive(Optional<String> text) {
     count(length(text));
     if (listener.isPresent()) {
-      hand(listener.get(), text);
+      deliver(listener.get(), text);
     } else {
       early.add(text);
     }
   }
 
-  private void hand(HttpAnswer.Listener who, Optional<String> text) {
+  private void deliver(HttpAnswer.Listener subscriber, Optional<String> text) {
     CompletableFuture<?> unused =
-        who.sent(text).whenComplete((used, refused) -> count(-length(text)));
+        subscriber.sent(text).whenComplete((used, failure) -> count(-length(text)));
   }
 
   private static int length(Optional<String> text) {
@@ -99,9 +99,9 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
 
   /** Adjusts the count of unconsumed characters, and pauses or resumes reading. */
   private synchronized void count(int more) {
-    waiting += more;
-    if (!isReadNowAndThen()) {
-      channel.config().setAutoRead(waiting <= MOST_WAITING);
+    bufferedChars += more;
+    if (!isPolled()) {
+      channel.config().setAutoRead(bufferedChars <= MAX_BUFFERED_CHARS);
     }
   }
 
@@ -116,14 +116,14 @@ final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
     var unused = decoder.decode(all, text, false);
     rest = all.slice();
     if (text.flip().hasRemaining()) {
-      came(Optional.of(text.toString()));
+      receive(Optional.of(text.toString()));
     }
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event == ChannelInputShutdownEvent.INSTANCE) {
-      came(Optional.empty());
+      receive(Optional.empty());
     }
   }
 

@@ -10,25 +10,25 @@ import dev.swarmsim.simulator.json.JsonObject;
  * @param length body length: characters for a complete body, bytes for a stream
  * @param sum {@link String#hashCode} of the body, or the same formula over a stream's bytes
  */
-public record Print(int status, long length, int sum) {
+public record ResponseDigest(int status, long length, int sum) {
 
   /** Returns the digest of a response; a stream starts as an empty body. */
-  static Print of(HttpAnswer answer) {
-    return switch (answer) {
+  static ResponseDigest of(HttpAnswer response) {
+    return switch (response) {
       case HttpAnswer.Whole whole ->
-          new Print(whole.status(), whole.body().length(), whole.body().hashCode());
-      case HttpAnswer.Pieces pieces -> new Print(pieces.status(), 0, 0);
-      case HttpAnswer.HangUp gone -> new Print(0, 0, 0);
+          new ResponseDigest(whole.status(), whole.body().length(), whole.body().hashCode());
+      case HttpAnswer.Pieces pieces -> new ResponseDigest(pieces.status(), 0, 0);
+      case HttpAnswer.HangUp gone -> new ResponseDigest(0, 0, 0);
     };
   }
 
   /** Returns the digest after one more chunk of a stream. */
-  Print with(byte[] piece) {
+  ResponseDigest with(byte[] chunk) {
     int added = sum;
-    for (byte next : piece) {
+    for (byte next : chunk) {
       added = 31 * added + next;
     }
-    return new Print(status, length + piece.length, added);
+    return new ResponseDigest(status, length + chunk.length, added);
   }
 
   JsonObject into(JsonObject line) {

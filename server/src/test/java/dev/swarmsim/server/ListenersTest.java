@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ways to an Engine besides a plain port, and the doors of published ports. */
-class DoorsTest {
+class ListenersTest {
   private static final double SPEED = 20;
 
   @TempDir private Path folder;
@@ -96,12 +96,12 @@ class DoorsTest {
   void eachEngineHasASocketOfItsOwnForItsOwnerOnly() throws IOException {
     Path socket;
     try (Served swarm = Served.swarm(1, 1, 0, SPEED, DoorPlan.free().withSocketsIn(folder))) {
-      socket = swarm.house().sockets().get("w1");
+      socket = swarm.server().sockets().get("w1");
 
       assertTrue(over(socket, "/info").contains("\"Name\":\"w1\""));
       assertEquals(
           "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
-      assertEquals(folder.resolve("m1.sock"), swarm.house().sockets().get("m1"));
+      assertEquals(folder.resolve("m1.sock"), swarm.server().sockets().get("m1"));
     }
 
     assertFalse(Files.exists(socket), "it is gone with its server");
@@ -116,11 +116,11 @@ class DoorsTest {
     DoorPlan doors = DoorPlan.free().withSocketsIn(folder);
 
     try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
-      assertTrue(over(swarm.house().sockets().get("m1"), "/_ping").endsWith("OK"));
+      assertTrue(over(swarm.server().sockets().get("m1"), "/_ping").endsWith("OK"));
       var refused =
           assertThrows(
               IllegalStateException.class, () -> Served.swarm(1, 0, 0, SPEED, doors).close());
-      assertTrue(refused.getMessage().contains("somebody does already"), refused.getMessage());
+      assertTrue(refused.getMessage().contains("already in use"), refused.getMessage());
     }
   }
 
@@ -223,7 +223,7 @@ class DoorsTest {
 
   private static String curl(Served swarm, String node, int port)
       throws IOException, InterruptedException {
-    String address = swarm.house().publishedAt(node).orElseThrow().getHostAddress();
+    String address = swarm.server().publishedAt(node).orElseThrow().getHostAddress();
     try (var client = HttpClient.newHttpClient()) {
       return client
           .send(

@@ -9,29 +9,29 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The last 200 log lines of a live world, numbered. Confined to the world's thread. */
-public final class LiveStory implements Observer {
-  private static final int MOST_KEPT = 200;
+public final class LiveLog implements Observer {
+  private static final int MAX_LINES = 200;
 
   private record Numbered(long number, StoryLine line) {}
 
   private final ArrayDeque<Numbered> last = new ArrayDeque<>();
   private final long originNanos;
-  private long told;
+  private long count;
 
   /**
    * Creates an empty log.
    *
    * @param originNanos virtual time that is shown as 0
    */
-  LiveStory(long originNanos) {
+  LiveLog(long originNanos) {
     this.originNanos = originNanos;
   }
 
   @Override
   public void told(StoryLine line) {
-    told++;
-    last.add(new Numbered(told, line));
-    if (last.size() > MOST_KEPT) {
+    count++;
+    last.add(new Numbered(count, line));
+    if (last.size() > MAX_LINES) {
       last.remove();
     }
   }

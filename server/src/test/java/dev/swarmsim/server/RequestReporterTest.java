@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** What a film shows of those who ask a swarm from outside. */
-class RequestReelTest {
+class RequestReporterTest {
   private static final long BEGINS = TimeUnit.DAYS.toNanos(9_000);
   private static final String TEXT =
       "scenario: 1\nname: asked\ncluster: {managers: 2, workers: 1}\n";
@@ -95,12 +95,12 @@ class RequestReelTest {
   /** Asks, and lets as much time pass as a sound swarm needs for an answer. */
   private void ask(String door, String method, String path, String body) {
     CompletableFuture<?> unused =
-        world.door(door).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
+        world.endpoint(door).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
     world.stage().runTo(world.stage().nowNanos() + TimeUnit.SECONDS.toNanos(3));
   }
 
   private List<String> shown() {
-    return camera.film().requests().stream().map(RequestReelTest::text).toList();
+    return camera.film().requests().stream().map(RequestReporterTest::text).toList();
   }
 
   private static String text(Film.Request request) {

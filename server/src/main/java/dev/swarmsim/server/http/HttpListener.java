@@ -12,12 +12,12 @@ import java.util.Optional;
  * @param channels the server channel and all its connections
  * @param socket path of the Unix socket; empty for TCP
  */
-public record Door(InetSocketAddress address, ChannelGroup channels, Optional<Path> socket)
+public record HttpListener(InetSocketAddress address, ChannelGroup channels, Optional<Path> socket)
     implements AutoCloseable {
   /** Stops listening and closes the connections. */
   @Override
   public void close() {
-    channels.close().awaitUninterruptibly(HttpServer.PATIENCE_MILLIS);
+    channels.close().awaitUninterruptibly(HttpServer.CLOSE_TIMEOUT_MILLIS);
     socket.ifPresent(UnixSockets::remove);
   }
 }

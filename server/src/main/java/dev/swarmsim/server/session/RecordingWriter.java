@@ -11,24 +11,24 @@ import java.util.concurrent.CompletableFuture;
  * Writes a streamed response and records it in the journal. Confined to the world's thread; a
  * disconnect is posted to that thread, so that it gets a virtual time.
  */
-final class SessionOutlet implements HttpAnswer.Outlet {
+final class RecordingWriter implements HttpAnswer.Outlet {
   private static final int OK = 200;
 
   private final long number;
-  private final HttpAnswer.Outlet outside;
+  private final HttpAnswer.Outlet delegate;
   private final LiveWorld world;
   private final Journal journal;
-  private final List<Runnable> whenClosed = new ArrayList<>();
-  private Print streamed = new Print(OK, 0, 0);
+  private final List<Runnable> closeListeners = new ArrayList<>();
+  private ResponseDigest streamed = new ResponseDigest(OK, 0, 0);
   private boolean ended;
-  private boolean gone;
+  private boolean disconnected;
 
-  SessionOutlet(long number, HttpAnswer.Outlet outside, LiveWorld world, Journal journal) {
+  RecordingWriter(long number, HttpAnswer.Outlet delegate, LiveWorld world, Journal journal) {
     this.number = number;
-    this.outside = outside;
+    this.delegate = delegate;
     this.world = world;
     this.journal = journal;
-    outside.whenClosed(this::closed);
+    delegate.whenClosed(this::closed);
   }
 
   /** Called on the connection's thread. */
@@ -36,25 +36,25 @@ final class SessionOutlet implements HttpAnswer.Outlet {
     CompletableFuture<?> unused =
         world.ask(
             stage -> {
-              journal.gone(number, stage, ended ? Optional.empty() : Optional.of(streamed));
-              gone = true;
-              whenClosed.forEach(Runnable::run);
+              journal.disconnected(number, stage, ended ? Optional.empty() : Optional.of(streamed));
+              disconnected = true;
+              closeListeners.forEach(Runnable::run);
               return null;
             });
   }
 
   @Override
-  public void write(byte[] piece) {
-    if (ended || gone) {
+  public void write(byte[] chunk) {
+    if (ended || disconnected) {
       return;
     }
-    streamed = streamed.with(piece);
-    outside.write(piece);
+    streamed = streamed.with(chunk);
+    delegate.write(chunk);
   }
 
   @Override
   public void end() {
-    if (ended || gone) {
+    if (ended || disconnected) {
       return;
     }
     ended = true;
@@ -64,13 +64,13 @@ final class SessionOutlet implements HttpAnswer.Outlet {
               journal.ended(number, stage, streamed);
               return null;
             });
-    outside.end();
+    delegate.end();
   }
 
   /** Treats client input like a request: it is written to the journal before it is handled. */
   @Override
   public void whenSent(HttpAnswer.Listener listener) {
-    outside.whenSent(
+    delegate.whenSent(
         text ->
             world.await(
                 stage -> {
@@ -81,10 +81,10 @@ final class SessionOutlet implements HttpAnswer.Outlet {
 
   @Override
   public void whenClosed(Runnable action) {
-    if (gone) {
+    if (disconnected) {
       action.run();
     } else {
-      whenClosed.add(action);
+      closeListeners.add(action);
     }
   }
 }

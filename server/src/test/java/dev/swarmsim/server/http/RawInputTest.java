@@ -14,20 +14,20 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What a client sends after HTTP. */
-class IncomingTest {
+class RawInputTest {
   private static final int PIECE = 600_000;
 
   private final EmbeddedChannel channel = new EmbeddedChannel();
-  private final Incoming incoming = new Incoming(channel);
+  private final RawInput incoming = new RawInput(channel);
 
-  IncomingTest() {
+  RawInputTest() {
     channel.pipeline().addLast(incoming);
   }
 
   @Test
   void noMoreIsReadWhileMuchWaitsToBeUsed() {
     Queue<CompletableFuture<Void>> unused = new ArrayDeque<>();
-    incoming.tell(
+    incoming.subscribe(
         text -> {
           var used = new CompletableFuture<Void>();
           unused.add(used);
@@ -49,7 +49,7 @@ class IncomingTest {
     sendPiece();
     sendPiece();
     assertFalse(channel.config().isAutoRead());
-    incoming.tell(
+    incoming.subscribe(
         text -> {
           heard.add(text.map(String::length).orElse(0));
           return CompletableFuture.completedFuture(null);

@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Check violations of a live world: counts all and keeps the first 100. Thread-safe. */
-public final class Breaches {
-  private static final int MOST_KEPT = 100;
+public final class ViolationLog {
+  private static final int MAX_KEPT = 100;
 
   private final List<Violation> first = new ArrayList<>();
   private final SortedMap<String, Violation> firstOfEach = new TreeMap<>();
@@ -17,7 +17,7 @@ public final class Breaches {
   synchronized void add(Violation violation) {
     firstOfEach.putIfAbsent(violation.check(), violation);
     counts.merge(violation.check(), 1L, Long::sum);
-    if (first.size() < MOST_KEPT) {
+    if (first.size() < MAX_KEPT) {
       first.add(violation);
     }
   }

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
  * the wrapped handler does happens at that time or at virtual times that follow from it, so the
  * journal is enough to reproduce the session.
  */
-public final class SessionDoor implements HttpHandler {
+public final class RecordingHandler implements HttpHandler {
   private final String name;
-  private final HttpHandler inside;
+  private final HttpHandler delegate;
   private final LiveWorld world;
   private final Journal journal;
 
@@ -23,11 +23,11 @@ public final class SessionDoor implements HttpHandler {
    * Wraps a handler.
    *
    * @param name endpoint name for the journal
-   * @param inside handler that produces the responses
+   * @param delegate handler that produces the responses
    */
-  public SessionDoor(String name, HttpHandler inside, LiveWorld world, Journal journal) {
+  public RecordingHandler(String name, HttpHandler delegate, LiveWorld world, Journal journal) {
     this.name = name;
-    this.inside = inside;
+    this.delegate = delegate;
     this.world = world;
     this.journal = journal;
   }
@@ -38,33 +38,33 @@ public final class SessionDoor implements HttpHandler {
         .await(
             stage -> {
               long number = journal.called(stage, name, request);
-              return inside
+              return delegate
                   .handle(request)
                   .thenApply(
-                      answer -> {
-                        journal.answered(number, stage, answer);
-                        return streamed(number, answer);
+                      response -> {
+                        journal.responded(number, stage, response);
+                        return streamed(number, response);
                       });
             })
         // A failed or closed world rejects the task; let the handler format the error.
-        .exceptionallyCompose(refused -> inside.handle(request));
+        .exceptionallyCompose(rejected -> delegate.handle(request));
   }
 
-  private HttpAnswer streamed(long number, HttpAnswer answer) {
-    return answer instanceof HttpAnswer.Pieces pieces
+  private HttpAnswer streamed(long number, HttpAnswer response) {
+    return response instanceof HttpAnswer.Pieces pieces
         ? new HttpAnswer.Pieces(
             pieces.status(),
             pieces.contentType(),
             pieces.headers(),
-            outlet -> {
+            writer -> {
               CompletableFuture<?> unused =
                   world.ask(
                       stage -> {
                         journal.opened(number, stage);
-                        pieces.source().accept(new SessionOutlet(number, outlet, world, journal));
+                        pieces.source().accept(new RecordingWriter(number, writer, world, journal));
                         return null;
                       });
             })
-        : answer;
+        : response;
   }
 }

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * Names of a session's endpoints as the journal stores them: {@code control}, {@code engine m1},
  * {@code mesh m1:8080}.
  */
-final class DoorName {
+final class EndpointName {
   static final String CONTROL = "control";
   private static final String ENGINE = "engine ";
   private static final Pattern MESH = Pattern.compile("mesh (.+):([0-9]{1,5})");
 
-  private DoorName() {}
+  private EndpointName() {}
 
   static String engine(String node) {
     return ENGINE + node;
@@ -30,19 +30,19 @@ final class DoorName {
   }
 
   /** Returns the node of an endpoint; empty for the control port. */
-  static Optional<String> node(String door) {
-    Matcher mesh = MESH.matcher(door);
+  static Optional<String> node(String endpoint) {
+    Matcher mesh = MESH.matcher(endpoint);
     if (mesh.matches()) {
       return Optional.of(mesh.group(1));
     }
-    return door.startsWith(ENGINE)
-        ? Optional.of(door.substring(ENGINE.length()))
+    return endpoint.startsWith(ENGINE)
+        ? Optional.of(endpoint.substring(ENGINE.length()))
         : Optional.empty();
   }
 
   /** Returns the published port of a mesh endpoint; empty for any other endpoint. */
-  static Optional<String> port(String door) {
-    Matcher mesh = MESH.matcher(door);
+  static Optional<String> port(String endpoint) {
+    Matcher mesh = MESH.matcher(endpoint);
     return mesh.matches() ? Optional.of(mesh.group(2)) : Optional.empty();
   }
 
@@ -52,19 +52,19 @@ final class DoorName {
    * @throws IllegalArgumentException if there is no such endpoint
    */
   static HttpHandler handler(
-      String door, LiveWorld world, ClusterPlan nodes, ScenarioReader reader) {
-    if (door.equals(CONTROL)) {
+      String endpoint, LiveWorld world, ClusterPlan nodes, ScenarioReader reader) {
+    if (endpoint.equals(CONTROL)) {
       return new ControlApi(world, nodes, reader);
     }
-    if (door.startsWith(ENGINE)) {
-      return EngineApi.of(world, known(door.substring(ENGINE.length()), nodes));
+    if (endpoint.startsWith(ENGINE)) {
+      return EngineApi.of(world, known(endpoint.substring(ENGINE.length()), nodes));
     }
-    Matcher mesh = MESH.matcher(door);
+    Matcher mesh = MESH.matcher(endpoint);
     if (mesh.matches()) {
       return PublishedPorts.handler(
           world, known(mesh.group(1), nodes), Integer.parseInt(mesh.group(2)));
     }
-    throw new IllegalArgumentException("unknown endpoint \"" + door + "\"");
+    throw new IllegalArgumentException("unknown endpoint \"" + endpoint + "\"");
   }
 
   private static String known(String node, ClusterPlan nodes) {

@@ -6,10 +6,10 @@ import dev.swarmsim.simulator.check.Violation;
 import org.junit.jupiter.api.Test;
 
 /** What is kept of the broken checks of a live world. */
-class BreachesTest {
+class ViolationLogTest {
   @Test
   void aCheckThatBreaksAfterHundredsOfOthersIsNotForgotten() {
-    var breaches = new Breaches();
+    var breaches = new ViolationLog();
     for (int i = 0; i < 300; i++) {
       breaches.add(new Violation("unique-ports", i, "again"));
     }

@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
  * Timeout from the first to the last byte of a request, so that a client cannot hold a connection
  * forever by sending slowly.
  */
-final class RequestClock extends ChannelInboundHandlerAdapter {
-  private final long patienceMillis;
+final class RequestTimeout extends ChannelInboundHandlerAdapter {
+  private final long timeoutMillis;
   private Future<?> deadline;
 
-  RequestClock(long patienceMillis) {
-    this.patienceMillis = patienceMillis;
+  RequestTimeout(long timeoutMillis) {
+    this.timeoutMillis = timeoutMillis;
   }
 
   @Override
@@ -27,7 +27,7 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
                   () -> {
                     var unused = context.close();
                   },
-                  patienceMillis,
+                  timeoutMillis,
                   TimeUnit.MILLISECONDS);
     }
     context.fireChannelRead(bytes);

@@ -10,43 +10,43 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes a chunked response body, with a limit on buffered bytes. */
-final class ChunkedOutlet implements HttpAnswer.Outlet {
+final class ChunkedWriter implements HttpAnswer.Outlet {
   private final Channel channel;
-  private final int mostWaiting;
+  private final int maxBufferedBytes;
   private final Runnable afterEnd;
-  private final CompletableFuture<Void> over = new CompletableFuture<>();
-  private final ChannelFutureListener gone = closed -> over.complete(null);
-  private final AtomicLong waiting = new AtomicLong();
+  private final CompletableFuture<Void> finished = new CompletableFuture<>();
+  private final ChannelFutureListener onClose = closed -> finished.complete(null);
+  private final AtomicLong bufferedBytes = new AtomicLong();
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
    * Creates a writer for one response.
    *
-   * @param mostWaiting maximum number of bytes to buffer for a slow client
+   * @param maxBufferedBytes maximum number of bytes to buffer for a slow client
    * @param afterEnd runs on the connection's thread after the last chunk, if the connection is
    *     still open
    */
-  ChunkedOutlet(Channel channel, int mostWaiting, Runnable afterEnd) {
+  ChunkedWriter(Channel channel, int maxBufferedBytes, Runnable afterEnd) {
     this.channel = channel;
-    this.mostWaiting = mostWaiting;
+    this.maxBufferedBytes = maxBufferedBytes;
     this.afterEnd = afterEnd;
-    var unused = channel.closeFuture().addListener(gone);
+    var unused = channel.closeFuture().addListener(onClose);
   }
 
   @Override
-  public void write(byte[] piece) {
-    if (piece.length == 0 || ended.get()) {
+  public void write(byte[] chunk) {
+    if (chunk.length == 0 || ended.get()) {
       return;
     }
-    if (waiting.addAndGet(piece.length) > mostWaiting) {
+    if (bufferedBytes.addAndGet(chunk.length) > maxBufferedBytes) {
       ended.set(true);
       var unused = channel.close();
       return;
     }
     var unused =
         channel
-            .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)))
-            .addListener(written -> waiting.addAndGet(-piece.length));
+            .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)))
+            .addListener(written -> bufferedBytes.addAndGet(-chunk.length));
   }
 
   @Override
@@ -57,8 +57,8 @@ final class ChunkedOutlet implements HttpAnswer.Outlet {
               .writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
               .addListener(
                   written -> {
-                    over.complete(null);
-                    var ignored = channel.closeFuture().removeListener(gone);
+                    finished.complete(null);
+                    var ignored = channel.closeFuture().removeListener(onClose);
                     if (written.isSuccess()) {
                       afterEnd.run();
                     }
@@ -73,6 +73,6 @@ final class ChunkedOutlet implements HttpAnswer.Outlet {
 
   @Override
   public void whenClosed(Runnable action) {
-    CompletableFuture<?> unused = over.thenRun(action);
+    CompletableFuture<?> unused = finished.thenRun(action);
   }
 }

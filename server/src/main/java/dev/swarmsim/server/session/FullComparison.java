@@ -11,30 +11,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Compares a replay with its journal: every recorded trace hash, response and stream. */
-final class Expected implements Journal, JournalReplayer.Comparison {
+final class FullComparison implements Journal, JournalReplayer.Comparison {
   /** Recorded trace hashes by event count; never iterated. */
   private final Map<Long, String> hashes = new HashMap<>();
 
   /** Digest of each stream at its end, by request number; never iterated. */
-  private final Map<Long, Print> streams = new HashMap<>();
+  private final Map<Long, ResponseDigest> streams = new HashMap<>();
 
-  private final AnswerDifferences answers = new AnswerDifferences();
+  private final ResponseDifferences responses = new ResponseDifferences();
 
   /** Replayed requests by number, to report differences in their streams; never iterated. */
   private final Map<Long, Exchange> exchanges = new HashMap<>();
 
-  private final boolean ends;
+  private final boolean stopsAtDivergence;
   private long current;
   private long equalEvents;
-  private Optional<Replayed.Stretch> stretch = Optional.empty();
+  private Optional<Replayed.Stretch> divergence = Optional.empty();
 
   /**
    * Creates a comparison with the given journal lines.
    *
-   * @param ends whether the replay stops at the first event that differs
+   * @param stopsAtDivergence whether the replay stops at the first event that differs
    */
-  Expected(List<SessionLine> lines, boolean ends) {
-    this.ends = ends;
+  FullComparison(List<SessionLine> lines, boolean stopsAtDivergence) {
+    this.stopsAtDivergence = stopsAtDivergence;
     lines.forEach(this::expect);
   }
 
@@ -42,10 +42,10 @@ final class Expected implements Journal, JournalReplayer.Comparison {
     SessionFile.mark(line).ifPresent(mark -> hashes.put(mark.events(), mark.hash()));
     switch (line) {
       case SessionLine.Call call -> {}
-      case SessionLine.Answered answered -> {}
-      case SessionLine.Ended ended -> streams.put(ended.number(), ended.print());
+      case SessionLine.Answered response -> {}
+      case SessionLine.Ended ended -> streams.put(ended.number(), ended.digest());
       case SessionLine.Gone gone ->
-          gone.print().ifPresent(print -> streams.put(gone.number(), print));
+          gone.digest().ifPresent(digest -> streams.put(gone.number(), digest));
       case SessionLine.Opened opened -> {}
       case SessionLine.Sent sent -> {}
       case SessionLine.Passed passed -> {}
@@ -61,14 +61,14 @@ final class Expected implements Journal, JournalReplayer.Comparison {
       @Override
       public void recorded(
           long number, long timeNanos, String node, String what, long detail, long hash) {
-        String wanted = hashes.get(number);
-        if (wanted == null || diverged()) {
+        String expected = hashes.get(number);
+        if (expected == null || diverged()) {
           return;
         }
-        if (wanted.equals(Trace.hash(hash))) {
+        if (expected.equals(Trace.hash(hash))) {
           equalEvents = number;
         } else {
-          stretch = Optional.of(new Replayed.Stretch(equalEvents, number));
+          divergence = Optional.of(new Replayed.Stretch(equalEvents, number));
         }
       }
     };
@@ -77,20 +77,20 @@ final class Expected implements Journal, JournalReplayer.Comparison {
   /** Returns whether an event differs. */
   @Override
   public boolean diverged() {
-    return stretch.isPresent();
+    return divergence.isPresent();
   }
 
   @Override
-  public boolean endsThere() {
-    return ends;
+  public boolean stopsAtDivergence() {
+    return stopsAtDivergence;
   }
 
   /** Compares the event count with the recorded count at the same virtual time. */
   @Override
-  public void reached(Mark wanted, Mark now) {
-    if (!diverged() && wanted.events() != now.events()) {
-      long common = Math.min(wanted.events(), now.events());
-      stretch = Optional.of(new Replayed.Stretch(Math.min(equalEvents, common), common + 1));
+  public void reached(Mark expected, Mark now) {
+    if (!diverged() && expected.events() != now.events()) {
+      long common = Math.min(expected.events(), now.events());
+      divergence = Optional.of(new Replayed.Stretch(Math.min(equalEvents, common), common + 1));
     }
   }
 
@@ -103,49 +103,49 @@ final class Expected implements Journal, JournalReplayer.Comparison {
   public void submitted(Exchange recorded) {
     exchanges.put(recorded.call().number(), recorded);
     current = recorded.call().number();
-    answers.submitted(recorded);
+    responses.submitted(recorded);
   }
 
   /** Returns the recorded request number, which identifies the stream to compare with. */
   @Override
-  public long called(WorldStage stage, String door, HttpRequest request) {
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
     return current;
   }
 
   @Override
-  public void answered(Exchange recorded, HttpAnswer answer, WorldStage stage) {
-    answers.answered(recorded, answer, stage, diverged());
+  public void responded(Exchange recorded, HttpAnswer response, WorldStage stage) {
+    responses.responded(recorded, response, stage, diverged());
   }
 
   @Override
-  public void ended(long number, WorldStage stage, Print streamed) {
+  public void ended(long number, WorldStage stage, ResponseDigest streamed) {
     streamed(number, stage, streamed);
   }
 
   @Override
-  public void gone(long number, WorldStage stage, Optional<Print> streamed) {
-    streamed.ifPresent(print -> streamed(number, stage, print));
+  public void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {
+    streamed.ifPresent(digest -> streamed(number, stage, digest));
   }
 
-  private void streamed(long number, WorldStage stage, Print now) {
-    Print expected = streams.get(number);
+  private void streamed(long number, WorldStage stage, ResponseDigest now) {
+    ResponseDigest expected = streams.get(number);
     if (expected != null && !expected.equals(now) && !diverged()) {
-      answers.streamed(exchanges.get(number), expected, now, stage);
+      responses.streamed(exchanges.get(number), expected, now, stage);
     }
   }
 
   /** Returns the number of compared responses. */
   long compared() {
-    return answers.compared();
+    return responses.compared();
   }
 
   /** Returns the range of events in which the replay diverged. */
-  Optional<Replayed.Stretch> stretch() {
-    return stretch;
+  Optional<Replayed.Stretch> divergence() {
+    return divergence;
   }
 
   /** Returns the differing responses and, unless the replay stopped early, the missing ones. */
-  List<String> otherAnswers(WorldStage stage) {
-    return diverged() && ends ? answers.lines() : answers.linesAtTheEnd(stage);
+  List<String> differingResponses(WorldStage stage) {
+    return diverged() && stopsAtDivergence ? responses.lines() : responses.linesAtTheEnd(stage);
   }
 }

@@ -7,39 +7,39 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes raw bytes to an upgraded connection, with a limit on buffered bytes. */
-final class RawOutlet implements HttpAnswer.Outlet {
+final class RawWriter implements HttpAnswer.Outlet {
   private final Channel channel;
-  private final int mostWaiting;
-  private final Incoming incoming;
-  private final AtomicLong waiting = new AtomicLong();
+  private final int maxBufferedBytes;
+  private final RawInput input;
+  private final AtomicLong bufferedBytes = new AtomicLong();
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
    * Creates a writer for one connection.
    *
-   * @param mostWaiting maximum number of bytes to buffer for a slow client
-   * @param incoming the client's input
+   * @param maxBufferedBytes maximum number of bytes to buffer for a slow client
+   * @param input the client's input
    */
-  RawOutlet(Channel channel, int mostWaiting, Incoming incoming) {
-    this.incoming = incoming;
+  RawWriter(Channel channel, int maxBufferedBytes, RawInput input) {
+    this.input = input;
     this.channel = channel;
-    this.mostWaiting = mostWaiting;
+    this.maxBufferedBytes = maxBufferedBytes;
   }
 
   @Override
-  public void write(byte[] piece) {
+  public void write(byte[] chunk) {
     if (ended.get()) {
       return;
     }
-    if (waiting.addAndGet(piece.length) > mostWaiting) {
+    if (bufferedBytes.addAndGet(chunk.length) > maxBufferedBytes) {
       ended.set(true);
       var unused = channel.close();
       return;
     }
     var unused =
         channel
-            .writeAndFlush(Unpooled.wrappedBuffer(piece))
-            .addListener(written -> waiting.addAndGet(-piece.length));
+            .writeAndFlush(Unpooled.wrappedBuffer(chunk))
+            .addListener(written -> bufferedBytes.addAndGet(-chunk.length));
   }
 
   @Override
@@ -52,7 +52,7 @@ final class RawOutlet implements HttpAnswer.Outlet {
 
   @Override
   public void whenSent(HttpAnswer.Listener listener) {
-    incoming.tell(listener);
+    input.subscribe(listener);
   }
 
   @Override

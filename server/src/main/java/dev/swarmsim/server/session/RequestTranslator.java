@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  * versions. A service update, for example, contains the id and the version that the client read in
  * the recorded world.
  */
-final class Translation {
+final class RequestTranslator {
   private static final Pattern UPDATE =
       Pattern.compile("(?:/v[0-9.]+)?/([a-z]+)(?:/([^/]+))?/update");
 
   /** Maximum length of a create response; longer bodies mention more than the new object. */
-  private static final int LONGEST_CREATED = 400;
+  private static final int MAX_CREATE_RESPONSE_LENGTH = 400;
 
   private final ObjectNames names;
 
@@ -38,7 +38,7 @@ final class Translation {
   /** Current id for each recorded id that was recovered from a response. */
   private final NavigableMap<String, String> created = new TreeMap<>();
 
-  Translation(ObjectNames names, List<SessionLine> lines) {
+  RequestTranslator(ObjectNames names, List<SessionLine> lines) {
     this.names = names;
     for (SessionLine line : lines) {
       if (line instanceof SessionLine.Call call) {
@@ -79,7 +79,7 @@ final class Translation {
     HttpRequest request = exchange.call().request();
     String body =
         exchange
-            .answer()
+            .response()
             .flatMap(SessionLine.Answered::step)
             .orElseGet(() -> ObjectNames.replace(request.body(), ids(exchange.call())));
     return new HttpRequest(
@@ -105,14 +105,14 @@ final class Translation {
    * and {@link String#hashCode} of the response. That hash is linear, so its difference from the
    * current one yields the hash of the recorded id.
    */
-  void answered(Exchange exchange, HttpAnswer now) {
+  void responded(Exchange exchange, HttpAnswer now) {
     if (!exchange.succeeded()
         || !(now instanceof HttpAnswer.Whole whole)
-        || whole.body().length() > LONGEST_CREATED) {
+        || whole.body().length() > MAX_CREATE_RESPONSE_LENGTH) {
       return;
     }
     String body = whole.body();
-    int difference = exchange.answer().orElseThrow().print().sum() - body.hashCode();
+    int difference = exchange.response().orElseThrow().digest().sum() - body.hashCode();
     for (String id : ObjectNames.ids(new HttpRequest("", "", Map.of(), Map.of(), body))) {
       int shifted = difference;
       for (int after = body.length() - body.indexOf(id) - id.length(); after > 0; after--) {

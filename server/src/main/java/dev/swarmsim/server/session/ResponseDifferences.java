@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * bodies have other times and ids, so only responses with another status are listed and the rest
  * are counted.
  */
-final class AnswerDifferences {
+final class ResponseDifferences {
   private static final int MAX_TEXT = 200;
 
   private final List<String> differences = new ArrayList<>();
@@ -26,23 +26,23 @@ final class AnswerDifferences {
   private long otherTexts;
 
   void submitted(Exchange recorded) {
-    if (recorded.answer().isPresent()) {
+    if (recorded.response().isPresent()) {
       open.put(recorded.call().number(), recorded);
     }
   }
 
-  void answered(Exchange recorded, HttpAnswer answer, WorldStage stage, boolean diverged) {
-    if (recorded.answer().isEmpty()) {
+  void responded(Exchange recorded, HttpAnswer response, WorldStage stage, boolean diverged) {
+    if (recorded.response().isEmpty()) {
       return;
     }
     open.remove(recorded.call().number());
     compared++;
-    SessionLine.Answered expected = recorded.answer().get();
-    Print now = Print.of(answer);
-    if (now.equals(expected.print()) && (diverged || stage.nowNanos() == expected.atNanos())) {
+    SessionLine.Answered expected = recorded.response().get();
+    ResponseDigest now = ResponseDigest.of(response);
+    if (now.equals(expected.digest()) && (diverged || stage.nowNanos() == expected.atNanos())) {
       return;
     }
-    if (diverged && now.status() == expected.print().status()) {
+    if (diverged && now.status() == expected.digest().status()) {
       otherTexts++;
       return;
     }
@@ -51,20 +51,20 @@ final class AnswerDifferences {
             .formatted(
                 request(recorded, stage),
                 Times.clock(expected.atNanos() - stage.beganNanos()),
-                expected.print().text(),
+                expected.digest().text(),
                 Times.clock(stage.nowNanos() - stage.beganNanos()),
-                now.text() + beginning(answer)));
+                now.text() + beginning(response)));
   }
 
-  void streamed(Exchange recorded, Print expected, Print now, WorldStage stage) {
+  void streamed(Exchange recorded, ResponseDigest expected, ResponseDigest now, WorldStage stage) {
     differences.add(
         "%s: streamed body\n  recorded:  %s\n  now:       %s"
             .formatted(request(recorded, stage), expected.text(), now.text()));
   }
 
   /** Returns the start of a body. The recording has only its length and hash. */
-  private static String beginning(HttpAnswer answer) {
-    return answer instanceof HttpAnswer.Whole whole && !whole.body().isEmpty()
+  private static String beginning(HttpAnswer response) {
+    return response instanceof HttpAnswer.Whole whole && !whole.body().isEmpty()
         ? ": "
             + whole.body().strip().substring(0, Math.min(MAX_TEXT, whole.body().strip().length()))
         : "";
@@ -77,7 +77,7 @@ final class AnswerDifferences {
             call.number(),
             call.request().method(),
             call.request().path(),
-            call.door(),
+            call.endpoint(),
             Times.clock(call.mark().atNanos() - stage.beganNanos()));
   }
 
@@ -106,13 +106,13 @@ final class AnswerDifferences {
     var all = new ArrayList<>(differences);
     open.forEach(
         (number, recorded) -> {
-          SessionLine.Answered expected = recorded.answer().orElseThrow();
+          SessionLine.Answered expected = recorded.response().orElseThrow();
           all.add(
               "%s\n  recorded:  %s %s\n  now:       no response by %s"
                   .formatted(
                       request(recorded, stage),
                       Times.clock(expected.atNanos() - stage.beganNanos()),
-                      expected.print().text(),
+                      expected.digest().text(),
                       Times.clock(stage.nowNanos() - stage.beganNanos())));
         });
     return all;

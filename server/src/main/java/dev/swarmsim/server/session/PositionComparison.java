@@ -5,8 +5,8 @@ import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 
 /** Compares trace positions only at inputs, which is enough to detect that a replay diverged. */
-final class MarkComparison implements JournalReplayer.Comparison {
-  private final AnswerDifferences answers = new AnswerDifferences();
+final class PositionComparison implements JournalReplayer.Comparison {
+  private final ResponseDifferences responses = new ResponseDifferences();
   private Optional<Mark> diverged = Optional.empty();
 
   @Override
@@ -21,26 +21,26 @@ final class MarkComparison implements JournalReplayer.Comparison {
    */
   @Override
   public boolean diverged() {
-    return diverged.isPresent() || answers.any();
+    return diverged.isPresent() || responses.any();
   }
 
   @Override
-  public boolean endsThere() {
+  public boolean stopsAtDivergence() {
     return false;
   }
 
   @Override
   public void submitted(Exchange recorded) {
-    answers.submitted(recorded);
+    responses.submitted(recorded);
   }
 
   @Override
-  public void answered(Exchange recorded, HttpAnswer answer, WorldStage stage) {
-    answers.answered(recorded, answer, stage, true);
+  public void responded(Exchange recorded, HttpAnswer response, WorldStage stage) {
+    responses.responded(recorded, response, stage, true);
   }
 
   /** Returns the result so far. */
-  Relived relived(long requests, WorldStage stage) {
-    return new Relived(requests, diverged, answers.linesAtTheEnd(stage), answers.otherTexts());
+  Relived result(long requests, WorldStage stage) {
+    return new Relived(requests, diverged, responses.linesAtTheEnd(stage), responses.otherTexts());
   }
 }

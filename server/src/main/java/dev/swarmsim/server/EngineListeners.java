@@ -1,8 +1,8 @@
 package dev.swarmsim.server;
 
 import dev.swarmsim.server.http.Certificates;
-import dev.swarmsim.server.http.Door;
 import dev.swarmsim.server.http.HttpHandler;
+import dev.swarmsim.server.http.HttpListener;
 import dev.swarmsim.server.http.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Listeners of one node's Engine API: a TCP port and an optional Unix socket. */
-final class EngineDoors {
+final class EngineListeners {
   private final HttpHandler api;
   private final HttpServer server;
   private final Optional<Certificates> certificates;
   private final Optional<Path> socket;
-  private final List<Door> open = new ArrayList<>();
+  private final List<HttpListener> open = new ArrayList<>();
   private InetSocketAddress address;
 
-  private EngineDoors(
+  private EngineListeners(
       HttpHandler api,
       HttpServer server,
       Optional<Certificates> certificates,
@@ -34,20 +34,20 @@ final class EngineDoors {
   }
 
   /** Starts listening. */
-  static EngineDoors open(
+  static EngineListeners open(
       HttpHandler api,
       HttpServer server,
       Optional<Certificates> certificates,
       InetSocketAddress address,
       Optional<Path> socket)
       throws IOException {
-    var doors = new EngineDoors(api, server, certificates, address, socket);
-    doors.open();
-    return doors;
+    var listeners = new EngineListeners(api, server, certificates, address, socket);
+    listeners.open();
+    return listeners;
   }
 
   private void open() throws IOException {
-    Door port =
+    HttpListener port =
         certificates.isPresent()
             ? server.open(address, certificates.get(), api)
             : server.open(address, api);
@@ -68,24 +68,24 @@ final class EngineDoors {
   }
 
   /** Opens or closes the listeners when the daemon starts or stops. Runs on the world's thread. */
-  synchronized void follow(boolean runs) {
+  synchronized void update(boolean runs) {
     if (runs == !open.isEmpty()) {
       return;
     }
-    shut();
+    close();
     if (runs) {
       try {
         open();
       } catch (IOException taken) {
         // Another process has taken the port; the next call retries.
-        shut();
+        close();
       }
     }
   }
 
   /** Closes the listeners. Safe on any thread, even while the world is running. */
-  synchronized void shut() {
-    open.forEach(Door::close);
+  synchronized void close() {
+    open.forEach(HttpListener::close);
     open.clear();
   }
 }
