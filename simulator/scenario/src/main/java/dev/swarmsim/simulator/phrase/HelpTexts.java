@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Numbers that stand for the help of docker commands in the trace hash.
+ * Fixed hashes that represent the help of docker commands in the trace hash.
  *
- * <p>Most of a help text are sentences of the simulator about flags. So a file has the hash of each
- * in its first wording, by its usage line. The file is data in stored traces: its lines stay as
- * they are, and a new command needs one as soon as its help is reworded.
+ * <p>Help texts are mostly the simulator's own wording, so a resource file maps each usage line to
+ * the hash of the original text. Stored traces depend on that file: never change a line, and add
+ * one before rewording the help of a new command.
  */
 final class HelpTexts {
   private static final String USAGE = "Usage:  ";
@@ -21,7 +21,7 @@ final class HelpTexts {
 
   private HelpTexts() {}
 
-  /** The number for a printed text; empty if it is no known help. */
+  /** Returns the fixed hash of a printed text; empty if it is not a known help text. */
   static Optional<Integer> hash(String printed) {
     int end = printed.indexOf('\n');
     return printed.startsWith(USAGE) && end >= 0
@@ -29,7 +29,7 @@ final class HelpTexts {
         : Optional.empty();
   }
 
-  /** Read when the first help is printed. */
+  /** Lazy holder, loaded when the first help is printed. */
   private static final class Known {
     private static final Map<String, Integer> HASHES = read();
 

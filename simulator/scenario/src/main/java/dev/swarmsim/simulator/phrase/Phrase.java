@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Sentences of the simulator, not Docker's, that docker commands print and that clients of a run
- * receive.
+ * The simulator's own messages that appear in docker output or client results, and so reach the
+ * trace hash.
  *
- * <p>Its first wording stands for it in the trace hash: that is data in stored traces, and stays as
- * it is. To reword a sentence, put the new text for people before the first one, as in {@code
- * NO_LEADER("there is no leader", "the swarm has no leader")}. {@code %s} is an argument; {@link
- * Wording} says what a rewording has to keep.
+ * <p>The hash always uses the original wording, so that rewording a message keeps stored traces
+ * valid. To reword one, put the new text before the original, as in {@code NO_LEADER("there is no
+ * leader", "the swarm has no leader")}. {@code %s} is an argument; {@link Wording} lists the
+ * constraints.
  */
 public enum Phrase {
   // ---- Docker commands
@@ -81,12 +81,12 @@ public enum Phrase {
     return new Wording(text, inTrace);
   }
 
-  /** The sentence for people, with its arguments filled in. */
+  /** Returns the display text with its arguments filled in. */
   public String with(Object... arguments) {
     return text.formatted(arguments);
   }
 
-  /** A printed text as the trace hash takes it: reworded sentences in their first wording. */
+  /** Restores the original wording of all phrases in a printed text, for the trace hash. */
   public static String inTrace(String printed) {
     String text = printed;
     for (Wording wording : REWORDED) {
@@ -95,7 +95,7 @@ public enum Phrase {
     return text;
   }
 
-  /** The number that stands for what a docker command printed in the trace hash. */
+  /** Returns the value that a docker command's output contributes to the trace hash. */
   public static int hashOfOutput(String printed) {
     return HelpTexts.hash(printed).orElseGet(() -> inTrace(printed).hashCode());
   }

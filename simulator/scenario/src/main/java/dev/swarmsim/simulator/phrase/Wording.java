@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The two texts of a sentence: one for people, and its first wording for the trace hash.
+ * A message's display text and its original wording for the trace hash.
  *
- * <p>A rewording keeps the arguments ({@code %s}) and their order, and does not begin or end with
- * an argument unless the first wording does: then {@link #restore} finds it in any printed text.
+ * <p>The display text must keep the arguments ({@code %s}) and their order, and may start or end
+ * with one only if the original does. This lets {@link #restore} find it in any output.
  */
 final class Wording {
   private static final String ARGUMENT = "%s";
@@ -20,7 +20,7 @@ final class Wording {
   private final String restored;
 
   /**
-   * @throws IllegalArgumentException if the first wording could not be restored
+   * @throws IllegalArgumentException if the original wording cannot be restored
    */
   Wording(String text, String inTrace) {
     this.text = text;
@@ -34,7 +34,7 @@ final class Wording {
           "\"%s\" must have the arguments of \"%s\", and none at its ends that is not at theirs"
               .formatted(text, inTrace));
     }
-    // What stands before and after the fixed words stays where it is.
+    // Leading and trailing arguments stay in place, so they need not be matched.
     this.printed = Pattern.compile(pattern(inside(text, begins, ends)));
     this.restored = inside(inTrace, begins, ends);
   }
@@ -56,22 +56,22 @@ final class Wording {
     return IntStream.rangeClosed(1, found.groupCount()).mapToObj(found::group).toArray();
   }
 
-  /** The sentence for people. */
+  /** Returns the display text. */
   String text(Object... arguments) {
     return text.formatted(arguments);
   }
 
-  /** The sentence for the trace hash. */
+  /** Returns the original wording. */
   String inTrace(Object... arguments) {
     return inTrace.formatted(arguments);
   }
 
-  /** Whether the two texts differ. */
+  /** Returns whether the two texts differ. */
   boolean reworded() {
     return !text.equals(inTrace);
   }
 
-  /** A printed text with the first wording wherever it has the one for people. */
+  /** Replaces each occurrence of the display text with the original wording. */
   String restore(String output) {
     return printed
         .matcher(output)

@@ -1,2 +1,6 @@
-/** Sentences of the simulator that reach the trace hash, each with a fixed text for the trace. */
+/**
+ * Keeps trace hashes stable when the simulator's messages are reworded. Start at {@link
+ * dev.swarmsim.simulator.phrase.Phrase}. Docker's own messages never change and are not listed
+ * here.
+ */
 package dev.swarmsim.simulator.phrase;

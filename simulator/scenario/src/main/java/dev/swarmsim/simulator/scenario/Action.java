@@ -7,28 +7,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a step does: a command or question to the swarm, or a {@link Fault}. {@code toString} is the
- * line that a story tells.
+ * The action of a step: a command, a query or a {@link Fault}. {@code toString} appears in the log
+ * and in stored failure signatures, so it must not change.
  */
 public sealed interface Action
     permits Action.Docker, Action.Explain, Action.Request, Action.Resolve, Fault {
 
-  /** Whether it is a fault that can end by itself, so that a step may say {@code for:}. */
+  /** Returns whether this is a fault that accepts {@code for:}. */
   default boolean endsByItself() {
     return false;
   }
 
   /**
-   * Types a docker command on one node.
+   * Runs a docker command on one node.
    *
-   * @param on where; a target for one node
-   * @param command the line without the word {@code docker}; {@code $NAME} stands for an output
-   *     kept by an earlier step
+   * @param on a single-node target
+   * @param command the line without the word {@code docker}; {@code $NAME} refers to the saved
+   *     output of an earlier step
    * @param shows texts that its output must contain, in any order
    * @param lacks texts that its output must not contain
    * @param refused a text that its error must contain; the command must then fail
-   * @param exit the exit code it must have; without it 0, or any other but 0 when refused
-   * @param as the name under which its trimmed output is kept for later commands
+   * @param exit the expected exit code; by default 0, or non-zero if an error is expected
+   * @param as the name under which its trimmed output is saved for later commands
    */
   record Docker(
       Target on,
@@ -46,15 +46,15 @@ public sealed interface Action
       lacks = List.copyOf(lacks);
     }
 
-    /** The names of kept outputs that the command mentions, in its order. */
+    /** Returns the names of the saved outputs that the command uses, in order. */
     public List<String> mentions() {
       return KEPT.matcher(command).results().map(result -> result.group(1)).toList();
     }
 
     /**
-     * The command with kept outputs in place of their names.
+     * Returns the command with saved outputs substituted.
      *
-     * @param kept output by name; a name that is missing stays as it is
+     * @param kept outputs by name; unknown names stay unchanged
      */
     public String commandWith(Map<String, String> kept) {
       return KEPT.matcher(command)
@@ -69,10 +69,10 @@ public sealed interface Action
   }
 
   /**
-   * Tells why something is as it is.
+   * Explains elections, or the state of a service or task.
    *
    * @param subject {@code elections}, a service, or a task as {@code web.3}
-   * @param shows texts that the answer must contain, in any order
+   * @param shows texts that the explanation must contain, in any order
    */
   record Explain(String subject, List<String> shows) implements Action {
     public Explain {
@@ -90,11 +90,11 @@ public sealed interface Action
    *
    * @param port the published port
    * @param protocol {@code tcp}, {@code udp} or {@code sctp}
-   * @param on where; a target for one node
-   * @param times how many connections, one after the other
-   * @param shows texts that the answers must contain, in any order; if there are none, each
-   *     connection must be answered
-   * @param lacks texts that no answer may contain
+   * @param on a single-node target
+   * @param times the number of sequential connections
+   * @param shows texts that the responses must contain, in any order; if empty, each connection
+   *     must succeed
+   * @param lacks texts that no response may contain
    */
   record Request(
       int port, String protocol, Target on, int times, List<String> shows, List<String> lacks)
@@ -116,13 +116,13 @@ public sealed interface Action
   }
 
   /**
-   * Looks a name up inside a running container.
+   * Resolves a DNS name inside a running container.
    *
    * @param name the name
-   * @param from the service or slot whose container asks, as in {@code api} or {@code api.1}
+   * @param from the service or slot of that container, such as {@code api} or {@code api.1}
    * @param on the node where that container runs; a target for one node
-   * @param shows texts that the answer must contain; if there are none, the name must be known
-   * @param lacks texts that the answer must not contain
+   * @param shows texts that the result must contain; if empty, the name must resolve
+   * @param lacks texts that the result must not contain
    */
   record Resolve(String name, String from, Target on, List<String> shows, List<String> lacks)
       implements Action {
@@ -137,12 +137,12 @@ public sealed interface Action
     }
   }
 
-  /** Which way traffic is hit, seen from the node that the step names. */
+  /** The direction of the affected traffic, relative to the step's target. */
   enum Direction {
     BOTH,
-    /** What others send does not arrive; what it sends does. */
+    /** Incoming traffic only. */
     IN,
-    /** What it sends does not arrive; what others send does. */
+    /** Outgoing traffic only. */
     OUT;
 
     String suffix() {

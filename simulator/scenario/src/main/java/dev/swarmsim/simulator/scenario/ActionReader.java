@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Reads what a step does: one action and the keys that belong to it. */
+/** Reads a step's action and its keys. */
 final class ActionReader {
   private static final Pattern PORT = Pattern.compile("([1-9][0-9]{0,4})(?:/(tcp|udp|sctp))?");
   private static final Pattern KEPT = Pattern.compile("[A-Z][A-Z0-9_]*");
@@ -30,17 +30,17 @@ final class ActionReader {
     this.dockerCheck = dockerCheck;
   }
 
-  /** What conditions of steps may name: the cluster's nodes, and any service. */
+  /** Returns the names that {@code when:} may use: the cluster's nodes and any service. */
   Optional<Vocabulary> vocabulary() {
     return targets.cluster().map(plan -> new Vocabulary(plan.names(), Optional.empty()));
   }
 
-  /** What reads the faults among them. */
+  /** Returns the reader for faults. */
   FaultReader faults() {
     return faults;
   }
 
-  /** The action of a step, whose key is known to be one of {@link ScenarioCatalogue#actions()}. */
+  /** Reads a step's action; {@code name} must be one of {@link ScenarioCatalogue#actions()}. */
   Optional<Action> action(Section step, String name) {
     Node value = step.get(name).orElseThrow();
     return switch (name) {

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes what a step does, as {@link ActionReader} reads it. */
+/** Writes a step's action in the format of {@link ActionReader}. */
 final class ActionWriter {
   private ActionWriter() {}
 
@@ -43,7 +43,7 @@ final class ActionWriter {
         .texts("lacks", request.lacks());
   }
 
-  /** A word, or a list of words: a list within a list means its members. */
+  /** Formats a target as a word or a flat list of words. */
   static String target(Target target) {
     List<String> words = words(target);
     return target instanceof Target.Several ? YamlWords.list(words) : YamlWords.oneOrList(words);

@@ -5,19 +5,19 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What a simulated container does in its life. All moments are on the scenario's clock or counted
- * from the container's own start, as each part says; all times are virtual nanoseconds.
+ * The behaviour of a simulated container. Times are virtual nanoseconds, counted from the start of
+ * the scenario or of the container, as documented for each part.
  *
- * @param image how its image comes to a node
- * @param creation when it cannot be created, so that the task is rejected
+ * @param image how its image is pulled
+ * @param creation failures to create it, which reject the task
  * @param start how long from the container's creation until it runs
- * @param starting when it cannot be started, so that the task fails
- * @param stop how it ends when told to
- * @param exits how it may end by itself: one of these by chance; with what is left of the chance it
- *     runs on
- * @param memory how its memory grows; empty if it needs none to speak of
- * @param health what its health check finds; empty if the service's command decides
- * @param logs what it prints
+ * @param starting failures to start it, which fail the task
+ * @param stop how it reacts to a stop request
+ * @param exits ways to exit on its own, chosen at random; with the remaining probability it keeps
+ *     running
+ * @param memory its memory growth; empty if negligible
+ * @param health its health check results; empty if the service's command decides
+ * @param logs its output
  */
 public record Behaviour(
     Image image,
@@ -34,7 +34,9 @@ public record Behaviour(
     logs = List.copyOf(logs);
   }
 
-  /** A server: 1 s to pull, 0.2 s and on top 0.1 s on average to start, 0.1 s to stop. */
+  /**
+   * Returns the default, a server: 1 s to pull, 0.2 s plus a mean of 0.1 s to start, 0.1 s to stop.
+   */
   public static Behaviour standard() {
     return new Behaviour(
         new Image(false, new Distribution.Fixed(1_000_000_000L), Failure.NEVER),
@@ -49,66 +51,65 @@ public record Behaviour(
   }
 
   /**
-   * How an image comes to a node. The first container there has it pulled, later ones find it.
+   * Pull behaviour of an image. Each node pulls it once, for its first container.
    *
    * @param missing whether no registry has it
-   * @param pull how long a node pulls it
-   * @param pulling when a pull fails; a node that has the image does not mind
+   * @param pull the duration of a pull
+   * @param pulling pull failures; nodes that have the image are unaffected
    */
   public record Image(boolean missing, Distribution pull, Failure pulling) {}
 
   /**
-   * Something that may go wrong each time it is tried.
+   * A failure that can occur on each attempt.
    *
-   * @param chance how likely a try fails, from 0 to 1
-   * @param untilNanos tries after this moment of the scenario succeed
-   * @param error the Engine's words; empty for its usual ones
+   * @param chance the probability per attempt, 0 to 1
+   * @param untilNanos attempts after this scenario time succeed
+   * @param error the error message; empty for the Engine's usual one
    */
   public record Failure(double chance, long untilNanos, Optional<String> error) {
-    /** All goes well. */
+    /** Never fails. */
     public static final Failure NEVER = new Failure(0, 0, Optional.empty());
 
-    /** Whether a try at that moment fails. */
+    /** Draws whether an attempt at this time fails. */
     public boolean happens(long nowNanos, RandomGenerator dice) {
       return chance > 0 && nowNanos <= untilNanos && dice.nextDouble() < chance;
     }
   }
 
   /**
-   * How a container ends when it is told to.
+   * A container's reaction to a stop request.
    *
-   * @param takes how long it needs; beyond the grace period it is killed
-   * @param ignored whether it does not listen at all; empty if its command decides
-   * @param killing how long it takes from its killing until the Engine has put it away
+   * @param takes the time to exit; after the grace period it is killed
+   * @param ignored whether it ignores SIGTERM; empty if its command decides
+   * @param killing the time from SIGKILL until the Engine has cleaned up
    */
   public record Stop(Distribution takes, Optional<Boolean> ignored, Distribution killing) {}
 
   /**
-   * A way a container ends by itself.
+   * One way for a container to exit on its own.
    *
    * @param after how long it runs first
    * @param code its exit code, 0 to 255
-   * @param chance how likely a container ends so, from 0 to 1
-   * @param untilNanos containers that start after this moment of the scenario do not
+   * @param chance the probability per container, 0 to 1
+   * @param untilNanos containers started after this scenario time do not exit this way
    */
   public record Exit(Distribution after, int code, double chance, long untilNanos) {}
 
   /**
-   * Memory that grows step by step until the container is killed at its limit, or at all the memory
-   * its node has.
+   * Stepwise memory growth. The container is killed at its limit or at the node's total memory.
    *
-   * @param startsBytes what it needs from the start
-   * @param growsBytes what each step adds; 0 or more
+   * @param startsBytes the initial usage
+   * @param growsBytes the growth per step, 0 or more
    * @param every the time between two steps, drawn once for each container
    */
   public record Memory(long startsBytes, long growsBytes, Distribution every) {}
 
   /**
-   * What the health check finds, counted from the container's start.
+   * Health check results, with times counted from the container's start.
    *
-   * @param healthyAfter before this it fails
-   * @param unhealthyAfter from then on it fails; empty if never
-   * @param fails how likely each probe fails besides, from 0 to 1
+   * @param healthyAfter probes fail before this time
+   * @param unhealthyAfter probes fail from this time on; empty for never
+   * @param fails the probability that any other probe fails, 0 to 1
    * @param takes how long a probe takes; one longer than the check's timeout fails
    */
   public record Health(
@@ -116,12 +117,12 @@ public record Behaviour(
       Optional<Distribution> unhealthyAfter,
       double fails,
       Distribution takes) {
-    /** Every probe finds the container well, at once. */
+    /** Returns a check whose probes succeed immediately. */
     public static Health good() {
       return new Health(new Distribution.Fixed(0), Optional.empty(), 0, new Distribution.Fixed(0));
     }
 
-    /** No probe ever finds the container well. */
+    /** Returns a check whose probes always fail. */
     public static Health bad() {
       return new Health(new Distribution.Fixed(0), Optional.empty(), 1, new Distribution.Fixed(0));
     }
@@ -130,7 +131,7 @@ public record Behaviour(
   /**
    * Lines that a container prints.
    *
-   * @param line the text; <code>{n}</code> in it stands for the number of the line, from 1
+   * @param line the text; <code>{n}</code> is replaced with the line number, from 1
    * @param every the time between two lines, the first one included; empty for one line at the
    *     start
    */

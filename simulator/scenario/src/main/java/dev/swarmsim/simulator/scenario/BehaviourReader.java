@@ -40,12 +40,12 @@ final class BehaviourReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** The keys a behaviour can have, for those who check that each is described. */
+  /** Returns all keys, so that a test can check that they are documented. */
   static List<List<String>> keys() {
     return List.of(KEYS, FAILURE_KEYS, EXIT_KEYS, MEMORY_KEYS, HEALTH_KEYS, LOG_KEYS);
   }
 
-  /** What each named image's or service's containers do. */
+  /** Reads the behaviours by image or service name. */
   SortedMap<String, Behaviour> behaviours(Optional<Node> node, String what) {
     var behaviours = new TreeMap<String, Behaviour>();
     node.flatMap(n -> Section.open(n, what, problems))

@@ -13,7 +13,7 @@ final class BehaviourWriter {
 
   private BehaviourWriter() {}
 
-  /** The section with a line for each name; nothing without one. */
+  /** Formats the section with one line per name; empty if there are none. */
   static String section(String key, SortedMap<String, Behaviour> behaviours) {
     if (behaviours.isEmpty()) {
       return "";

@@ -5,10 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the containers of each image and service do.
+ * Container behaviours by image and by service.
  *
  * @param images by image as the file names it, with or without a tag
- * @param services by service; these win over images
+ * @param services by service; these take precedence
  */
 public record Behaviours(
     SortedMap<String, Behaviour> images, SortedMap<String, Behaviour> services) {
@@ -17,14 +17,14 @@ public record Behaviours(
     services = Collections.unmodifiableSortedMap(new TreeMap<>(services));
   }
 
-  /** Every container is {@link Behaviour#standard()}. */
+  /** Returns behaviours in which every container is {@link Behaviour#standard()}. */
   public static Behaviours standard() {
     return new Behaviours(new TreeMap<>(), new TreeMap<>());
   }
 
   /**
-   * What a container does: as the file says of its service, else of its image with the tag, else of
-   * its image without the tag, else {@link Behaviour#standard()}.
+   * Looks up a behaviour by service, then by image with tag, then by image without tag. The default
+   * is {@link Behaviour#standard()}.
    *
    * @param image as the service names it, {@code nginx:1.27@sha256:...}; the registry {@code
    *     docker.io/library/} may be left out on either side

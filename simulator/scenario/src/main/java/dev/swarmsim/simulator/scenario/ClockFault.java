@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.List;
 import java.util.Optional;
 
-/** What is done to the clocks of machines, by which their Engines wait and date. */
+/** Faults of a machine's clock, which its daemon uses for timers and timestamps. */
 public sealed interface ClockFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */
@@ -46,10 +46,10 @@ public sealed interface ClockFault extends Fault {
   Target target();
 
   /**
-   * The clock runs at another speed. When this ends it is as quick as before, and as wrong as it
-   * has become.
+   * Changes the clock's rate. When the fault ends, the rate is restored and the accumulated offset
+   * stays.
    *
-   * @param ppm by how many millionths too fast; negative for too slow
+   * @param ppm the drift in parts per million; negative for slow
    */
   record Drift(Target target, long ppm) implements ClockFault {
     @Override
@@ -59,9 +59,9 @@ public sealed interface ClockFault extends Fault {
   }
 
   /**
-   * The clock is set forward or back. One that is set back stands still until the time it has shown
-   * is over, because no Engine sees its clock go back. When this ends, one that was set back is set
-   * right again; one that was set forward stays ahead, for it would have to stand still.
+   * Steps the clock forward or back. No daemon sees time go backwards, so a clock that is set back
+   * stops for the length of the jump. When the fault ends, a backward jump is corrected; a forward
+   * jump stays, because undoing it would stop the clock.
    *
    * @param byNanos by how much, in virtual nanoseconds; negative for back
    */

@@ -3,16 +3,16 @@ package dev.swarmsim.simulator.scenario;
 import java.util.random.RandomGenerator;
 
 /**
- * The machines' clocks. Each machine draws once how wrong its clock runs.
+ * The range of clock drift. Each machine draws its drift once.
  *
- * @param minDriftPpm the least drift, in millionths; negative for a clock that runs slow
- * @param maxDriftPpm the most drift, in millionths
+ * @param minDriftPpm the minimum, in parts per million; negative for slow
+ * @param maxDriftPpm the maximum, in parts per million
  */
 public record ClockModel(long minDriftPpm, long maxDriftPpm) {
-  /** Clocks that are right. */
+  /** No drift. */
   public static final ClockModel EXACT = new ClockModel(0, 0);
 
-  /** Draws how wrong one machine's clock runs, in millionths. */
+  /** Draws one machine's drift, in parts per million. */
   public long drift(RandomGenerator dice) {
     return minDriftPpm == maxDriftPpm ? minDriftPpm : dice.nextLong(minDriftPpm, maxDriftPpm + 1);
   }

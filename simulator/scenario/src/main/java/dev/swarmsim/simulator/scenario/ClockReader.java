@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Reads {@code clocks:}, and what is done to clocks. */
+/** Reads {@code clocks:} and the values of clock faults. */
 final class ClockReader {
-  /** A clock that is wrong by a tenth is broken in a way that no test needs to go beyond. */
+  /** The maximum drift, 10%; no test needs more. */
   static final long MOST_PPM = 100_000;
 
   private static final Pattern PPM = Pattern.compile("(-?[0-9]{1,6})ppm");
@@ -25,7 +25,7 @@ final class ClockReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** How wrong the machines' clocks run. */
+  /** Reads {@code clocks:}. */
   ClockModel model(Optional<Node> node) {
     return node.flatMap(n -> Section.of(n, "clocks", List.of("drift"), problems))
         .flatMap(section -> section.need("drift", "clocks", problems))

@@ -4,30 +4,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What {@link TargetResolver} asks of the cluster when a step happens. */
+/** The cluster state that {@link TargetResolver} needs. */
 public interface ClusterFacts {
-  /** All nodes in the order of the file: managers, workers, spare ones. */
+  /** Returns all nodes in the order of the file: managers, workers, spare ones. */
   List<String> nodes();
 
-  /** The managers of the swarm now, dead ones included, in the order of {@link #nodes()}. */
+  /**
+   * Returns the managers of the swarm now, dead ones included, in the order of {@link #nodes()}.
+   */
   List<String> managers();
 
-  /** The workers of the swarm now, dead ones included, in the order of {@link #nodes()}. */
+  /** Returns the workers of the swarm now, dead ones included, in the order of {@link #nodes()}. */
   List<String> workers();
 
-  /** Whether a node's machine and Engine run; a paused one does not. */
+  /** Returns whether a node's machine and daemon are running and not paused. */
   boolean up(String node);
 
-  /** The manager that leads in the highest term, whether or not it still hears a quorum. */
+  /** Returns the leader with the highest term, even if it has lost its quorum. */
   Optional<String> leader();
 
   /**
-   * The node on which a task runs.
+   * Returns the node on which a task runs.
    *
    * @param task service and slot, {@code web.1}; for a global service, service and node
    */
   Optional<String> nodeOf(String task);
 
-  /** A node's labels. */
+  /** Returns a node's labels. */
   Map<String, String> labels(String node);
 }

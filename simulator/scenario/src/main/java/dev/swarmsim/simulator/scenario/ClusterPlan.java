@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spares) {
 
-  /** Every machine: managers, workers, spare ones. */
+  /** Returns every machine: managers, workers, spare ones. */
   public List<NodePlan> nodes() {
     var nodes = new ArrayList<NodePlan>();
     add(nodes, "m", NodePlan.Part.MANAGER, managers);
@@ -21,7 +21,7 @@ public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spare
     return List.copyOf(nodes);
   }
 
-  /** The names of {@link #nodes()}. */
+  /** Returns the names of {@link #nodes()}. */
   public List<String> names() {
     return nodes().stream().map(NodePlan::name).toList();
   }

@@ -26,10 +26,10 @@ final class ClusterReader {
   }
 
   /**
-   * What {@code cluster:} says.
+   * The parsed {@code cluster:} section.
    *
-   * @param plan the machines; empty if it cannot be said which there are
-   * @param rule which managers decide
+   * @param plan the machines; empty if the section is invalid
+   * @param rule the quorum rule
    */
   record Cluster(Optional<ClusterPlan> plan, QuorumRule rule) {}
 
@@ -45,7 +45,7 @@ final class ClusterReader {
   }
 
   private Optional<ClusterPlan> plan(Section section) {
-    // Machines may all be in no swarm at first: somebody is to begin one.
+    // With only spare machines, a step runs docker swarm init.
     int least = section.has("spare") && !section.has("workers") ? 0 : 1;
     Optional<NodeGroup> managers =
         section
@@ -80,7 +80,7 @@ final class ClusterReader {
         .map(count -> one.times(count));
   }
 
-  /** One machine of the group. */
+  /** Reads the resources and labels of a group's machines. */
   private NodeGroup machine(Section section) {
     long nanoCpus =
         section

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** Reads conditions, and what steps wait for. */
+/** Reads conditions and {@code when:} triggers. */
 final class ConditionReader {
   private static final int MOST_TIMES = 1_000_000;
 
@@ -18,8 +18,7 @@ final class ConditionReader {
   private final Scalars scalars;
 
   /**
-   * @param vocabulary the names conditions may use; empty if they are not known, so that conditions
-   *     are not read
+   * @param vocabulary the names that conditions may use; if empty, conditions are skipped
    */
   ConditionReader(Optional<Vocabulary> vocabulary, Problems problems) {
     this.vocabulary = vocabulary;
@@ -27,7 +26,7 @@ final class ConditionReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** A condition. */
+  /** Reads a condition. */
   Optional<Condition> condition(Node node, String what) {
     Optional<String> text = scalars.text(node, what);
     if (text.isEmpty() || vocabulary.isEmpty()) {
@@ -41,7 +40,7 @@ final class ConditionReader {
     }
   }
 
-  /** A condition alone, or with how long after it and how often. */
+  /** Reads a condition, optionally with a delay and a repeat count. */
   Optional<Trigger> trigger(Node node) {
     if (node instanceof ScalarNode) {
       return condition(node, "when").map(that -> new Trigger(that, 0, 1));
@@ -59,7 +58,7 @@ final class ConditionReader {
             });
   }
 
-  /** Points into the text where it stands on one line as it was read; else at its beginning. */
+  /** Reports the exact column if the text appears verbatim on one line, otherwise its start. */
   private void report(ScalarNode node, String text, ExpressionException mistake) {
     int line = node.getStartMark().orElseThrow().getLine() + 1;
     int column = node.getStartMark().orElseThrow().getColumn();

@@ -4,7 +4,7 @@ import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 
 import java.util.List;
 
-/** What is done to containers and their images. */
+/** Faults of containers and image pulls. */
 public sealed interface ContainerFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */
@@ -43,7 +43,7 @@ public sealed interface ContainerFault extends Fault {
   }
 
   /**
-   * Containers end by themselves.
+   * Running containers exit.
    *
    * @param tasks services ({@code web}: all their running containers) or slots ({@code web.1})
    * @param code their exit code, 0 to 255
@@ -76,8 +76,7 @@ public sealed interface ContainerFault extends Fault {
   }
 
   /**
-   * The processes of running containers stand still: they fail their health checks and hear no
-   * signal.
+   * Running containers hang: they fail health checks and ignore signals.
    *
    * @param tasks services or slots
    */
@@ -93,9 +92,9 @@ public sealed interface ContainerFault extends Fault {
   }
 
   /**
-   * Machines reach no registry: images that they do not have cannot be pulled.
+   * The registry is unreachable, so missing images cannot be pulled.
    *
-   * @param target which machines
+   * @param target the affected machines
    */
   record RegistryDown(Target target) implements ContainerFault {
     @Override

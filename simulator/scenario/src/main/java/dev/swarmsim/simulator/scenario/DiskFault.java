@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What is done to the disks of machines. */
+/** Faults of disks. */
 public sealed interface DiskFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */
@@ -70,19 +70,18 @@ public sealed interface DiskFault extends Fault {
   }
 
   /**
-   * One bit that was written changes by itself. It is seen when it is read again, at the next
-   * start.
+   * Flips one stored bit. The damage shows when the log is read at the next start.
    *
-   * @param in {@link #LAST_RECORD}, {@link #OLD_RECORDS}, or a file by its name without
-   *     directories; empty for any bit of the log, by chance
+   * @param in {@link #LAST_RECORD}, {@link #OLD_RECORDS}, or a file name without directories; empty
+   *     for anywhere in the log
    */
   record Rot(Target target, Optional<String> in) implements DiskFault {
-    /** The end of the log: the newest that was written. */
+    /** The newest record of the log. */
     public static final String LAST_RECORD = "last-record";
 
     /**
-     * What stands before the last record, snapshots included. The next start always finds damage
-     * there, while a few bits of the last record make it look like one that was cut off.
+     * Everything before the last record, including snapshots. The next start always detects damage
+     * there, whereas a few bits of the last record make it look like a torn write.
      */
     public static final String OLD_RECORDS = "old-records";
 
@@ -101,10 +100,10 @@ public sealed interface DiskFault extends Fault {
   }
 
   /**
-   * The disk answers with errors.
+   * Disk calls fail.
    *
-   * @param on what it refuses
-   * @param times how often, from 1
+   * @param on which calls fail
+   * @param times how many calls fail, from 1
    */
   record DiskError(Target target, On on, int times) implements DiskFault {
     @Override
@@ -114,9 +113,7 @@ public sealed interface DiskFault extends Fault {
     }
   }
 
-  /**
-   * The next write lands in another place of its file. It is seen when that place is read again.
-   */
+  /** The next write goes to the wrong offset of its file. The damage shows when that is read. */
   record Misdirect(Target target) implements DiskFault {
     @Override
     public String toString() {
@@ -124,7 +121,7 @@ public sealed interface DiskFault extends Fault {
     }
   }
 
-  /** The disk answers nothing: what was to be synced waits. */
+  /** The disk stops responding, so syncs wait. */
   record Stall(Target target) implements DiskFault {
     @Override
     public String toString() {
@@ -133,7 +130,7 @@ public sealed interface DiskFault extends Fault {
   }
 
   /**
-   * The disk alone is slower.
+   * Slows down only the disk.
    *
    * @param factor how many times slower, more than 1
    */
@@ -144,7 +141,7 @@ public sealed interface DiskFault extends Fault {
     }
   }
 
-  /** What a disk refuses. */
+  /** The disk calls that fail. */
   enum On {
     WRITE,
     SYNC,

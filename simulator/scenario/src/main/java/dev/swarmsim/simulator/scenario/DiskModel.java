@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.scenario;
 
 /**
- * The machines' disks.
+ * Disk latency.
  *
- * @param sync how long it takes until written bytes are safe
+ * @param sync the time until written bytes are durable
  */
 public record DiskModel(Distribution sync) {
 
-  /** 1 ms and on top 1 ms on average: a solid-state disk with some load. */
+  /** Returns 1 ms plus a mean of 1 ms: an SSD under some load. */
   public static DiskModel standard() {
     return new DiskModel(new Distribution.Exponential(1_000_000, 1_000_000));
   }

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.random.RandomGenerator;
 
-/** How long something takes: always the same, or drawn anew each time. */
+/** A fixed or random duration. */
 public sealed interface Distribution {
 
   /**
@@ -13,10 +13,10 @@ public sealed interface Distribution {
    */
   long draw(RandomGenerator random);
 
-  /** The shortest duration that can be drawn, in virtual nanoseconds. */
+  /** Returns the shortest duration that can be drawn, in virtual nanoseconds. */
   long minNanos();
 
-  /** Always the same: {@code 5ms}. */
+  /** A constant: {@code 5ms}. */
   record Fixed(long nanos) implements Distribution {
     public Fixed {
       require(nanos >= 0, "a duration is 0 or more, not " + nanos);
@@ -38,7 +38,7 @@ public sealed interface Distribution {
     }
   }
 
-  /** Any duration between two with equal chance, both ends included: {@code 1ms..5ms}. */
+  /** A uniform distribution, both ends included: {@code 1ms..5ms}. */
   record Uniform(long minNanos, long maxNanos) implements Distribution {
     public Uniform {
       require(minNanos >= 0, "a duration is 0 or more, not " + minNanos);
@@ -57,8 +57,8 @@ public sealed interface Distribution {
   }
 
   /**
-   * A least duration and on top of it an exponential one with the given mean: {@code {min: 1ms,
-   * exp: 5ms}}. A draw is cut at 50 means, so that no duration is absurd.
+   * A minimum plus an exponential duration with the given mean: {@code {min: 1ms, exp: 5ms}}. Draws
+   * are capped at 50 times the mean.
    */
   record Exponential(long minNanos, long meanNanos) implements Distribution {
     private static final double LONGEST = 50;

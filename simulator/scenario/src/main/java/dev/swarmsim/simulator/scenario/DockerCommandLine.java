@@ -20,7 +20,7 @@ public final class DockerCommandLine {
   }
 
   /**
-   * The words of a line.
+   * Splits a line into words.
    *
    * @throws IllegalArgumentException if a quote is not closed or a backslash ends the line
    */

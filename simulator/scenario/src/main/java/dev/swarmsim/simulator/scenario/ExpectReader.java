@@ -28,9 +28,8 @@ final class ExpectReader {
   private final Map<String, Long> moments = new TreeMap<>();
 
   /**
-   * @param vocabulary the names conditions may use; empty if they are not known, so that conditions
-   *     are not read
-   * @param steps whose ids stand for moments
+   * @param vocabulary the names that conditions may use; if empty, conditions are skipped
+   * @param steps the steps, whose ids can be used as times
    */
   ExpectReader(
       List<String> knownChecks,
@@ -71,7 +70,7 @@ final class ExpectReader {
     return new Expectations(checks, always, never, at, eventually, sometimes, history);
   }
 
-  /** A mark, or a condition. */
+  /** Reads a mark or a condition. */
   private Optional<Expectations.Sometimes> sometimes(Node node) {
     if (!(node instanceof ScalarNode)) {
       return Section.of(node, "sometimes", List.of("that"), problems)
@@ -90,7 +89,7 @@ final class ExpectReader {
   }
 
   /**
-   * How the scenario must end; a check that must break must be one that is checked.
+   * Reads the verdict. A check that is expected to fail must be enabled.
    *
    * @param liveness whether the file has {@code liveness:}
    */
@@ -121,7 +120,7 @@ final class ExpectReader {
         .orElse(new ExpectedVerdict.Holds());
   }
 
-  /** The name of a check that must break. */
+  /** Reads the name of the check that must fail. */
   private Optional<String> broken(Node node, Expectations expectations, boolean liveness) {
     String word = node instanceof ScalarNode scalar ? scalar.getValue() : "";
     if (word.equals(ExpectedVerdict.HISTORY) && expectations.history().isPresent()) {
@@ -199,7 +198,7 @@ final class ExpectReader {
             });
   }
 
-  /** A time from the start, or the id of a step. */
+  /** Reads a time since the start, or the id of a step. */
   private Optional<Long> moment(Node node, String what) {
     Optional<String> text = scalars.text(node, what);
     if (text.isEmpty()) {

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 final class ExpectWriter {
   private static final int ITEM_COLUMN = 6;
 
-  /** The first step with an id of each moment: its id says more than the time. */
+  /** The first step id at each time; an id is more readable than a time. */
   private final Map<Long, String> moments = new TreeMap<>();
 
   ExpectWriter(List<Step> steps) {
     steps.forEach(step -> step.id().ifPresent(id -> moments.putIfAbsent(step.atNanos(), id)));
   }
 
-  /** The section; nothing if nothing is expected. */
+  /** Formats the section; empty if there are no expectations. */
   String section(Expectations expect) {
     var text = new StringBuilder();
     text.append(always(expect));
@@ -42,7 +42,7 @@ final class ExpectWriter {
     };
   }
 
-  /** Checks by name and conditions in one list; names alone stand in brackets if they fit. */
+  /** Formats checks and conditions as one list; check names alone go on one line if they fit. */
   private String always(Expectations expect) {
     List<String> names =
         expect.checks().stream().map(Expectations.NamedCheck::name).map(YamlWords::inFlow).toList();

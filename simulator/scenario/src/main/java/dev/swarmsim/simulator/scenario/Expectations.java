@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What must come of a scenario.
+ * The {@code expect:} section of a scenario.
  *
  * @param checks named checks that must hold after every event
  * @param always conditions that must hold after every event of their span
- * @param never conditions that must hold after no event of their span
- * @param at conditions that must hold at one moment
+ * @param never conditions that must be false after every event of their span
+ * @param at conditions that must hold at one time
  * @param eventually conditions that must come true within a span
  * @param sometimes what must happen in some run of a campaign
- * @param history what clients must have seen; empty if nobody looks at that
+ * @param history the requirement on client operations; empty if not checked
  */
 public record Expectations(
     List<NamedCheck> checks,
@@ -34,13 +34,13 @@ public record Expectations(
     sometimes = List.copyOf(sometimes);
   }
 
-  /** Nothing is expected. */
+  /** Returns empty expectations. */
   public static Expectations none() {
     return new Expectations(
         List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
   }
 
-  /** The last moment that is mentioned, in virtual nanoseconds from the start; 0 for none. */
+  /** Returns the latest time mentioned, in virtual nanoseconds from the start; 0 if none. */
   public long lastNanos() {
     long last = 0;
     for (During during : always) {
@@ -80,7 +80,7 @@ public record Expectations(
   }
 
   /**
-   * A condition at one moment, after all that happens then.
+   * A condition at one time, evaluated after all events at that time.
    *
    * @param timeNanos in virtual nanoseconds from the start
    * @param line its line in the file, from 1
@@ -97,39 +97,40 @@ public record Expectations(
   public record Eventually(long afterNanos, long withinNanos, Condition that, int line) {}
 
   /**
-   * Something that must happen in at least one run of a campaign, so that the campaign is known to
-   * reach it.
+   * A coverage goal that at least one run of a campaign must reach.
    *
    * @param mark the name of a code mark, if it is one
    * @param that a condition, if it is one
    * @param line its line in the file, from 1
    */
   public record Sometimes(Optional<String> mark, Optional<Condition> that, int line) {
-    /** Under what name it is counted. */
+    /** Returns the name under which it is counted. */
     public String name() {
       return mark.orElseGet(() -> that.orElseThrow().text());
     }
   }
 
   /**
-   * What the clients' history must be.
+   * The linearizability requirement on the client history.
    *
    * @param linearizable which operations must be linearizable together
    * @param budget how many steps the search may take for each object, from 1
-   * @param line its line in the file, from 1; 0 if it is demanded because there are clients
+   * @param line its line in the file, from 1; 0 if a workload implies it
    */
   public record History(Linearizable linearizable, long budget, int line) {
-    /** What clients that nobody has asked more of must have seen. */
+    /** The default for scenarios with a workload. */
     public static final History STANDARD =
         new History(Linearizable.WRITES, Linearizability.DEFAULT_BUDGET, 0);
 
-    /** Which operations a history is judged by. {@code toString} is the word for it in files. */
+    /** The operations to check. {@code toString} returns the scenario syntax. */
     public enum Linearizable {
-      /** The clients' writes alone. A swarm promises as much. */
+      /** Only the clients' writes. A swarm guarantees this. */
       WRITES,
-      /** The clients' writes and reads. A swarm promises no such thing while it has two leaders. */
+      /**
+       * The clients' writes and reads. A swarm does not guarantee this while it has two leaders.
+       */
       ALL,
-      /** All that changes the swarm's objects, whoever asks: clients and docker commands. */
+      /** All changes to swarm objects, by clients and docker commands. */
       CONTROL;
 
       @Override

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.scenario;
 
-/** How a scenario must end to count as a success. */
+/** The outcome that counts as success for a scenario. */
 public sealed interface ExpectedVerdict {
-  /** What {@link Breaks} calls the expectation of what clients have seen. */
+  /** The name of the history check in {@link Breaks}. */
   String HISTORY = "history";
 
-  /** What {@link Breaks} calls the demand that the swarm comes to life again. */
+  /** The name of the liveness check in {@link Breaks}. */
   String LIVENESS = "liveness";
 
   /** Everything expected holds. */
@@ -19,9 +19,10 @@ public sealed interface ExpectedVerdict {
   record Breaks(String check) implements ExpectedVerdict {}
 
   /**
-   * It fails in this way, whatever else fails then: a bug that is known, kept until it is mended.
+   * A failure with this signature, regardless of later failures. Documents a known bug until it is
+   * fixed.
    *
-   * @param signature what the failure is, without machines, times and numbers
+   * @param signature the failure, with machines, times and numbers masked
    */
   record Fails(String signature) implements ExpectedVerdict {}
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.scenario;
 
 /**
- * What is done to machines, links, disks, clocks and containers, in families. {@code heal}, {@code
- * restart} and {@code resume} are among them: they undo what others did.
+ * A fault of machines, links, disks, clocks or containers. Includes {@code heal}, {@code restart}
+ * and {@code resume}, which undo other faults. {@link FaultCatalogue} explains how to add one.
  */
 public sealed interface Fault extends Action
     permits NodeFault, LinkFault, DiskFault, ClockFault, ContainerFault {

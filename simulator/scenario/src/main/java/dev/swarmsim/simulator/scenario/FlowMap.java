@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A mapping in braces, written key by key: {@code {at: 30s, crash: leader}}. */
+/** Builder for a YAML flow mapping: {@code {at: 30s, crash: leader}}. */
 final class FlowMap {
   private final List<String> entries = new ArrayList<>();
 
-  /** A key with a value that is YAML already. */
+  /** Adds a value that is already YAML. */
   FlowMap put(String key, String yaml) {
     entries.add(YamlWords.inFlow(key) + ": " + yaml);
     return this;
   }
 
-  /** A key with such a value, unless it is what a reader takes anyway. */
+  /** Adds a YAML value unless it is the default. */
   FlowMap unless(boolean standard, String key, String yaml) {
     return standard ? this : put(key, yaml);
   }
@@ -29,7 +29,7 @@ final class FlowMap {
     return this;
   }
 
-  /** A text or a list of them; nothing for none. */
+  /** Adds one text or a list; adds nothing for an empty list. */
   FlowMap texts(String key, List<String> texts) {
     return unless(texts.isEmpty(), key, YamlWords.oneOrList(texts));
   }
@@ -38,7 +38,7 @@ final class FlowMap {
     return put(key, Durations.format(nanos));
   }
 
-  /** A duration, unless it is what a reader takes anyway. */
+  /** Adds a duration unless it is the default. */
   FlowMap duration(String key, long nanos, long standard) {
     return nanos == standard ? this : duration(key, nanos);
   }
@@ -48,7 +48,7 @@ final class FlowMap {
     return this;
   }
 
-  /** A distribution, unless it is what a reader takes anyway. */
+  /** Adds a distribution unless it is the default. */
   FlowMap distribution(String key, Distribution given, Distribution standard) {
     return unless(given.equals(standard), key, given.toString());
   }
@@ -57,7 +57,7 @@ final class FlowMap {
     return entries.isEmpty();
   }
 
-  /** On several lines if one would be too long and breaking it helps. */
+  /** Formats the mapping, wrapping long lines where that helps. */
   String wrapped(int column) {
     var text = new StringBuilder("{");
     int at = column + 1;

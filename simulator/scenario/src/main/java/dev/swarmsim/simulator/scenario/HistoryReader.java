@@ -22,7 +22,7 @@ final class HistoryReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** {@code {linearizable: writes, budget: 1000000}}. */
+  /** Reads {@code {linearizable: writes, budget: 1000000}}. */
   Optional<History> history(Node node) {
     return Section.of(node, "history", List.of("linearizable", "budget"), problems)
         .flatMap(

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.scenario;
 
 /**
- * When a run is given up: it counts as broken then, because a swarm at work has no endless storms.
+ * Limits of a run. Exceeding one is a failure, because a working swarm has no endless event storms.
  *
- * @param events the most events it may take
+ * @param events the maximum number of events
  */
 public record Limits(long events) {
   /** Fifty million events, many hours of a large swarm. */

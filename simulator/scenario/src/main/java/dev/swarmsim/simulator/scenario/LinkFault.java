@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** What is done to the links between machines. */
+/** Faults of the links between machines. */
 public sealed interface LinkFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */
@@ -164,7 +164,7 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * No traffic passes between any two of the groups. A node in none of them reaches everybody.
+   * Blocks traffic between the groups. A node in no group keeps all its links.
    *
    * @param groups two or more
    * @param direction which way is cut, seen from the first group
@@ -174,7 +174,7 @@ public sealed interface LinkFault extends Fault {
       groups = List.copyOf(groups);
     }
 
-    /** A cut both ways. */
+    /** Creates a partition in both directions. */
     public Partition(List<Target> groups) {
       this(groups, Direction.BOTH);
     }
@@ -186,10 +186,10 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Each of the nodes still reaches so many on both sides of it that it sees a majority, in a ring,
-   * and no two see the same one. Others are not touched.
+   * Arranges the nodes in a ring in which each reaches just enough neighbours for a majority, and
+   * no two see the same majority. Other nodes are unaffected.
    *
-   * @param target three or more
+   * @param target the nodes; with fewer than four nothing is cut
    */
   record Ring(Target target) implements LinkFault {
     @Override
@@ -199,10 +199,10 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * One node reaches all, and the rest falls into two halves that do not reach each other.
+   * Splits nodes into two halves; only the bridge node reaches both.
    *
    * @param target the bridge
-   * @param among the nodes that are cut in two halves, in the order of the cluster
+   * @param among the nodes to split, in cluster order
    */
   record Bridge(Target target, Target among) implements LinkFault {
     @Override
@@ -212,7 +212,7 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * No traffic passes between the target's nodes and all others; among themselves they still talk.
+   * Blocks traffic between the target's nodes and the rest; links within the target stay up.
    *
    * @param direction which way is cut, seen from the target
    */
@@ -224,11 +224,11 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Traffic takes longer, on top of the network's own delay.
+   * Adds latency to links.
    *
-   * @param target whose links
-   * @param to only the links to these; empty for the links to everybody
-   * @param by how much longer, drawn for each message; order on a connection stays
+   * @param target the nodes whose links are delayed
+   * @param to only the links to these nodes; empty for all
+   * @param by the extra delay, drawn per message; a connection keeps its order
    * @param direction which way, seen from the target
    */
   record Delay(Target target, Optional<Target> to, Distribution by, Direction direction)
@@ -241,9 +241,9 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Open connections are reset; new ones can be made at once.
+   * Resets open connections; nodes can reconnect immediately.
    *
-   * @param to only connections with these; empty for connections with everybody
+   * @param to only connections with these nodes; empty for all
    */
   record Reset(Target target, Optional<Target> to) implements LinkFault {
     @Override
@@ -253,9 +253,9 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Attempts to connect are refused, both ways; connections that stand live on.
+   * Rejects new connections in both directions; open connections keep working.
    *
-   * @param to only between the target and these; empty for the target and everybody
+   * @param to only connections with these nodes; empty for all
    */
   record Refuse(Target target, Optional<Target> to) implements LinkFault {
     @Override
@@ -265,11 +265,11 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Each link of the target stalls for random spells, and is free between them.
+   * Stalls each link of the target at random intervals.
    *
-   * @param to only the links to these; empty for the links to everybody
-   * @param spells how long one lasts
-   * @param every how long a link is free before the next
+   * @param to only the links to these nodes; empty for all
+   * @param spells the length of a stall
+   * @param every the time between stalls
    */
   record Clog(Target target, Optional<Target> to, Distribution spells, Distribution every)
       implements LinkFault {
@@ -281,8 +281,8 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * The nodes are cut off one by one, and come back one by one in another order: the first half of
-   * its time and the second. FoundationDB calls it swizzle-clogging.
+   * Isolates the nodes one by one in the first half of its time, and reconnects them in another
+   * order in the second. FoundationDB calls this swizzle-clogging.
    */
   record Swizzle(Target target) implements LinkFault {
     @Override
@@ -292,11 +292,12 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Datagrams of the target fare badly, both ways. Only where the network carries datagrams.
+   * Drops, duplicates or reorders the target's datagrams in both directions. Requires the datagram
+   * model.
    *
-   * @param how what becomes of them
+   * @param how what happens to a datagram
    * @param to only those between the target and these; empty for all
-   * @param chance of each, more than 0 and at most 1
+   * @param chance the probability per datagram, above 0 and at most 1
    */
   record Garble(How how, Target target, Optional<Target> to, double chance) implements LinkFault {
     @Override
@@ -310,7 +311,7 @@ public sealed interface LinkFault extends Fault {
     }
   }
 
-  /** What becomes of a datagram. */
+  /** The kinds of datagram faults. */
   enum How {
     /** It does not arrive. */
     LOSE,
@@ -326,7 +327,7 @@ public sealed interface LinkFault extends Fault {
   }
 
   /**
-   * Ends partitions, isolations, delays and slowness.
+   * Ends link faults and machine slowdowns.
    *
    * @param step the id of the step whose fault ends; empty for all of them
    */

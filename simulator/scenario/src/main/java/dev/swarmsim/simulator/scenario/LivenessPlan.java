@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.scenario;
 
 /**
- * The end of a scenario in which the swarm must come to life again: a core of machines that can
- * make progress is healed, all others stay as they are. {@code toString} is how the file writes it.
+ * The {@code liveness:} section: a core of machines that can make progress is healed and must
+ * recover, while the rest keep their faults. {@code toString} returns the scenario syntax.
  *
  * @param healNanos when, in virtual nanoseconds from the start
  * @param core which managers are healed
@@ -12,7 +12,7 @@ package dev.swarmsim.simulator.scenario;
 public record LivenessPlan(long healNanos, Core core, long withinNanos, int line) {
   /** Which managers are healed; workers are healed in any case. */
   public enum Core {
-    /** As many as decide, by chance, of those that still have their disks. */
+    /** A random quorum of the managers that still have their disks. */
     RANDOM_MAJORITY("random-majority"),
     /** All of them. */
     ALL("all");
@@ -29,7 +29,7 @@ public record LivenessPlan(long healNanos, Core core, long withinNanos, int line
     }
   }
 
-  /** The last moment it can be decided at, in virtual nanoseconds from the start. */
+  /** Returns the deadline for recovery, in virtual nanoseconds from the start. */
   public long endNanos() {
     return healNanos + withinNanos;
   }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What is done to whole machines and to the Engine on them. */
+/** Faults of whole machines and their daemons. */
 public sealed interface NodeFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */
@@ -112,10 +112,10 @@ public sealed interface NodeFault extends Fault {
   /**
    * The machine loses power: its processes end.
    *
-   * @param losing what becomes of writes that were not synced
+   * @param losing what happens to unsynced writes
    */
   record Crash(Target target, Losing losing) implements NodeFault {
-    /** A loss of power that takes what was not synced. */
+    /** Creates a crash that loses unsynced writes. */
     public Crash(Target target) {
       this(target, Losing.UNSYNCED);
     }
@@ -127,13 +127,13 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * The machine loses power when its manager comes to a point of its code for the n-th time from
-   * now on. A {@code for:} counts from that moment.
+   * The machine loses power when its manager reaches a crash point for the nth time after this
+   * step. {@code for:} counts from the crash.
    *
-   * @param target where; each machine counts for itself
-   * @param point the point
-   * @param nth the how manieth time, from 1
-   * @param losing what becomes of writes that were not synced
+   * @param target the machines; each counts separately
+   * @param point the crash point
+   * @param nth the occurrence that triggers the crash, from 1
+   * @param losing what happens to unsynced writes
    */
   record CrashAt(Target target, Point point, int nth, Losing losing) implements NodeFault {
     @Override
@@ -143,7 +143,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** The Engine's process is killed; the machine and what it wrote live on. */
+  /** Kills the daemon; the machine keeps running and loses no writes. */
   record Kill(Target target) implements NodeFault {
     @Override
     public String toString() {
@@ -151,7 +151,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** Starts what has crashed or was killed, with the disk as it was left. */
+  /** Starts crashed machines and killed daemons, with their disks as they were left. */
   record Restart(Target target) implements NodeFault {
     @Override
     public String toString() {
@@ -159,7 +159,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** The process stands still, as under SIGSTOP; its connections stay open. */
+  /** Suspends the daemon, like SIGSTOP; its connections stay open. */
   record Pause(Target target) implements NodeFault {
     @Override
     public String toString() {
@@ -167,7 +167,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** A paused process goes on. */
+  /** Resumes paused daemons. */
   record Resume(Target target) implements NodeFault {
     @Override
     public String toString() {
@@ -184,7 +184,7 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * A machine does everything slower: its disk, its containers, its answers.
+   * Slows down a machine's disk and containers.
    *
    * @param factor how many times slower, more than 1
    */
@@ -196,10 +196,10 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * A machine has less than before: the swarm hears of it, and its containers keep what they have.
+   * Reduces a machine's resources. The swarm is notified, and running containers keep their share.
    *
-   * @param memoryBytes its memory from now on; empty for as much as before
-   * @param nanoCpus its processors from now on, in billionths of one; empty for as many as before
+   * @param memoryBytes the new memory; empty for no change
+   * @param nanoCpus the new CPUs, in billionths of a CPU; empty for no change
    */
   record Shrink(Target target, Optional<Long> memoryBytes, Optional<Long> nanoCpus)
       implements NodeFault {
@@ -212,19 +212,19 @@ public sealed interface NodeFault extends Fault {
               nanoCpus.map(cpus -> " to cpus " + decimal(cpus)).orElse(""));
     }
 
-    /** Processors as a file writes them. */
+    /** Formats a number of CPUs in scenario syntax. */
     public static String decimal(long nanoCpus) {
       return BigDecimal.valueOf(nanoCpus, 9).stripTrailingZeros().toPlainString();
     }
   }
 
-  /** What a loss of power does to writes that were not synced. */
+  /** The effect of a power loss on unsynced writes. */
   enum Losing {
-    /** They stay, as on a disk with a battery. */
+    /** All survive, as on a battery-backed disk. */
     NOTHING,
     /** All of them are lost. */
     UNSYNCED,
-    /** A random part of them stays, the last one in it torn at a random byte. */
+    /** A random part survives, and its last write is cut at a random byte. */
     TORN;
 
     @Override
@@ -233,7 +233,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** A point of a manager's code at which its machine can lose power. */
+  /** A crash point in a manager's code. */
   enum Point {
     /** Raft has decided on a batch of writes, and none is written. */
     BEFORE_WRITE,
@@ -241,7 +241,7 @@ public sealed interface NodeFault extends Fault {
     BETWEEN_WRITES,
     /** A batch is written, and nothing is synced. */
     BEFORE_SYNC,
-    /** A batch is synced, and nobody was told. */
+    /** A batch is synced, and no message has been sent. */
     AFTER_SYNC,
     /** A Raft message was about to be sent. */
     BEFORE_SEND,

@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Machines of one kind.
+ * A group of identical machines.
  *
  * @param count how many, 0 or more
- * @param nanoCpus each one's processors, in billionths of one
- * @param memoryBytes each one's memory
- * @param zones values of the zone label, given out in turn; empty for no such label
- * @param labels node labels that each one has
- * @param engineLabels labels that each one's Engine has
+ * @param nanoCpus CPUs per machine, in billionths of a CPU
+ * @param memoryBytes memory per machine
+ * @param zones values of the zone label, assigned round-robin; empty for no label
+ * @param labels node labels
+ * @param engineLabels Engine labels
  */
 public record NodeGroup(
     int count,
@@ -34,7 +34,7 @@ public record NodeGroup(
     engineLabels = Collections.unmodifiableSortedMap(new TreeMap<>(engineLabels));
   }
 
-  /** So many machines with 4 processors and 8 GiB each. */
+  /** Returns a group of machines with 4 CPUs and 8 GiB each. */
   public static NodeGroup of(int count) {
     return new NodeGroup(
         count,
@@ -45,12 +45,12 @@ public record NodeGroup(
         new TreeMap<>());
   }
 
-  /** So many machines of this kind. */
+  /** Returns this group with another number of machines. */
   public NodeGroup times(int machines) {
     return new NodeGroup(machines, nanoCpus, memoryBytes, zones, labels, engineLabels);
   }
 
-  /** The i-th machine, counted from 1. */
+  /** Returns the i-th machine, counted from 1. */
   NodePlan node(String prefix, NodePlan.Part part, int i) {
     var all = new TreeMap<>(labels);
     if (!zones.isEmpty()) {

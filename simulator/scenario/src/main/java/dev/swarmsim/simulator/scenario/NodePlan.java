@@ -5,11 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One machine of the cluster, as it is at the start.
+ * The initial configuration of one machine.
  *
  * @param name {@code m1}, {@code w1} or {@code n1}
- * @param part what it is at the start
- * @param nanoCpus its processors, in billionths of one
+ * @param part its initial role
+ * @param nanoCpus its CPUs, in billionths of a CPU
  * @param memoryBytes its memory
  * @param labels its node labels, as {@code docker node update --label-add} would set them
  * @param engineLabels labels of its Engine, as {@code dockerd --label} would set them
@@ -26,16 +26,16 @@ public record NodePlan(
     engineLabels = Collections.unmodifiableSortedMap(new TreeMap<>(engineLabels));
   }
 
-  /** The same machine with other resources. */
+  /** Returns the same machine with other resources. */
   public NodePlan with(long otherNanoCpus, long otherMemoryBytes) {
     return new NodePlan(name, part, otherNanoCpus, otherMemoryBytes, labels, engineLabels);
   }
 
-  /** What a machine is at the start. */
+  /** The initial role of a machine. */
   public enum Part {
     MANAGER,
     WORKER,
-    /** In no swarm yet: a step can let it join. */
+    /** Outside the swarm until a step joins it. */
     SPARE
   }
 }

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Spaces of other kinds than the one that YAML knows. They come along when a text is copied from a
- * web page or a PDF, and no eye tells them apart.
+ * Detects Unicode spaces that YAML does not treat as whitespace. They come from text copied from
+ * web pages or PDFs and look like normal spaces.
  */
 final class OtherSpaces {
   static final String MISTAKE =
@@ -18,15 +18,15 @@ final class OtherSpaces {
 
   private OtherSpaces() {}
 
-  /** Where the first one is in a line, from 0. */
+  /** Returns the index of the first one in a line. */
   static OptionalInt in(String line) {
     Matcher space = SPACE.matcher(line);
     return space.find() ? OptionalInt.of(space.start()) : OptionalInt.empty();
   }
 
   /**
-   * Where one stands before a text without quotes, or after its first colon: with a real space the
-   * text would have ended there. Elsewhere it belongs to the text.
+   * Returns the index of one that starts an unquoted scalar or follows its first colon, where a
+   * normal space would be a separator. Elsewhere it is part of the text.
    */
   static OptionalInt joining(String plainText) {
     Matcher first = FIRST.matcher(plainText);

@@ -3,13 +3,13 @@ package dev.swarmsim.simulator.scenario;
 import java.util.Optional;
 
 /**
- * One thing that is wrong with a scenario file.
+ * An error in a scenario file.
  *
  * @param file the file as it was named
  * @param line from 1
  * @param column from 1, in characters
- * @param length how many characters are meant, from 1
- * @param sourceLine the line as it stands in the file
+ * @param length the number of characters to underline, from 1
+ * @param sourceLine the text of the line
  * @param message what is wrong, without a full stop
  * @param suggestion what was probably meant
  */
@@ -25,14 +25,14 @@ public record Problem(
   private static final int WIDEST = 100;
   private static final int LEFT_OF_CARET = 40;
 
-  /** Where it is: {@code quorum-loss.yml:14:9}. */
+  /** Returns the position: {@code quorum-loss.yml:14:9}. */
   public String place() {
     return file + ":" + line + ":" + column;
   }
 
   /**
-   * The problem for a person: message and place, the source line, a caret below what is meant, and
-   * what was probably meant. Lines end in a line feed, the last one too.
+   * Formats the message, position, underlined source line and suggestion. Every line ends with a
+   * line feed.
    */
   public String render() {
     String head = "error: " + message;

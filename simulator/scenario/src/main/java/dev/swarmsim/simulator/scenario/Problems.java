@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Collects what is wrong with one file, so that its author hears all of it at once. */
+/** Collects the errors of one file, so that they are reported together. */
 final class Problems {
-  /** After so many the author has enough to do. */
+  /** The maximum number of problems reported. */
   static final int MOST = 50;
 
   private final String file;
@@ -42,14 +42,12 @@ final class Problems {
     add(at, mistake.getMessage(), mistake.suggestion());
   }
 
-  /** A word that is none of those that its place knows. */
+  /** Reports an unknown word and suggests the nearest known one. */
   void unknown(Node at, String message, String word, Collection<String> known) {
     add(at, message, Suggestions.nearest(word, known));
   }
 
-  /**
-   * A word that is none of those that its place knows; these are listed unless one of them is near.
-   */
+  /** Reports an unknown word; suggests a near match, or else lists the known words. */
   void unknownOf(Node at, String message, String word, Collection<String> known) {
     Optional<String> nearest = Suggestions.nearest(word, known);
     String list = nearest.isPresent() ? "" : "; there are " + String.join(", ", known);
@@ -63,7 +61,7 @@ final class Problems {
     }
   }
 
-  /** A line of the file, from 1; empty beyond its end. */
+  /** Returns a line of the file, from 1; empty beyond its end. */
   String line(int number) {
     return number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
   }

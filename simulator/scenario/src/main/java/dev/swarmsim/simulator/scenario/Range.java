@@ -8,19 +8,19 @@ import java.math.RoundingMode;
 import java.util.random.RandomGenerator;
 
 /**
- * A span of values of which a seed draws one: {@code 1..6}, {@code 0.01..0.1}, {@code 30s..3m}, or
- * on a logarithmic scale {@code log:0.001..0.1}, so that each order of magnitude is equally likely.
+ * A range from which a seed draws a value: {@code 1..6}, {@code 0.01..0.1}, {@code 30s..3m}, or
+ * logarithmic, {@code log:0.001..0.1}.
  *
- * @param low the least value; of a duration in virtual nanoseconds
- * @param high the greatest value, not less than {@code low}
- * @param logarithmic whether orders of magnitude are equally likely; {@code low} is not 0 then
- * @param unit what is drawn
+ * @param low the minimum; durations are in virtual nanoseconds
+ * @param high the maximum, at least {@code low}
+ * @param logarithmic whether orders of magnitude are equally likely; requires {@code low} above 0
+ * @param unit the type of the values
  */
 public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit unit) {
   private static final String LOGARITHMIC = "log:";
   private static final MathContext READABLE = new MathContext(3, RoundingMode.HALF_UP);
 
-  /** What a range is of. */
+  /** The type of a range's values. */
   public enum Unit {
     /** Whole numbers, both ends included. */
     WHOLE,
@@ -39,18 +39,18 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
     }
   }
 
-  /** Always that number. */
+  /** Returns a range of one number. */
   public static Range exactly(long number) {
     return new Range(BigDecimal.valueOf(number), BigDecimal.valueOf(number), false, Unit.WHOLE);
   }
 
-  /** Any duration between two, in virtual nanoseconds. */
+  /** Returns a range of durations, in virtual nanoseconds. */
   public static Range durations(long lowNanos, long highNanos, boolean logarithmic) {
     return new Range(
         BigDecimal.valueOf(lowNanos), BigDecimal.valueOf(highNanos), logarithmic, Unit.DURATION);
   }
 
-  /** Whether a text has the shape of a range, so that {@link #parse} is to read it. */
+  /** Returns whether a text looks like a range for {@link #parse}. */
   static boolean looksLike(String text) {
     int begin = text.startsWith(LOGARITHMIC) ? LOGARITHMIC.length() : 0;
     int dots = text.indexOf("..", begin);
@@ -116,7 +116,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
     return Math.clamp((long) Math.floor(drawn), from, to);
   }
 
-  /** Draws a value as a scenario file writes it, with at most three digits that count. */
+  /** Draws a value in scenario syntax, with at most three significant digits. */
   public String draw(RandomGenerator dice) {
     return switch (unit) {
       case WHOLE -> Long.toString(drawWhole(dice));
@@ -135,7 +135,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
     return from * StrictMath.exp(dice.nextDouble() * StrictMath.log(to / from));
   }
 
-  /** The same value with fewer digits, but never beyond an end. */
+  /** Rounds a value without leaving the range. */
   private BigDecimal rounded(BigDecimal value) {
     return value.round(READABLE).max(low).min(high);
   }
@@ -148,7 +148,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
     return unit == Unit.DURATION ? Durations.format(end.longValue()) : plain(end);
   }
 
-  /** As a file writes it; a range of one value is that value. */
+  /** Returns the scenario syntax; a single-value range prints as that value. */
   @Override
   public String toString() {
     return low.compareTo(high) == 0

@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Reads single values. Empty means: a problem was reported. */
+/** Reads single values. An empty result means that a problem was reported. */
 final class Scalars {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,15}");
   private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9})?");
@@ -25,7 +25,7 @@ final class Scalars {
     this.problems = problems;
   }
 
-  /** A text that is not empty. */
+  /** Reads a non-blank text. */
   Optional<String> text(Node node, String what) {
     if (!(node instanceof ScalarNode scalar)) {
       problems.add(node, what + " wants one value, not a list or keys");
@@ -38,7 +38,7 @@ final class Scalars {
     return Optional.of(scalar.getValue());
   }
 
-  /** A text of a shape. */
+  /** Reads a text that matches a pattern. */
   Optional<String> text(Node node, String what, Pattern shape, String shapeInWords) {
     Optional<String> text = text(node, what);
     if (text.isPresent() && !shape.matcher(text.get()).matches()) {
@@ -48,7 +48,7 @@ final class Scalars {
     return text;
   }
 
-  /** A list of texts; one text counts as a list of one. */
+  /** Reads a list of texts, or a single one. */
   List<String> texts(Node node, String what) {
     var texts = new ArrayList<String>();
     for (Node item : items(node)) {
@@ -57,12 +57,12 @@ final class Scalars {
     return texts;
   }
 
-  /** The items of a list; anything else counts as a list of one. */
+  /** Returns the items of a list; anything else counts as a list of one. */
   static List<Node> items(Node node) {
     return node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node);
   }
 
-  /** The items of a list; a problem if it is none. */
+  /** Returns the items of a list; reports any other node. */
   List<Node> list(Node node, String what) {
     if (node instanceof SequenceNode sequence) {
       return sequence.getValue();
@@ -71,7 +71,7 @@ final class Scalars {
     return List.of();
   }
 
-  /** One of some words. */
+  /** Reads one of the given words. */
   Optional<String> oneOf(Node node, String what, List<String> words) {
     Optional<String> text = text(node, what);
     if (text.isPresent() && !words.contains(text.get())) {
@@ -91,7 +91,7 @@ final class Scalars {
     return oneOf(node, what, List.of("true", "false")).map(Boolean::valueOf);
   }
 
-  /** A whole number within limits, both included. */
+  /** Reads an integer within inclusive limits. */
   Optional<Long> number(Node node, String what, long min, long max) {
     Optional<String> text = text(node, what);
     if (text.isEmpty()) {
@@ -113,7 +113,7 @@ final class Scalars {
     return number(node, what, min, max).map(Math::toIntExact);
   }
 
-  /** A number with or without decimals within limits, both included. */
+  /** Reads a decimal number within inclusive limits. */
   Optional<BigDecimal> decimal(Node node, String what, String min, String max) {
     Optional<String> text = text(node, what);
     if (text.isEmpty()) {
@@ -131,12 +131,12 @@ final class Scalars {
     return Optional.empty();
   }
 
-  /** Virtual nanoseconds. */
+  /** Reads a duration, in virtual nanoseconds. */
   Optional<Long> duration(Node node, String what) {
     return parsed(node, what, Durations::parse);
   }
 
-  /** Virtual nanoseconds, more than none. */
+  /** Reads a positive duration, in virtual nanoseconds. */
   Optional<Long> someDuration(Node node, String what) {
     Optional<Long> nanos = duration(node, what);
     if (nanos.isPresent() && nanos.get() == 0) {
@@ -150,7 +150,7 @@ final class Scalars {
     return parsed(node, what, Sizes::parse);
   }
 
-  /** {@code 5ms}, {@code 1ms..5ms} or {@code {min: 1ms, exp: 5ms}}. */
+  /** Reads {@code 5ms}, {@code 1ms..5ms} or {@code {min: 1ms, exp: 5ms}}. */
   Optional<Distribution> distribution(Node node, String what) {
     if (node instanceof ScalarNode) {
       return parsed(node, what, Scalars::fixedOrRange);

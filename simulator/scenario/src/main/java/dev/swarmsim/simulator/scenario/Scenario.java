@@ -4,28 +4,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A story: a cluster, what happens to it, and what must come of it. With a seed and the version of
- * the program it repeats byte for byte.
+ * A parsed scenario: a cluster, its steps, and the expectations. The same seed and program version
+ * always give the same run.
  *
  * @param name short, as in {@code quorum-loss}
  * @param about what it shows, in a sentence or two; may be empty
- * @param seed the seed of all its dice, unless the run is given another
- * @param campaignSeeds the seeds of a campaign that is told no others
+ * @param seed the seed of all random streams, unless the run overrides it
+ * @param campaignSeeds the default seeds of a campaign
  * @param endsNanos how long it lasts, in virtual nanoseconds
  * @param cluster the machines
- * @param settings the swarm's own numbers
+ * @param settings Raft and swarm settings
  * @param network the network between machines
  * @param disk the machines' disks
  * @param clocks the machines' clocks
- * @param containers what simulated containers do
- * @param files what docker commands can open
+ * @param containers container behaviour
+ * @param files files that docker commands can open
  * @param workload clients that read and write
- * @param steps what happens, in order of time; equal times in order of the file
- * @param swarm what each seed may add
- * @param liveness how it must come to life again at the end
- * @param expect what must come of it
- * @param verdict how it must end
- * @param limits when a run is given up
+ * @param steps commands and faults, ordered by time, then by position in the file
+ * @param swarm random faults and commands for each seed
+ * @param liveness how the swarm must recover at the end
+ * @param expect checks and conditions
+ * @param verdict the expected outcome
+ * @param limits when a run is aborted
  */
 public record Scenario(
     String name,
@@ -47,7 +47,7 @@ public record Scenario(
     Expectations expect,
     ExpectedVerdict verdict,
     Limits limits) {
-  /** The seed of a file that names none. */
+  /** The seed of a file without {@code seed:}. */
   public static final long DEFAULT_SEED = 42;
 
   public Scenario {
@@ -55,17 +55,17 @@ public record Scenario(
     steps = List.copyOf(steps);
   }
 
-  /** A story of that name on those machines in which nothing happens; all else is standard. */
+  /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
   public static ScenarioBuilder on(ClusterPlan cluster, String name) {
     return new ScenarioBuilder(name, cluster);
   }
 
-  /** The same story, to be changed. */
+  /** Returns a builder initialized from this scenario. */
   public ScenarioBuilder but() {
     return new ScenarioBuilder(this);
   }
 
-  /** The last moment that anything in it mentions, in virtual nanoseconds from the start. */
+  /** Returns the latest time that the scenario mentions, in virtual nanoseconds from the start. */
   public long lastMentionedNanos() {
     long last = steps.stream().mapToLong(Step::endNanos).max().orElse(0);
     last = Math.max(last, workload.stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes a {@link Scenario} part by part; each part is described there. */
+/** Builder for a {@link Scenario}, which documents each property. */
 public final class ScenarioBuilder {
   private String name;
   private String about = "";
@@ -52,7 +52,7 @@ public final class ScenarioBuilder {
     limits = from.limits();
   }
 
-  /** The scenario. */
+  /** Builds the scenario. */
   public Scenario build() {
     return new Scenario(
         name,

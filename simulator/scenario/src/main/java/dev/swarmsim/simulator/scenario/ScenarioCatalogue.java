@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a scenario can say, one line each, for people who ask for a list. */
+/**
+ * The vocabulary of scenario files, for the reader, {@code swarmsim list} and the reference page.
+ */
 public final class ScenarioCatalogue {
   private static final List<ActionEntry> COMMANDS =
       List.of(
@@ -56,13 +58,13 @@ public final class ScenarioCatalogue {
 
   private ScenarioCatalogue() {}
 
-  /** The places worth reaching that a campaign counts, for {@code sometimes:}. */
+  /** Returns the coverage marks that campaigns count, for {@code sometimes:}. */
   public static List<Entry> marks() {
     return MARKS;
   }
 
   /**
-   * Something a step can do.
+   * The description of an action.
    *
    * @param name its key
    * @param description one line
@@ -73,14 +75,14 @@ public final class ScenarioCatalogue {
       String name, String description, String example, List<String> options) {}
 
   /**
-   * Something with a name and a line about it.
+   * A name and its description.
    *
-   * @param name as a file writes it
+   * @param name in scenario syntax
    * @param description one line
    */
   public record Entry(String name, String description) {}
 
-  /** What steps can do. */
+  /** Returns all commands and faults. */
   public static List<ActionEntry> actions() {
     return ACTIONS;
   }
@@ -94,7 +96,7 @@ public final class ScenarioCatalogue {
         kind.name(), kind.help(), "{at: 30s, " + kind.example().substring(1), List.copyOf(options));
   }
 
-  /** Whom steps can be about. */
+  /** Returns the forms of targets. */
   public static List<Entry> targets() {
     var entries = new ArrayList<Entry>();
     entries.add(new Entry("m1, w1, n1", "a manager, worker or spare node by its name"));
@@ -106,7 +108,7 @@ public final class ScenarioCatalogue {
     return List.copyOf(entries);
   }
 
-  /** What conditions can ask. */
+  /** Returns the facts that conditions can use. */
   public static List<Entry> facts() {
     return List.of(
         new Entry("leader", "the manager that leads in the highest term, or none"),
@@ -141,7 +143,7 @@ public final class ScenarioCatalogue {
     return actionNames().contains(key);
   }
 
-  /** Whether some action takes this key. */
+  /** Returns whether some action takes this key. */
   static boolean isOption(String key) {
     return actions().stream().anyMatch(entry -> entry.options().contains(key));
   }

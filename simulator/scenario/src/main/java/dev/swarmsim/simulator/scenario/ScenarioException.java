@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A scenario file cannot be used; carries everything that is wrong with it. */
+/** Thrown for an invalid scenario file; contains all its problems. */
 public final class ScenarioException extends Exception {
   private static final long serialVersionUID = 1L;
   private final transient List<Problem> problems;
@@ -16,7 +16,7 @@ public final class ScenarioException extends Exception {
     this.problems = List.copyOf(problems);
   }
 
-  /** What is wrong, in the order of the file; at least one problem. */
+  /** Returns the problems in file order; never empty. */
   public List<Problem> problems() {
     return problems;
   }

@@ -11,11 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files that docker commands of a scenario can open: those that it brings itself, and those
- * beside it.
+ * The files that a scenario's docker commands can open: inline files and those in its directory.
  *
- * @param inline texts by path, as the scenario's {@code files:} has them
- * @param directory where other paths are relative to; empty if there are no other files
+ * @param inline contents by path, from {@code files:}
+ * @param directory the base of other paths; empty if there are only inline files
  */
 public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> directory) {
   /** No files at all. */
@@ -28,9 +27,9 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
   }
 
   /**
-   * The text of a file in UTF-8, of at most 4 MiB.
+   * Reads a UTF-8 file of at most 4 MiB.
    *
-   * @param path relative to the scenario's directory; {@code ./} may stand before it
+   * @param path relative to the scenario's directory, with or without {@code ./}
    * @return empty if there is no such file, or it cannot be read
    */
   public Optional<String> read(String path) {

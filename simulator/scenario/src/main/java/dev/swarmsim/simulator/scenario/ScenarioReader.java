@@ -17,10 +17,10 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
- * Reads scenario files, and says everything that is wrong with one at once.
+ * Parses and validates scenario files, reporting all errors together.
  *
- * <p>Which checks and docker commands there are, others know: they are given. Equal texts give
- * equal scenarios; nothing is read from anywhere else.
+ * <p>The caller supplies the known checks and the validation of docker commands. The result depends
+ * on nothing else but the text.
  */
 public final class ScenarioReader {
   private static final List<String> KEYS =
@@ -56,8 +56,8 @@ public final class ScenarioReader {
 
   /**
    * @param knownChecks the names that {@code always:} may list, the likeliest first
-   * @param dockerCheck says what is wrong with a docker command line, given without the word docker
-   *     and with {@code $NAME} where an output is kept; empty if nothing is
+   * @param dockerCheck returns the error in a docker command line, or empty; the line lacks the
+   *     word docker and may contain {@code $NAME}
    */
   public ScenarioReader(List<String> knownChecks, Function<String, Optional<String>> dockerCheck) {
     this(knownChecks, dockerCheck, false);
@@ -73,8 +73,8 @@ public final class ScenarioReader {
   }
 
   /**
-   * The same for files in which the choices of one seed are written down: they may speak of
-   * services that only other seeds create.
+   * Returns a reader for lock files, which record one seed's choices and may name services that
+   * only other seeds create.
    */
   public ScenarioReader ofChoicesMade() {
     return new ScenarioReader(knownChecks, dockerCheck, true);
@@ -93,7 +93,7 @@ public final class ScenarioReader {
         Optional.of(file.toAbsolutePath().getParent()));
   }
 
-  /** YAML may be in UTF-16; what PowerShell writes by {@code >} is. */
+  /** Decodes UTF-8, or UTF-16 as written by PowerShell's {@code >}. */
   private static String decoded(byte[] bytes) {
     char first = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
     boolean utf16 = first == '\ufeff' || first == '\ufffe';
@@ -101,9 +101,9 @@ public final class ScenarioReader {
   }
 
   /**
-   * Reads a text.
+   * Reads a scenario from a string.
    *
-   * @param file what problems call the file
+   * @param file the file name for error messages
    * @throws ScenarioException if it is not a scenario
    */
   public Scenario read(String file, String text) throws ScenarioException {
@@ -124,12 +124,12 @@ public final class ScenarioReader {
   }
 
   /**
-   * Reads one step that somebody takes by hand, in the words of a scenario but without {@code at:},
-   * as in <code>{crash: leader, for: 20s}</code>.
+   * Reads an interactive step: scenario syntax without {@code at:}, such as <code>
+   * {crash: leader, for: 20s}</code>.
    *
-   * @param cluster whose machines it may name
-   * @param id what the step is called from now on
-   * @param atNanos when it is taken, in virtual nanoseconds
+   * @param cluster the machines it may name
+   * @param id the id to give the step
+   * @param atNanos the time to give the step, in virtual nanoseconds
    * @throws ScenarioException if it is not a step
    */
   public Step step(ClusterPlan cluster, String text, String id, long atNanos)
@@ -138,9 +138,9 @@ public final class ScenarioReader {
   }
 
   /**
-   * Reads one step that does not say when it is taken.
+   * Reads a step that must not have a time.
    *
-   * @param why who says it instead, for one that does so all the same
+   * @param why the explanation to show if it has one
    */
   Step step(ClusterPlan cluster, String text, String id, long atNanos, String why)
       throws ScenarioException {
@@ -168,7 +168,7 @@ public final class ScenarioReader {
         new ActionReader(new TargetReader(cluster.plan(), problems), dockerCheck, problems);
     List<Step> steps =
         top.get("steps").map(new StepsReader(actions, problems)::steps).orElse(List.of());
-    // A step that was refused may be the one that names the service: then any name goes.
+    // An invalid step may be the one that creates a service, so accept any name then.
     boolean anyService = choicesMade || !problems.none() || top.has("swarm");
     Optional<List<String>> services = anyService ? Optional.empty() : mentionedServices(steps);
     Optional<Vocabulary> vocabulary =
@@ -253,7 +253,7 @@ public final class ScenarioReader {
     return new ScenarioFiles(inline, directory);
   }
 
-  /** What a file holds; a file may be empty. */
+  /** Reads the content of an inline file, which may be empty. */
   private static Optional<String> fileText(Node node, String path, Problems problems) {
     return node instanceof ScalarNode scalar && scalar.getValue().isBlank()
         ? Optional.of(scalar.getValue())
@@ -274,7 +274,7 @@ public final class ScenarioReader {
                     : Long.parseLong(text));
   }
 
-  /** The end: as the file says, else a little after the last thing it mentions. */
+  /** Reads {@code ends:}, or returns the default end. */
   private static long ends(Section top, Scenario scenario, Problems problems) {
     long last = scenario.lastMentionedNanos();
     Optional<Long> ends =
@@ -288,14 +288,14 @@ public final class ScenarioReader {
     return ends.orElse(standardEndNanos(scenario));
   }
 
-  /** When a scenario ends that does not say so, in virtual nanoseconds. */
+  /** Returns the end of a scenario without {@code ends:}, in virtual nanoseconds. */
   public static long standardEndNanos(Scenario scenario) {
     return scenario.lastMentionedNanos() + LAST_WORD_NANOS;
   }
 
   /**
-   * The words of all docker commands, among them every service's name; empty if a stack's file may
-   * name more.
+   * Returns the words of all docker commands, which include every service name; empty if a stack
+   * file may define more.
    */
   private static Optional<List<String>> mentionedServices(List<Step> steps) {
     var words = new TreeSet<String>();

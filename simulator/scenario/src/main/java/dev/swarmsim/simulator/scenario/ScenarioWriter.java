@@ -4,13 +4,12 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.Map;
 
 /**
- * Writes a scenario as a file that a person likes to read: a line for each step, and nothing that
- * holds anyway.
+ * Writes a scenario as readable YAML: one line per step, defaults omitted.
  *
- * <p>{@link ScenarioReader} reads it back to an equal scenario, apart from line numbers and the
- * directory of files beside it: {@link ScenarioFiles#inline()} alone are written. What no file can
- * say is lost: numbers of Raft that have no key, and decimals beyond the ninth of a chance or
- * factor. Equal scenarios give equal texts.
+ * <p>{@link ScenarioReader} reads it back to an equal scenario, except for line numbers and the
+ * file directory: only {@link ScenarioFiles#inline()} files are written. Raft settings without a
+ * key, and decimals beyond the ninth of a probability or factor, are lost. Equal scenarios give
+ * equal texts.
  */
 public final class ScenarioWriter {
   private static final int STEP_COLUMN = 4;
@@ -23,17 +22,17 @@ public final class ScenarioWriter {
     this.scenario = scenario;
   }
 
-  /** The text of a file; it ends with a line feed. */
+  /** Returns the file content, ending with a line feed. */
   public static String write(Scenario scenario) {
     return new ScenarioWriter(scenario).write();
   }
 
-  /** One step as a file has it, on one line: {@code {at: 30s, crash: leader, for: 20s}}. */
+  /** Formats a step on one line: {@code {at: 30s, crash: leader, for: 20s}}. */
   public static String step(Step step) {
     return map(step).toString();
   }
 
-  /** One step without its time, as it is taken by hand: {@code {crash: m2, for: 20s}}. */
+  /** Formats a step without its time: {@code {crash: m2, for: 20s}}. */
   public static String untimed(Step step) {
     return rest(step, new FlowMap()).toString();
   }
@@ -83,7 +82,7 @@ public final class ScenarioWriter {
     }
   }
 
-  /** A number of at most 18 digits as such, any other in hexadecimal digits. */
+  /** Formats a seed in decimal, or in hexadecimal if it has more than 18 digits. */
   private static String seed(long seed) {
     String decimal = Long.toString(seed);
     return decimal.replace("-", "").length() <= 18 ? decimal : "0x" + Long.toHexString(seed);

@@ -10,7 +10,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** A mapping of the file whose keys are words, each there once. */
+/** A YAML mapping with unique scalar keys. */
 final class Section {
   private final Node node;
   private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
@@ -19,7 +19,7 @@ final class Section {
     this.node = node;
   }
 
-  /** Any keys; reports repeated ones and such that are no words. */
+  /** Reads a mapping with any keys; reports duplicate and non-scalar keys. */
   static Optional<Section> open(Node node, String what, Problems problems) {
     if (!(node instanceof MappingNode mapping)) {
       problems.add(node, what + " wants keys and values, as in {key: value}");
@@ -40,7 +40,7 @@ final class Section {
     return Optional.of(section);
   }
 
-  /** Only these keys; reports all others. */
+  /** Reads a mapping and reports unknown keys. */
   static Optional<Section> of(Node node, String what, Collection<String> keys, Problems problems) {
     Optional<Section> section = open(node, what, problems);
     section.ifPresent(
@@ -67,7 +67,7 @@ final class Section {
     return Optional.ofNullable(entries.get(key)).map(NodeTuple::getValueNode);
   }
 
-  /** The value of a key; a problem if the key is missing. */
+  /** Returns the value of a required key; reports it if missing. */
   Optional<Node> need(String key, String what, Problems problems) {
     if (!has(key)) {
       problems.add(node, "%s has no \"%s\"".formatted(what, key));
@@ -83,7 +83,7 @@ final class Section {
     return node;
   }
 
-  /** The line on which it begins, from 1. */
+  /** Returns the line on which it begins, from 1. */
   int line() {
     return node.getStartMark().orElseThrow().getLine() + 1;
   }

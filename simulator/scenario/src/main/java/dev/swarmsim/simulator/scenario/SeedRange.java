@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Seeds from one to another, both included.
+ * An inclusive range of seeds.
  *
  * @param first the first
  * @param last the last, not less than the first
@@ -19,7 +19,7 @@ public record SeedRange(long first, long last) {
     }
   }
 
-  /** How many there are. */
+  /** Returns the number of seeds. */
   public long count() {
     return last - first + 1;
   }

@@ -36,7 +36,7 @@ final class SettingsReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** The swarm's own numbers. */
+  /** Reads {@code settings:}. */
   Settings settings(Optional<Node> node, QuorumRule rule) {
     var docker = Settings.docker();
     Optional<Section> section = node.flatMap(n -> Section.of(n, "settings", KEYS, problems));
@@ -104,7 +104,7 @@ final class SettingsReader {
     return nanos;
   }
 
-  /** The network between machines. */
+  /** Reads {@code network:}. */
   NetworkModel network(Optional<Node> node) {
     var standard = NetworkModel.standard();
     return node.flatMap(n -> Section.of(n, "network", NETWORK_KEYS, problems))
@@ -157,7 +157,7 @@ final class SettingsReader {
         .map(word -> NetworkModel.Wire.valueOf(word.toUpperCase(Locale.ROOT)));
   }
 
-  /** The machines' disks. */
+  /** Reads {@code disk:}. */
   DiskModel disk(Optional<Node> node) {
     var standard = DiskModel.standard();
     return node.flatMap(n -> Section.of(n, "disk", List.of("sync"), problems))

@@ -3,16 +3,16 @@ package dev.swarmsim.simulator.scenario;
 import java.util.Optional;
 
 /**
- * One thing that happens.
+ * A timed action of a scenario.
  *
  * @param id the name under which expectations and heals refer to it
  * @param atNanos when, in virtual nanoseconds from the start
  * @param action what happens
- * @param forNanos after how many virtual nanoseconds the fault ends by itself; only for actions
- *     that {@linkplain Action#endsByItself() can}
+ * @param forNanos the fault's duration in virtual nanoseconds; only for actions that {@linkplain
+ *     Action#endsByItself() accept one}
  * @param line its line in the file, from 1
- * @param mayFail whether it is no failure if its target stands for nobody or its command fails
- * @param when what it waits for from its time on; empty if it happens at its time
+ * @param mayFail whether its target may match no node, or its command may fail
+ * @param when the condition it waits for after {@code atNanos}; empty to run at that time
  */
 public record Step(
     Optional<String> id,
@@ -22,7 +22,7 @@ public record Step(
     int line,
     boolean mayFail,
     Optional<Trigger> when) {
-  /** A step at its time. */
+  /** Creates a step without a trigger. */
   public Step(
       Optional<String> id,
       long atNanos,
@@ -33,7 +33,7 @@ public record Step(
     this(id, atNanos, action, forNanos, line, mayFail, Optional.empty());
   }
 
-  /** A step that must not fail. */
+  /** Creates a step that must not fail. */
   public Step(Optional<String> id, long atNanos, Action action, Optional<Long> forNanos, int line) {
     this(id, atNanos, action, forNanos, line, false);
   }
@@ -44,17 +44,17 @@ public record Step(
     }
   }
 
-  /** The same step that does something else, as when its targets have been found. */
+  /** Returns a copy with another action, for example with resolved targets. */
   public Step doing(Action other) {
     return new Step(id, atNanos, other, forNanos, line, mayFail, when);
   }
 
-  /** The same step at another time, in virtual nanoseconds from the start. */
+  /** Returns the same step at another time, in virtual nanoseconds from the start. */
   public Step at(long otherNanos) {
     return new Step(id, otherNanos, action, forNanos, line, mayFail, when);
   }
 
-  /** When nothing more comes of it by itself, in virtual nanoseconds from the start. */
+  /** Returns the step's time plus its duration, in virtual nanoseconds from the start. */
   public long endNanos() {
     return atNanos + forNanos.orElse(0L);
   }

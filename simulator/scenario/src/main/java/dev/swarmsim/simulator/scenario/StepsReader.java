@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Reads {@code steps:}: each has a time and one action, and they stand in the order of time. */
+/** Reads {@code steps:}, which must be in time order and have one action each. */
 final class StepsReader {
   private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,62}");
   private static final List<String> COMMON_KEYS = List.of("at", "when", "id", "for", "may-fail");
@@ -40,9 +40,9 @@ final class StepsReader {
   }
 
   /**
-   * One step that says what happens and leaves it to others when.
+   * Reads a step that must not have a time.
    *
-   * @param why who says when, for a step that does so all the same
+   * @param why the explanation to show if it has one
    */
   Optional<Step> untimed(Node node, String why) {
     Section.open(node, "a step", problems)
@@ -125,7 +125,7 @@ final class StepsReader {
     return id;
   }
 
-  /** The key that says what happens. */
+  /** Returns the key that names the step's action. */
   private Optional<String> actionName(Section step) {
     List<String> found = step.keys().stream().filter(ScenarioCatalogue::isAction).toList();
     if (found.size() > 1) {
@@ -174,7 +174,7 @@ final class StepsReader {
     }
   }
 
-  /** A command that YAML cut at a comma leaves its rest as a key without a value. */
+  /** Detects an unquoted command that YAML split at a comma, leaving a key without a value. */
   private static boolean isHalfACommand(Section step, String key, String action) {
     return action.equals("docker")
         && step.node() instanceof MappingNode

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the words of a {@code swarm:} section stand for. */
+/** Templates for the fault and command names in a {@code swarm:} section. */
 final class SwarmCatalogue {
   /** Replaces {@code $NODES} in a fault's random form. */
   private static final String NODES =
@@ -24,7 +24,7 @@ final class SwarmCatalogue {
 
   private static final Map<String, String> FAULTS = randomForms();
 
-  /** Kinds of commands; NODE stands for any machine. */
+  /** Command templates by name; NODE is replaced with a random machine. */
   private static final Map<String, List<String>> COMMANDS =
       new TreeMap<>(
           Map.of(
@@ -75,7 +75,7 @@ final class SwarmCatalogue {
     return List.copyOf(COMMANDS.keySet());
   }
 
-  /** The YAML of a kind of fault. */
+  /** Returns the YAML template for a fault name. */
   static String fault(String word) {
     return FAULTS
         .get(word)
@@ -84,7 +84,7 @@ final class SwarmCatalogue {
         .replace("$SERVICE", SERVICE);
   }
 
-  /** A command that a word stands for, as a text with holes for each way to say it. */
+  /** Returns the template for a command name: a choice of its variants. */
   static Template command(String word, List<String> nodes) {
     String node = "{" + String.join("|", nodes) + "}";
     // With one machine there is nothing to choose.

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a seed adds to a scenario: faults of a random subset of kinds, and commands of people who go
- * on working meanwhile. {@code toString} is how the file writes it.
+ * The {@code swarm:} section: random faults and commands that each seed adds to a scenario. {@code
+ * toString} returns the scenario syntax.
  *
  * @param pick how many faults a seed draws
  * @param from the kinds of faults to draw from; one that is named twice is twice as likely
  * @param fromNanos when the first may happen, in virtual nanoseconds from the start
  * @param toNanos when all of them are over, in virtual nanoseconds from the start
- * @param lasts how long a fault lasts unless its kind says so itself
- * @param budget what faults may do together
+ * @param lasts the duration of a fault whose kind sets none
+ * @param budget the limit on concurrent faults
  * @param operations how many commands a seed draws
  * @param commands the commands to draw from
- * @param vary other numbers of the scenario that a seed draws: {@code managers}, {@code workers},
- *     {@code settings}, {@code network}, {@code disk}
+ * @param vary sections that a seed randomizes: {@code managers}, {@code workers}, {@code settings},
+ *     {@code network}, {@code disk}
  * @param line its line in the file, from 1
  */
 public record SwarmPlan(
@@ -33,7 +33,7 @@ public record SwarmPlan(
     List<Kind> commands,
     Optional<Template.Keys> vary,
     int line) {
-  /** From 1 s to 1 m, short ones as likely as long ones. */
+  /** The default fault duration: 1 s to 1 m, on a logarithmic scale. */
   public static final Range USUAL_LENGTH = Range.durations(1_000_000_000L, 60_000_000_000L, true);
 
   public SwarmPlan {
@@ -44,12 +44,12 @@ public record SwarmPlan(
   /**
    * A kind of fault or command.
    *
-   * @param written how the file names it, as YAML
+   * @param written its YAML in the file
    * @param template what is drawn: a step without its time, or a docker command
-   * @param again how it comes again; empty if it comes once
+   * @param again its repetition; empty if it occurs once
    */
   public record Kind(String written, Template template, Optional<Again> again) {
-    /** A kind that comes once. */
+    /** Creates a kind that occurs once. */
     public Kind(String written, Template template) {
       this(written, template, Optional.empty());
     }
@@ -61,21 +61,20 @@ public record SwarmPlan(
   }
 
   /**
-   * Faults that follow one another, each drawn anew.
+   * A series of faults, each drawn separately.
    *
-   * @param times how many there are
-   * @param every how long after one the next begins
+   * @param times the number of faults
+   * @param every the interval between their starts
    */
   public record Again(Range times, Range every) {}
 
-  /** What faults may do together. */
+  /** The limit on concurrent faults. */
   public enum Budget {
     /**
-     * At each moment enough managers are up, connected and in time to make a majority; who a target
-     * may stand for is counted at its worst.
+     * A majority of managers is always up, connected and responsive, however the targets resolve.
      */
     QUORUM,
-    /** Anything; the quorum formula decides when being stuck is right. */
+    /** No limit; the quorum formula decides whether the swarm may be unavailable. */
     NONE;
 
     @Override

@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** Reads {@code swarm:} and {@code liveness:}. Each kind is tried out with a few dice. */
+/** Reads {@code swarm:} and {@code liveness:}. Templates are validated with a few sample draws. */
 final class SwarmReader {
   private static final long MOST_DRAWN = 10_000;
   private static final List<String> KEYS =
@@ -27,7 +27,7 @@ final class SwarmReader {
   private final TemplateReader templates;
 
   /**
-   * @param steps reads what was drawn, to see whether it is a step
+   * @param steps validates drawn steps
    */
   SwarmReader(
       ClusterPlan cluster,
@@ -94,7 +94,7 @@ final class SwarmReader {
                         word.equals("quorum") ? SwarmPlan.Budget.QUORUM : SwarmPlan.Budget.NONE));
   }
 
-  /** What is drawn happens within it: it cannot be a moment. */
+  /** Checks that the period is not empty. */
   private boolean lasts(Node node, Range span) {
     boolean lasts = span.low().longValue() < span.high().longValue();
     if (!lasts) {
@@ -110,7 +110,7 @@ final class SwarmReader {
         .filter(range -> bearable(node, what, range));
   }
 
-  /** Each that is drawn is a step in memory. */
+  /** Checks the upper limit of a count, because every drawn step is held in memory. */
   private boolean bearable(Node node, String what, Range range) {
     boolean bearable = range.high().longValue() <= MOST_DRAWN;
     if (!bearable) {
@@ -168,7 +168,7 @@ final class SwarmReader {
     return kind;
   }
 
-  /** A step without its time, or several that follow one another. */
+  /** Reads a step template or a series. */
   private Optional<SwarmPlan.Kind> step(Node item, String what) {
     if (!hasKey(item, "again")) {
       return templates
@@ -221,7 +221,7 @@ final class SwarmReader {
         .map(kind -> new SwarmPlan.Kind(word, kind.template(), kind.again()));
   }
 
-  /** Whether what is drawn is a step: the first dice that show it is not say why. */
+  /** Draws sample steps and reports the first invalid one. */
   private void tryOut(Node item, SwarmPlan.Kind kind) {
     for (int seed = 1; seed <= TRIES; seed++) {
       RandomGenerator dice = new RandomStreams(seed).stream("try");
@@ -245,7 +245,7 @@ final class SwarmReader {
     return kinds;
   }
 
-  /** A word of the catalogue, or a docker command with holes. */
+  /** Reads a command name or a docker command with placeholders. */
   private Optional<SwarmPlan.Kind> command(Node item, String text) {
     if (!text.contains(" ")) {
       if (!SwarmCatalogue.commands().contains(text)) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Whom a step is about. A name stands for itself; all others are resolved when the step happens, by
- * {@link TargetResolver}. {@code toString} is how the file writes it.
+ * The nodes that a step applies to. {@link TargetResolver} resolves anything but node names when
+ * the step runs. {@code toString} returns the scenario syntax.
  */
 public sealed interface Target {
 
-  /** Whether it always stands for exactly one node. */
+  /** Returns whether it always matches exactly one node. */
   default boolean single() {
     return switch (this) {
       case Node node -> true;
@@ -20,16 +20,16 @@ public sealed interface Target {
     };
   }
 
-  /** These nodes and no others. */
+  /** Returns a target for exactly these nodes. */
   static Target named(List<String> nodes) {
     List<Target> targets = nodes.stream().<Target>map(Node::new).toList();
     return targets.size() == 1 ? targets.getFirst() : new Several(targets);
   }
 
   /**
-   * The nodes it names.
+   * Returns the node names.
    *
-   * @throws IllegalStateException if who is meant is only known when a step comes
+   * @throws IllegalStateException if the target is not resolved
    */
   default List<String> names() {
     return switch (this) {
@@ -70,7 +70,7 @@ public sealed interface Target {
     }
   }
 
-  /** Several targets; one that draws by chance leaves out the nodes named before it. */
+  /** A list of targets; a random one excludes the nodes matched before it. */
   record Several(List<Target> targets) implements Target {
     public Several {
       targets = List.copyOf(targets);
@@ -82,7 +82,7 @@ public sealed interface Target {
     }
   }
 
-  /** The targets that are one word. */
+  /** Keyword targets. */
   enum Group implements Target {
     LEADER("leader", true, "the manager that leads now"),
     FOLLOWERS("followers", false, "all managers that are up, without the leader"),
@@ -108,7 +108,7 @@ public sealed interface Target {
       this.description = description;
     }
 
-    /** What it stands for, in one line. */
+    /** Returns a one-line description. */
     public String description() {
       return description;
     }

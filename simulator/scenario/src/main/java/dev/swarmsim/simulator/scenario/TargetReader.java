@@ -18,7 +18,7 @@ final class TargetReader {
   private final List<String> nodes;
 
   /**
-   * @param cluster the cluster; empty if it could not be read, so that any name goes
+   * @param cluster the cluster; empty if it is invalid, in which case any name is accepted
    */
   TargetReader(Optional<ClusterPlan> cluster, Problems problems) {
     this.problems = problems;
@@ -27,12 +27,12 @@ final class TargetReader {
     this.nodes = cluster.map(ClusterPlan::names).orElse(List.of());
   }
 
-  /** The cluster; empty if it could not be read. */
+  /** Returns the cluster; empty if it could not be read. */
   Optional<ClusterPlan> cluster() {
     return cluster;
   }
 
-  /** A target that stands for exactly one node. */
+  /** Reads a target that matches exactly one node. */
   Optional<Target> one(Node node, String what) {
     Optional<Target> target = target(node, what);
     if (target.isPresent() && !target.get().single()) {
@@ -42,7 +42,7 @@ final class TargetReader {
     return target;
   }
 
-  /** A target that stands for any number of nodes. */
+  /** Reads a target that matches any number of nodes. */
   Optional<Target> target(Node node, String what) {
     if (!(node instanceof SequenceNode sequence)) {
       return scalars.text(node, what).flatMap(word -> word(node, word));
@@ -109,7 +109,7 @@ final class TargetReader {
     return Optional.of(target);
   }
 
-  /** {@code m1..m3, w1..w4}. */
+  /** Summarizes the node names: {@code m1..m3, w1..w4}. */
   static String summary(ClusterPlan cluster) {
     var parts = new ArrayList<String>();
     summary(parts, "m", cluster.managers().count());

@@ -7,25 +7,23 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/**
- * Finds the nodes a target stands for at this moment. Equal facts and equal dice give equal nodes.
- */
+/** Resolves targets to node names, as a function of the cluster state and a random stream. */
 public final class TargetResolver {
   private TargetResolver() {}
 
   /**
-   * The nodes, each once; those of a drawn group in the order of {@link ClusterFacts#nodes()}.
+   * Returns the distinct nodes of a target; random groups are in the order of {@link
+   * ClusterFacts#nodes()}.
    *
-   * @param random the dice of this step alone, so that one step more or less does not shift the
-   *     choices of others
-   * @throws UnresolvedTargetException if it stands for no node, as {@code leader} does while nobody
-   *     leads
+   * @param random the step's own stream, so that adding or removing a step does not shift other
+   *     choices
+   * @throws UnresolvedTargetException if no node matches, such as {@code leader} during an election
    */
   public static List<String> resolve(Target target, ClusterFacts facts, RandomGenerator random) {
     return List.copyOf(new Draw(facts, random).nodes(target));
   }
 
-  /** One resolution: remembers who was chosen, so that chance does not choose them again. */
+  /** One resolution; tracks the chosen nodes so that none is drawn twice. */
   private static final class Draw {
     private final ClusterFacts facts;
     private final RandomGenerator random;

@@ -8,16 +8,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A piece of a scenario file with holes that a seed fills: ranges, and choices between several.
- * {@code toString} is how the file writes it.
+ * A scenario fragment with placeholders that a seed fills: ranges and choices. {@code toString}
+ * returns the scenario syntax.
  */
 public sealed interface Template {
 
-  /** Fills the holes and returns YAML in flow style. */
+  /** Fills the placeholders and returns flow-style YAML. */
   String draw(RandomGenerator dice);
 
   /**
-   * A text. Holes in it stand in braces: {@code service scale web={0..5}}, {@code nginx:{a|b}}.
+   * A text with placeholders in braces: {@code service scale web={0..5}}, {@code nginx:{a|b}}.
    *
    * @param text without quotes
    */
@@ -29,7 +29,7 @@ public sealed interface Template {
       return YamlWords.inFlow(filled(dice));
     }
 
-    /** The text itself, its holes filled. */
+    /** Returns the unquoted text with its placeholders filled. */
     public String filled(RandomGenerator dice) {
       return HOLE.matcher(text)
           .replaceAll(hole -> Matcher.quoteReplacement(fill(hole.group(1), dice)));
@@ -53,7 +53,7 @@ public sealed interface Template {
     }
   }
 
-  /** A value between two. */
+  /** A value from a range. */
   record Drawn(Range range) implements Template {
     @Override
     public String draw(RandomGenerator dice) {
@@ -66,7 +66,7 @@ public sealed interface Template {
     }
   }
 
-  /** One of several, each as likely: {@code {any: [leader, minority]}}. */
+  /** A uniform choice: {@code {any: [leader, minority]}}. */
   record Any(List<Template> choices) implements Template {
     public Any {
       choices = List.copyOf(choices);
@@ -102,7 +102,7 @@ public sealed interface Template {
     }
   }
 
-  /** Keys and values, in their order. */
+  /** An ordered mapping. */
   record Keys(List<Key> keys) implements Template {
     public Keys {
       keys = List.copyOf(keys);
@@ -115,7 +115,7 @@ public sealed interface Template {
       return "{" + String.join(", ", drawn) + "}";
     }
 
-    /** Whether it has that key. */
+    /** Returns whether it has that key. */
     public boolean has(String name) {
       return keys.stream().anyMatch(key -> key.name().equals(name));
     }
@@ -132,8 +132,8 @@ public sealed interface Template {
   record Key(String name, Template value) {}
 
   /**
-   * Two sides of the managers, each of which falls on one of them by chance, or on none and reaches
-   * both: {@code sides}.
+   * The placeholder {@code sides}: two random groups of managers. A manager may be in neither and
+   * then reaches both.
    */
   record Sides(List<String> managers) implements Template {
     public Sides {

@@ -8,7 +8,7 @@ import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Reads templates: what a file says, with ranges, {@code any:} and {@code sides} as holes. */
+/** Reads templates: YAML with ranges, {@code any:} and {@code sides} as placeholders. */
 final class TemplateReader {
   private static final String ANY = "any";
   private static final String SIDES = "sides";

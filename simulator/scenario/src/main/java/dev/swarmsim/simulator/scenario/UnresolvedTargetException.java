@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** A target stands for no node at this moment; the message says why. */
+/** Thrown if a target currently matches no node; the message gives the reason. */
 public final class UnresolvedTargetException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

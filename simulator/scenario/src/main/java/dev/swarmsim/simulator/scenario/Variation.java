@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Lets a seed draw a scenario's numbers: how many machines, how quick they are, their settings. */
+/** Applies {@code vary:}, which randomizes cluster size, settings and latencies for each seed. */
 public final class Variation {
-  /** What may vary. */
+  /** The sections that can vary. */
   static final List<String> KEYS = List.of("managers", "workers", "settings", "network", "disk");
 
   private Variation() {}
 
   /**
-   * The scenario with what the dice say. A section that varies replaces the file's own.
+   * Returns the scenario with drawn values. A varied section replaces the file's section.
    *
-   * @throws IllegalArgumentException if what was drawn is not valid
+   * @throws IllegalArgumentException if a drawn value is invalid
    */
   public static Scenario of(Scenario scenario, Template.Keys vary, RandomGenerator dice) {
     var problems = new Problems("vary", "");
@@ -56,7 +56,7 @@ public final class Variation {
     return varied.build();
   }
 
-  /** Never more than the file has: a step may name any of those. */
+  /** Reads a machine count, at most the file's, whose machines are those that steps may name. */
   private static int count(
       Section section, String key, int least, NodeGroup group, Scalars scalars) {
     return Scalars.or(

@@ -30,7 +30,7 @@ final class WorkloadReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** One group of clients, or a list of them. */
+  /** Reads one group of clients or a list of groups. */
   List<ClientsPlan> workload(Node node) {
     var plans = new ArrayList<ClientsPlan>();
     List<Node> items = node instanceof SequenceNode list ? list.getValue() : List.of(node);
@@ -103,7 +103,7 @@ final class WorkloadReader {
     return operations;
   }
 
-  /** {@code 50/s}, {@code 0.5/s}. */
+  /** Reads a rate such as {@code 50/s} or {@code 0.5/s}. */
   private Optional<Double> rate(Node node) {
     Optional<String> text = scalars.text(node, "rate");
     if (text.isEmpty()) {

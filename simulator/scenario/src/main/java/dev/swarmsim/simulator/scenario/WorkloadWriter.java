@@ -7,7 +7,7 @@ import java.util.List;
 final class WorkloadWriter {
   private WorkloadWriter() {}
 
-  /** One group of clients. */
+  /** Formats one group of clients. */
   static FlowMap map(ClientsPlan plan) {
     FlowMap map =
         new FlowMap()

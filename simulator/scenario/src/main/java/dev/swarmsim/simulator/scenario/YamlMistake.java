@@ -9,16 +9,16 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Why a text is no YAML, in words for somebody who did not write a parser.
+ * A YAML syntax error, reworded for scenario authors.
  *
- * @param line where to look, from 1
- * @param column the same, from 1
+ * @param line from 1
+ * @param column from 1
  */
 record YamlMistake(int line, int column, String reason) {
   private static final String INDENTED = "this line is indented differently from the one above";
   private static final String QUOTES = "; a text with \": \" in it stands in quotes";
 
-  /** What stands before the colon of a key that begins its line. */
+  /** Matches the text before the colon of a line's first key. */
   private static final Pattern FIRST_KEY = Pattern.compile("[ -]*[^ ]+");
 
   static YamlMistake of(YamlEngineException failure, String text) {
@@ -55,7 +55,7 @@ record YamlMistake(int line, int column, String reason) {
     return at(place, hinted(problem));
   }
 
-  /** A space of another kind in the same line or the one above is the likelier mistake. */
+  /** Finds a Unicode space in this line or the previous one, which is the likelier cause. */
   private Optional<YamlMistake> otherSpace(String text) {
     List<String> lines = text.lines().limit(line).toList();
     for (int number = Math.max(1, line - 1); number <= lines.size(); number++) {
@@ -67,7 +67,7 @@ record YamlMistake(int line, int column, String reason) {
     return Optional.empty();
   }
 
-  /** Braces end a text that stands in {...}, and a template of docker's is full of them. */
+  /** Detects an unquoted docker template, whose braces end a scalar in a flow mapping. */
   private Optional<YamlMistake> template(String text) {
     String wrong = text.lines().skip(line - 1L).findFirst().orElse("");
     int braces = wrong.indexOf("{{");
@@ -87,7 +87,7 @@ record YamlMistake(int line, int column, String reason) {
         reason);
   }
 
-  /** Whether the colon at that place belongs to the first word of its line. */
+  /** Returns whether the colon at that place belongs to the first word of its line. */
   private static boolean beginsLine(Mark colon, String text) {
     String line = text.lines().skip(colon.getLine()).findFirst().orElse("");
     String before = line.substring(0, Math.min(colon.getColumn(), line.length()));

@@ -16,21 +16,21 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * A file as a tree of YAML 1.2 nodes that know where they stand. Refuses what a scenario never
- * needs and what could exhaust the machine: deep nesting, aliases, huge files.
+ * Parses a file into YAML 1.2 nodes with positions. Rejects deep nesting, aliases and huge files,
+ * which scenarios do not need and which could exhaust memory or the stack.
  */
 final class YamlTree {
-  /** The longest file, in characters: a lock file brings along what its run has read. */
+  /** The maximum file length in characters; large because lock files inline the files they read. */
   static final int LONGEST_TEXT = 1 << 24;
 
-  /** How many values and keys a file may have. */
+  /** The maximum number of keys and values in a file. */
   static final int MOST_VALUES = 1 << 17;
 
   private static final int DEEPEST_NESTING = 20;
 
   private YamlTree() {}
 
-  /** The tree, or nothing and a problem. */
+  /** Returns the tree, or reports a problem and returns empty. */
   static Optional<Node> compose(String file, String text, Problems problems) {
     if (text.length() > LONGEST_TEXT) {
       problems.add(
@@ -65,7 +65,7 @@ final class YamlTree {
     return Optional.empty();
   }
 
-  /** Looks at the file as a flat stream first: the composer recurses, the stream does not. */
+  /** Checks the limits on the event stream first, because the composer is recursive. */
   private static boolean harmless(LoadSettings settings, String text, Problems problems) {
     int depth = 0;
     int values = 0;

@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Single values as YAML: as they are where that is safe, else in quotes or as a block. */
+/** Formats YAML values: plain where that is safe, otherwise quoted or as a block. */
 final class YamlWords {
-  /** Lines are not longer than this where they can be broken. */
+  /** The line width at which output wraps, where possible. */
   static final int WIDEST = 120;
 
   private static final Pattern NOT_A_TEXT = Pattern.compile("~|null|Null|NULL");
@@ -22,35 +22,35 @@ final class YamlWords {
 
   private YamlWords() {}
 
-  /** A value or key within braces or brackets. */
+  /** Formats a key or value for use inside braces or brackets. */
   static String inFlow(String text) {
     return plain(text) && !FLOW_SIGNS.matcher(text).find() && !text.contains(":,")
         ? text
         : quoted(text);
   }
 
-  /** A key of a block, as {@code nginx:1.27} may be. */
+  /** Formats a block mapping key, such as {@code nginx:1.27}. */
   static String key(String text) {
     return inFlow(text);
   }
 
-  /** One text as such, more as a list in brackets. */
+  /** Formats a single text as a scalar, and several as a list. */
   static String oneOrList(List<String> texts) {
     return texts.size() == 1 ? inFlow(texts.get(0)) : list(texts);
   }
 
-  /** A list in brackets. */
+  /** Formats a flow list. */
   static String list(List<String> texts) {
     return texts.stream().map(YamlWords::inFlow).collect(Collectors.joining(", ", "[", "]"));
   }
 
-  /** A number with at most nine decimals, which is what a reader takes. */
+  /** Formats a number with at most nine decimals, the reader's limit. */
   static String decimal(double number) {
     BigDecimal rounded = BigDecimal.valueOf(number).setScale(MOST_DECIMALS, RoundingMode.HALF_UP);
     return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
   }
 
-  /** The text in double quotes. */
+  /** Returns the text in double quotes. */
   static String quoted(String text) {
     var quoted = new StringBuilder("\"");
     text.codePoints().forEach(sign -> quoted.append(escaped(sign)));
@@ -58,7 +58,7 @@ final class YamlWords {
   }
 
   /**
-   * A prose value of a key at the left edge: on the key's line if it fits there, else folded.
+   * Formats prose for a top-level key: on the same line if it fits, otherwise folded.
    *
    * @param room how many characters the key takes
    */
@@ -84,9 +84,9 @@ final class YamlWords {
   }
 
   /**
-   * A text of several lines, each of them on a line of its own.
+   * Formats a multi-line text as a literal block.
    *
-   * @param indent how many spaces its lines are set in
+   * @param indent the indentation, in spaces
    */
   static String literal(String text, int indent) {
     if (!text.contains("\n")) {
@@ -108,7 +108,7 @@ final class YamlWords {
     return block.append("\n".repeat(Math.max(0, breaks - 1))).toString();
   }
 
-  /** Whether a text outside braces needs no quotes. */
+  /** Returns whether a text outside braces needs no quotes. */
   private static boolean plain(String text) {
     return PLAIN_BEGIN.matcher(text).matches()
         && !PLAIN_BREAK.matcher(text).find()
@@ -120,7 +120,7 @@ final class YamlWords {
         && printable(text);
   }
 
-  /** Whether YAML takes every sign as it is; a line feed and a tab it does. */
+  /** Returns whether no character needs escaping; line feeds and tabs do not. */
   private static boolean printable(String text) {
     return text.codePoints().allMatch(sign -> sign == '\n' || sign == '\t' || printable(sign));
   }

@@ -1,12 +1,13 @@
 /**
- * Scenario files: one YAML file says a cluster, what happens to it and what must come of it.
+ * The scenario format: model, parser and writer. {@code scenarios/README.md} is the user's
+ * reference.
  *
- * <p>Start at {@link dev.swarmsim.simulator.scenario.ScenarioReader}, which turns a file into a
- * {@link dev.swarmsim.simulator.scenario.Scenario} or says everything that is wrong with it at
- * once. What can happen is {@link dev.swarmsim.simulator.scenario.Action}, to whom it happens is
- * {@link dev.swarmsim.simulator.scenario.Target}. Nothing here runs anything: a runner takes the
- * records, asks {@link dev.swarmsim.simulator.scenario.TargetResolver} when a step fires, and
- * evaluates the conditions of {@link dev.swarmsim.simulator.scenario.expression}. The format is
- * described for its users in {@code scenarios/README.md}.
+ * <p>Start at {@link dev.swarmsim.simulator.scenario.ScenarioReader}, which parses a YAML file into
+ * a {@link dev.swarmsim.simulator.scenario.Scenario} with one reader per section; {@code
+ * ScenarioWriter} is its inverse. A step applies an {@code Action} to a {@code Target}. To add a
+ * fault, see {@link dev.swarmsim.simulator.scenario.FaultCatalogue}.
+ *
+ * <p>This package runs nothing. The runner executes the steps, calls {@code TargetResolver} for
+ * each, and evaluates the conditions of {@link dev.swarmsim.simulator.scenario.expression}.
  */
 package dev.swarmsim.simulator.scenario;

@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.time;
 import java.util.Arrays;
 
 /**
- * The one queue that makes time pass: everything that happens in a simulated world happens here, in
- * the order of (virtual time, insertion).
+ * The event queue of a simulated world. All events run here, ordered by virtual time and then
+ * insertion; this single total order makes runs repeatable.
  *
  * <p>Single-threaded. Time is in virtual nanoseconds since the world began and jumps from event to
- * event. A binary heap of its own, because a world does little else but ask what comes next.
+ * event. The binary heap is custom because this is the simulator's hottest path.
  */
 public final class EventQueue {
   private static final int INITIAL_CAPACITY = 64;
@@ -18,18 +18,18 @@ public final class EventQueue {
   private long inserted;
   private long executed;
 
-  /** Virtual time now. */
+  /** Returns the current virtual time. */
   public long nowNanos() {
     return nowNanos;
   }
 
-  /** How many events have happened. */
+  /** Returns the number of events executed. */
   public long executed() {
     return executed;
   }
 
   /**
-   * Lets something happen at a time; a time that has passed means now, after what is already due.
+   * Schedules an action. A time in the past means now, after the events already due.
    *
    * @return a handle to cancel it
    */
@@ -42,19 +42,19 @@ public final class EventQueue {
     return scheduled;
   }
 
-  /** Lets something happen after a delay from now. */
+  /** Schedules an action after a delay. */
   public Scheduled after(long delayNanos, Runnable action) {
     return at(nowNanos + Math.max(0, delayNanos), action);
   }
 
-  /** When the next event is due; {@link Long#MAX_VALUE} if there is none. */
+  /** Returns when the next event is due; {@link Long#MAX_VALUE} if there is none. */
   public long nextNanos() {
     dropCancelled();
     return size == 0 ? Long.MAX_VALUE : heap[0].timeNanos;
   }
 
   /**
-   * Lets the next event happen.
+   * Runs the next event.
    *
    * @return false if there is none
    */
@@ -73,7 +73,7 @@ public final class EventQueue {
     return true;
   }
 
-  /** Lets time pass to that moment without an event of its own; all earlier events must be done. */
+  /** Advances time without running an event; no earlier event may be pending. */
   public void advanceTo(long timeNanos) {
     if (timeNanos < nowNanos || nextNanos() < timeNanos) {
       throw new IllegalStateException(
@@ -96,7 +96,7 @@ public final class EventQueue {
     }
   }
 
-  /** Puts it where it belongs, beginning at a free place and going up. */
+  /** Sifts an event up from a free slot. */
   private void rise(int free, Scheduled scheduled) {
     int place = free;
     while (place > 0) {
@@ -110,7 +110,7 @@ public final class EventQueue {
     heap[place] = scheduled;
   }
 
-  /** Puts it where it belongs, beginning at the top, which is free, and going down. */
+  /** Sifts an event down from the free root. */
   private void sink(Scheduled scheduled) {
     int place = 0;
     int child = 1;
@@ -128,7 +128,7 @@ public final class EventQueue {
     heap[place] = scheduled;
   }
 
-  /** Something that will happen. */
+  /** A handle to a scheduled event. */
   public static final class Scheduled {
     private final long timeNanos;
     private final long order;
@@ -140,12 +140,12 @@ public final class EventQueue {
       this.action = action;
     }
 
-    /** When it happens, in virtual nanoseconds. */
+    /** Returns its due time, in virtual nanoseconds. */
     public long timeNanos() {
       return timeNanos;
     }
 
-    /** Takes it back; after it happened this does nothing. */
+    /** Cancels the event; does nothing if it has already run. */
     public void cancel() {
       action = null;
     }

@@ -4,18 +4,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One machine's clock: virtual time as this machine sees it. It may run too fast or too slow, and
- * may be set. It never goes back: one that is set back stands still until the time it has shown is
- * over, as a process sees it that guards itself against such a clock.
+ * One machine's clock, which can drift and jump relative to virtual time. It is monotonic: after a
+ * backward jump it stops for the length of the jump, as it appears to a process that guards against
+ * such jumps.
  *
- * <p>A clock that nobody touches shows virtual time exactly.
+ * <p>Without drift or jumps it equals virtual time, so exact clocks do not affect the trace hash.
  */
 public final class LocalClock {
   private static final long MILLION = 1_000_000;
 
   private final EventQueue queue;
 
-  /** By each speed that it had before this one: how far that took it ahead. */
+  /** The offset accumulated at each earlier drift rate. */
   private final Map<Long, Long> drifted = new TreeMap<>();
 
   private long virtualBase;
@@ -23,30 +23,30 @@ public final class LocalClock {
   private long ppm;
   private long steadySinceNanos = -1;
 
-  /** A clock that is right. */
+  /** Creates an exact clock. */
   public LocalClock(EventQueue queue) {
     this.queue = queue;
   }
 
-  /** What it shows now, in nanoseconds. */
+  /** Returns the local time, in nanoseconds. */
   public long nowNanos() {
     return localAt(queue.nowNanos());
   }
 
-  /** How far what it shows is ahead of virtual time, in nanoseconds; negative for behind. */
+  /** Returns local minus virtual time, in nanoseconds. */
   public long offsetNanos() {
     return nowNanos() - queue.nowNanos();
   }
 
-  /** By how many millionths it runs too fast; negative for too slow. */
+  /** Returns the drift in parts per million; negative for slow. */
   public long driftPpm() {
     return ppm;
   }
 
   /**
-   * How far all the time at one speed has taken it ahead, in nanoseconds; negative for behind.
+   * Returns the total offset accumulated at one drift rate, in nanoseconds; negative for behind.
    *
-   * @param millionths the speed, as {@link #drift} sets it
+   * @param millionths the rate, as passed to {@link #drift}
    */
   public long driftedNanos(long millionths) {
     long before = drifted.getOrDefault(millionths, 0L);
@@ -54,14 +54,14 @@ public final class LocalClock {
   }
 
   /**
-   * Since when it has run on by itself, in virtual nanoseconds: since it was set, or will have
-   * stood still after that; -1 if nobody ever set it. It may drift all the while.
+   * Returns the virtual time of the last jump, or of the end of the stop that it causes; -1 if the
+   * clock never jumped. Drift does not count.
    */
   public long steadySinceNanos() {
     return steadySinceNanos;
   }
 
-  /** Lets it run at another speed from now on. */
+  /** Sets the drift from now on, in parts per million. */
   public void drift(long millionths) {
     if (millionths <= -MILLION) {
       throw new IllegalArgumentException("a clock runs forward, not at " + millionths + " ppm");
@@ -70,11 +70,11 @@ public final class LocalClock {
     ppm = millionths;
   }
 
-  /** Sets it forward by so many nanoseconds, or back if they are negative. */
+  /** Steps the clock forward, or back for a negative value. */
   public void jump(long byNanos) {
     rebase();
     if (byNanos < 0) {
-      // It stands still until then.
+      // The clock stops until the new base.
       virtualBase -= byNanos;
     } else {
       long standstill = Math.min(byNanos, Math.max(0, virtualBase - queue.nowNanos()));
@@ -84,7 +84,7 @@ public final class LocalClock {
     steadySinceNanos = virtualBase;
   }
 
-  /** The first moment of virtual time at which it shows that time, or shows it already. */
+  /** Returns the earliest virtual time at which the clock shows at least this local time. */
   public long virtualAt(long localNanos) {
     if (localNanos == Long.MAX_VALUE || untouched()) {
       return localNanos;
@@ -112,12 +112,12 @@ public final class LocalClock {
     return passed <= 0 ? localBase : localBase + passed + driftAt(virtualNanos);
   }
 
-  /** How far its speed has taken it ahead since the base; nowhere while it stands still. */
+  /** Returns the drift accumulated since the base; 0 while the clock is stopped. */
   private long driftAt(long virtualNanos) {
     return scaled(Math.max(0, virtualNanos - virtualBase), ppm, MILLION);
   }
 
-  /** {@code nanos * numerator / denominator}, without an overflow for any time we know. */
+  /** Returns {@code nanos * numerator / denominator} without overflow for realistic times. */
   private static long scaled(long nanos, long numerator, long denominator) {
     return nanos / denominator * numerator + nanos % denominator * numerator / denominator;
   }

@@ -3,39 +3,39 @@ package dev.swarmsim.simulator.time;
 import java.util.random.RandomGenerator;
 
 /**
- * Many dice from one seed. Each use of chance (this node's election timer, this link's delay) draws
- * from a stream of its own, derived from (seed, purpose, names), so that one use more or less does
- * not shift the dice of the others. Replay and shrinking rest on this.
+ * Independent random streams from one seed. Each use of randomness, such as a node's election timer
+ * or a link's delay, has its own stream, derived from (seed, purpose, names). Adding or removing
+ * one use therefore does not shift the rest, which replay and shrinking rely on.
  */
 public final class RandomStreams {
   private final long seed;
   private long salt;
 
-  /** Dice from a seed. */
+  /** Creates the streams of a seed. */
   public RandomStreams(long seed) {
     this.seed = seed;
   }
 
-  /** The seed all streams come from. */
+  /** Returns the seed all streams come from. */
   public long seed() {
     return seed;
   }
 
   /**
-   * Lets all dice, those in use too, fall otherwise from now on, so that one can ask what else
-   * might have come of this moment.
+   * Reseeds all streams from now on, including those in use, to explore another continuation of a
+   * run.
    *
-   * @param otherSalt which other way; 0 for the way of the seed
+   * @param otherSalt selects the continuation; 0 for the seed's own
    */
   public void reroll(long otherSalt) {
     salt = mix(otherSalt);
   }
 
   /**
-   * A new generator at the beginning of a stream; equal arguments give equal streams.
+   * Returns a generator at the start of a stream; equal arguments give equal streams.
    *
-   * @param purpose what the chance is for, e.g. {@code election}
-   * @param names whose it is, e.g. the node
+   * @param purpose what the stream is for, such as {@code election}
+   * @param names its owner, such as the node
    */
   public RandomGenerator stream(String purpose, String... names) {
     long state = mix(seed ^ 0x9E3779B97F4A7C15L);
@@ -60,7 +60,7 @@ public final class RandomStreams {
     return mixed ^ (mixed >>> 31);
   }
 
-  /** SplitMix64 (Steele, Lea, Flood 2014): written out, so that no JDK can change our dice. */
+  /** SplitMix64 (Steele, Lea, Flood 2014), implemented here so that no JDK update changes a run. */
   private final class SplitMix implements RandomGenerator {
     private long state;
 

@@ -1,2 +1,6 @@
-/** Virtual time, and chance that repeats. */
+/**
+ * Virtual time and deterministic randomness. Start at {@link
+ * dev.swarmsim.simulator.time.EventQueue} and {@link dev.swarmsim.simulator.time.RandomStreams}.
+ * Nothing here reads a real clock or starts a thread.
+ */
 package dev.swarmsim.simulator.time;

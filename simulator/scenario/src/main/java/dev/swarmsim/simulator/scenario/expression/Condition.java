@@ -4,10 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.stream.Collectors;
 
 /**
- * A claim about one moment.
+ * A boolean expression over the current state of the world.
  *
- * @param text as the file has it
- * @param expression the same, understood; its type is {@link Type#TRUTH}
+ * @param text the source text
+ * @param expression the parsed form, of type {@link Type#TRUTH}
  */
 public record Condition(String text, Expression expression) {
   public Condition {
@@ -16,12 +16,15 @@ public record Condition(String text, Expression expression) {
     }
   }
 
-  /** Whether it holds now. */
+  /** Returns whether it holds now. */
   public boolean holds(Facts facts) {
     return expression.value(facts).equals(new Value.Truth(true));
   }
 
-  /** The claim and what its facts are now: {@code running(web) == 6: running(web) is 4}. */
+  /**
+   * Returns the condition with the values of its facts: {@code running(web) == 6: running(web) is
+   * 4}.
+   */
   public String explain(Facts facts) {
     var asked = new LinkedHashSet<Fact>();
     expression.addFacts(asked);

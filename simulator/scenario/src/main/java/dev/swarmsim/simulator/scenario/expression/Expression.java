@@ -2,23 +2,21 @@ package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.Set;
 
-/**
- * A typed condition or a part of one. Every part knows where it stands in the text, counted from 0.
- */
+/** A typed node in the syntax tree of a condition. */
 public sealed interface Expression {
-  /** Where it begins in the text. */
+  /** Returns its offset in the source text, from 0. */
   int offset();
 
-  /** The type of its value. */
+  /** Returns the type of its value. */
   Type type();
 
-  /** Its value now. */
+  /** Evaluates the expression. */
   Value value(Facts facts);
 
-  /** Adds the facts it asks for, in the order of the text. */
+  /** Adds the facts that it uses, in source order. */
   void addFacts(Set<Fact> facts);
 
-  /** A value written in the text. */
+  /** A literal. */
   record Constant(Value constant, Type type, int offset) implements Expression {
     @Override
     public Value value(Facts facts) {
@@ -47,7 +45,7 @@ public sealed interface Expression {
     }
   }
 
-  /** How many of N voters decide: {@code quorum(5)}. */
+  /** The quorum size for N voters: {@code quorum(5)}. */
   record Quorum(Expression voters, int offset) implements Expression {
     @Override
     public Type type() {
@@ -66,7 +64,7 @@ public sealed interface Expression {
     }
   }
 
-  /** A node that may be none: {@code leader exists}. */
+  /** A test that a node is not {@code none}: {@code leader exists}. */
   record Exists(Expression node) implements Expression {
     @Override
     public int offset() {
@@ -107,7 +105,7 @@ public sealed interface Expression {
     }
   }
 
-  /** Both hold, or at least one does. */
+  /** A conjunction or disjunction. */
   record Both(Expression left, Junction junction, Expression right) implements Expression {
     @Override
     public int offset() {
@@ -135,7 +133,7 @@ public sealed interface Expression {
     }
   }
 
-  /** Two values of one type compared. */
+  /** A comparison of two values of the same type. */
   record Comparison(Expression left, Relation relation, Expression right) implements Expression {
     @Override
     public int offset() {
@@ -169,7 +167,7 @@ public sealed interface Expression {
     }
   }
 
-  /** Two numbers, or two durations, added or taken away. */
+  /** The sum or difference of two numbers or two durations. */
   record Sum(Expression left, boolean minus, Expression right) implements Expression {
     @Override
     public int offset() {
@@ -195,13 +193,13 @@ public sealed interface Expression {
     }
   }
 
-  /** How two claims are joined. */
+  /** Boolean operators. */
   enum Junction {
     AND,
     OR
   }
 
-  /** How two values are compared. */
+  /** Comparison operators. */
   enum Relation {
     EQUAL("=="),
     UNEQUAL("!="),

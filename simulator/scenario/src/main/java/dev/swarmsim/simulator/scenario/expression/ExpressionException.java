@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.Optional;
 
-/** A text is not a condition; says where and why. */
+/** Thrown for an invalid condition; has the position and the reason. */
 public final class ExpressionException extends Exception {
   private static final long serialVersionUID = 1L;
   private final int offset;
@@ -10,8 +10,8 @@ public final class ExpressionException extends Exception {
   private final String suggestion;
 
   /**
-   * @param offset where in the text, from 0
-   * @param length how many characters are meant, from 1
+   * @param offset the offset in the text, from 0
+   * @param length the number of characters to underline, from 1
    * @param message what is wrong, in one sentence without a full stop
    * @param suggestion what was probably meant; may be empty
    */
@@ -22,17 +22,17 @@ public final class ExpressionException extends Exception {
     this.suggestion = suggestion;
   }
 
-  /** Where in the text, from 0. */
+  /** Returns the offset in the text, from 0. */
   public int offset() {
     return offset;
   }
 
-  /** How many characters are meant, from 1. */
+  /** Returns the number of characters to underline, from 1. */
   public int length() {
     return length;
   }
 
-  /** What was probably meant. */
+  /** Returns the suggested correction. */
   public Optional<String> suggestion() {
     return suggestion.isEmpty() ? Optional.empty() : Optional.of(suggestion);
   }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads conditions by recursive descent. From weak to strong: {@code or}, {@code and}, {@code not},
- * comparisons and {@code exists}, {@code +} and {@code -}, parentheses.
+ * Recursive-descent parser for conditions. Precedence from lowest to highest: {@code or}, {@code
+ * and}, {@code not}, comparisons and {@code exists}, {@code +} and {@code -}, parentheses.
  */
 public final class ExpressionParser {
   private static final int LONGEST_TEXT = 2_000;
@@ -28,11 +28,10 @@ public final class ExpressionParser {
   }
 
   /**
-   * Reads a condition.
+   * Parses a condition.
    *
    * @param text at most 2,000 characters
-   * @throws ExpressionException if it is not a claim in this language, or names what the vocabulary
-   *     does not have
+   * @throws ExpressionException if it is not a boolean expression or uses an unknown name
    */
   public static Condition parse(String text, Vocabulary vocabulary) throws ExpressionException {
     if (text.length() > LONGEST_TEXT) {
@@ -203,7 +202,7 @@ public final class ExpressionParser {
     }
   }
 
-  /** A name that no fact has: a node, a state, a role, or a mistake. */
+  /** Returns whether a token is a bare word: a node, state, role or typo. */
   private boolean isWordOfNoFact(Token token) {
     return token.kind() == Token.Kind.WORD
         && !FactParser.names().contains(token.text())

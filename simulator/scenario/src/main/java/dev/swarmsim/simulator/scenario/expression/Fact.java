@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.scenario.expression;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Something a condition asks of the world. {@code toString} is how the condition writes it. */
+/** A value that a condition reads from the world. {@code toString} returns the scenario syntax. */
 public sealed interface Fact {
 
-  /** The type of the answer. */
+  /** Returns the type of the value. */
   default Type type() {
     return switch (this) {
       case Plain plain -> plain.type;
@@ -21,7 +21,7 @@ public sealed interface Fact {
     };
   }
 
-  /** The answer now. */
+  /** Returns the current value. */
   default Value read(Facts facts) {
     return switch (this) {
       case Plain plain -> plain.read(facts);
@@ -40,7 +40,7 @@ public sealed interface Fact {
     return new Value.Word(constant.name().toLowerCase(Locale.ROOT));
   }
 
-  /** Facts that need no name. */
+  /** Facts without parameters. */
   enum Plain implements Fact {
     TIME("time", Type.DURATION),
     LEADER("leader", Type.NODE),
@@ -104,7 +104,7 @@ public sealed interface Fact {
     }
   }
 
-  /** Wanted tasks: {@code replicas(web)}. */
+  /** Desired tasks: {@code replicas(web)}. */
   record Replicas(String service) implements Fact {
     @Override
     public String toString() {
@@ -128,7 +128,7 @@ public sealed interface Fact {
     }
   }
 
-  /** Nodes that answer on a TCP port: {@code answers(8080)}, {@code answers(8080 on w1)}. */
+  /** Nodes that respond on a TCP port: {@code answers(8080)}, {@code answers(8080 on w1)}. */
   record Answers(int port, Optional<String> node) implements Fact {
     @Override
     public String toString() {
@@ -136,7 +136,7 @@ public sealed interface Fact {
     }
   }
 
-  /** What the managers think of a node: {@code node(w1)}. */
+  /** A node's state in the managers' store: {@code node(w1)}. */
   record State(String node) implements Fact {
     @Override
     public String toString() {
@@ -144,7 +144,7 @@ public sealed interface Fact {
     }
   }
 
-  /** What a node is: {@code role(w1)}. */
+  /** A node's role: {@code role(w1)}. */
   record Role(String node) implements Fact {
     @Override
     public String toString() {

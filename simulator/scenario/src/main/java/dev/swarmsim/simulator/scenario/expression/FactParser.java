@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the facts of a condition: names, and functions with what stands in their parentheses. */
+/** Parses the facts in a condition: names and function calls. */
 final class FactParser {
   private static final List<String> PLAIN =
       List.of("time", "leader", "leaders", "candidates", "term", "managers", "workers", "writable");
@@ -24,14 +24,14 @@ final class FactParser {
     this.vocabulary = vocabulary;
   }
 
-  /** The names that begin a fact. */
+  /** Returns the names that begin a fact. */
   static List<String> names() {
     var names = new ArrayList<>(PLAIN);
     names.addAll(FUNCTIONS);
     return names;
   }
 
-  /** The fact that a word begins; the word is already taken. */
+  /** Parses the fact whose name has just been consumed. */
   Fact fact(Token name) throws ExpressionException {
     if (FUNCTIONS.contains(name.text())) {
       return function(name);
@@ -57,9 +57,9 @@ final class FactParser {
   }
 
   /**
-   * A word that begins nothing.
+   * Returns the error for a word that is not a fact.
    *
-   * @param node whether it is a node, which is no claim by itself
+   * @param node whether the word is a node name
    */
   ExpressionException unknown(Token name, boolean node) {
     if (node) {

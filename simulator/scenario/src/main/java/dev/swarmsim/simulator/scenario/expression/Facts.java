@@ -2,55 +2,50 @@ package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.Optional;
 
-/**
- * What a condition can ask about the simulated world at one moment. The asker sees all machines at
- * once, as no node of the swarm can.
- */
+/** The state that conditions can read. It is a global view of all machines, which no node has. */
 public interface Facts {
-  /** Virtual nanoseconds since the start. */
+  /** Returns virtual nanoseconds since the start. */
   long timeNanos();
 
-  /** The manager that leads in the highest term, whether or not it still hears a quorum. */
+  /** Returns the leader with the highest term, even if it has lost its quorum. */
   Optional<String> leader();
 
-  /** How many managers that are up act as leader, in whatever term. */
+  /** Returns how many running managers act as leader, in any term. */
   int leaders();
 
-  /** How many managers that are up stand for election. */
+  /** Returns how many running managers are candidates. */
   int candidates();
 
-  /** The highest term that any manager has reached. */
+  /** Returns the highest term that any manager has reached. */
   long term();
 
-  /** How many managers the swarm's Raft group has, dead ones included. */
+  /** Returns how many managers the swarm's Raft group has, dead ones included. */
   int managers();
 
-  /** How many workers the swarm has, dead ones included. */
+  /** Returns how many workers the swarm has, dead ones included. */
   int workers();
 
-  /** How many managers are up. */
+  /** Returns how many managers are up. */
   int managersUp();
 
-  /** How many workers are up. */
+  /** Returns how many workers are up. */
   int workersUp();
 
-  /** Whether a node's machine and Engine run; a paused one does not. */
+  /** Returns whether a node's machine and daemon are running and not paused. */
   boolean up(String node);
 
-  /**
-   * The largest number of managers that are up and can all reach one of them and be reached by it,
-   * that one included.
-   */
+  /** Returns the most running managers that one of them has two-way links to, including itself. */
   int managersReachable();
 
-  /** How many of N voters decide, by the scenario's quorum rule. */
+  /** Returns the quorum size for N voters under the scenario's rule. */
   int quorum(int voters);
 
-  /** Whether the swarm can commit a change now: a leader reaches a quorum. */
+  /** Returns whether the swarm can commit a change now: a leader reaches a quorum. */
   boolean writable();
 
   /**
-   * How many containers run on machines that are up, whether or not a manager knows of it.
+   * Counts the containers running on machines that are up. It looks at the machines, not the store,
+   * because without a quorum no manager can be queried.
    *
    * @param service only those of this service; empty for all
    * @param node only those on this node; empty for all
@@ -58,40 +53,40 @@ public interface Facts {
   int running(Optional<String> service, Optional<String> node);
 
   /**
-   * How many tasks a service should have, in the newest committed state; 0 if there is no such
-   * service.
+   * Returns how many tasks a service should have, in the newest committed state; 0 if there is no
+   * such service.
    */
   int replicas(String service);
 
-  /** How many tasks of a service wait for a node, in the newest committed state. */
+  /** Returns how many tasks of a service wait for a node, in the newest committed state. */
   int pending(String service);
 
   /**
-   * How many tasks of a service wait for addresses or ports, in the newest committed state. Docker
-   * says nothing about them.
+   * Returns how many tasks of a service wait for addresses or ports, in the newest committed state.
+   * Docker says nothing about them.
    */
   int unserved(String service);
 
   /**
-   * How many nodes answer a request to a TCP port, whichever task's turn it is.
+   * Returns how many nodes respond on a TCP port, whichever task is next in the rotation.
    *
    * @param node only this node; empty for all machines
    */
   int answers(int port, Optional<String> node);
 
-  /** What the newest committed state says of a node. */
+  /** Returns a node's state in the newest committed store. */
   NodeState node(String node);
 
-  /** What a node is in the newest committed state. */
+  /** Returns a node's role in the newest committed store. */
   Role role(String node);
 
-  /** The states of a node, as {@code docker node ls} has them. */
+  /** Node states, as in {@code docker node ls}. */
   enum NodeState {
     READY,
     DOWN,
     UNKNOWN,
     DISCONNECTED,
-    /** It is in no swarm. */
+    /** Not in a swarm. */
     NONE
   }
 
@@ -99,7 +94,7 @@ public interface Facts {
   enum Role {
     MANAGER,
     WORKER,
-    /** It is in no swarm. */
+    /** Not in a swarm. */
     NONE
   }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A word, number or sign of a condition.
+ * A word, number or operator of a condition.
  *
  * @param offset where it begins in the text, from 0
  */

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.List;
 
-/** The tokens of a condition, taken one after the other; the end can be taken for ever. */
+/** A cursor over the tokens of a condition; the end token repeats indefinitely. */
 final class TokenStream {
   private final List<Token> tokens;
   private int next;
@@ -15,7 +15,7 @@ final class TokenStream {
     return tokens.get(next);
   }
 
-  /** The token after the next one. */
+  /** Returns the token after the next one. */
   Token second() {
     return tokens.get(Math.min(next + 1, tokens.size() - 1));
   }
@@ -40,7 +40,7 @@ final class TokenStream {
     }
   }
 
-  /** Words for a message; many of them are cut short. */
+  /** Joins words for a message, truncating long lists. */
   static String list(List<String> words) {
     return words.size() <= 12
         ? String.join(", ", words)

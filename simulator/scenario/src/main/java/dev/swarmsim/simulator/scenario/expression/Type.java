@@ -17,12 +17,12 @@ public enum Type {
     this.description = description;
   }
 
-  /** Whether its values have an order, for {@code <} and {@code >}. */
+  /** Returns whether its values have an order, for {@code <} and {@code >}. */
   boolean ordered() {
     return this == NUMBER || this == DURATION;
   }
 
-  /** The words that stand for its values. */
+  /** Returns the literals of this type. */
   List<String> words(Vocabulary vocabulary) {
     return switch (this) {
       case TRUTH, NUMBER, DURATION -> List.of();

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario.expression;
 
 import dev.swarmsim.simulator.scenario.text.Durations;
 
-/** A value in a condition; {@code toString} is how a person would write it. */
+/** A value in a condition; {@code toString} returns the scenario syntax. */
 public sealed interface Value {
   /** True or false. */
   record Truth(boolean holds) implements Value {

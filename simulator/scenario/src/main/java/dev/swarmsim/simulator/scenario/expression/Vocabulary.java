@@ -10,8 +10,8 @@ import java.util.Optional;
  * The names that a scenario's conditions and faults may use.
  *
  * @param nodes the cluster's nodes
- * @param services the services that its commands mention; empty if that cannot be known, so that
- *     any name goes
+ * @param services the services that its commands mention; empty if unknown, in which case any name
+ *     is accepted
  */
 public record Vocabulary(List<String> nodes, Optional<List<String>> services) {
   public Vocabulary {
@@ -20,7 +20,7 @@ public record Vocabulary(List<String> nodes, Optional<List<String>> services) {
   }
 
   /**
-   * The service of that name.
+   * Validates and returns a service name.
    *
    * @throws TextException if no command can have created it
    */

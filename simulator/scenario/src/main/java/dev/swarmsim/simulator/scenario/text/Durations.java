@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** Durations as people write them: {@code 250ms}, {@code 0.2ms}, {@code 1m30s}. */
+/** Parses and formats scenario durations: {@code 250ms}, {@code 0.2ms}, {@code 1m30s}. */
 public final class Durations {
   /** The longest duration a scenario can name: 30 days, in nanoseconds. */
   public static final long LONGEST_NANOS = 30L * 24 * 3600 * 1_000_000_000L;
@@ -55,7 +55,7 @@ public final class Durations {
   }
 
   /**
-   * Reads a duration that may be of another length.
+   * Reads a duration with a custom upper limit.
    *
    * @param mostDays up to 36,500
    * @return virtual nanoseconds

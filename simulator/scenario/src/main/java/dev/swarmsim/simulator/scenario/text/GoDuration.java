@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Go has them: {@code 1m30s}, {@code 1.5h}, {@code 300ms}. */
+/** Parses and formats Go durations: {@code 1m30s}, {@code 1.5h}, {@code 300ms}. */
 public final class GoDuration {
   private static final Pattern WHOLE =
       Pattern.compile("[-+]?(0|([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|ms|s|m|h))+");
@@ -17,7 +17,7 @@ public final class GoDuration {
 
   private GoDuration() {}
 
-  /** Nanoseconds; empty if it is no duration. */
+  /** Returns nanoseconds; empty if the text is not a duration. */
   public static Optional<Long> parse(String text) {
     if (!WHOLE.matcher(text).matches()) {
       return Optional.empty();
@@ -32,7 +32,7 @@ public final class GoDuration {
     return Optional.of(text.startsWith("-") ? -nanos : nanos);
   }
 
-  /** As Go prints it: {@code 1m30s}, {@code 2m0s}, {@code 10s}, {@code 1.5s}, {@code 300ms}. */
+  /** Formats as Go does: {@code 1m30s}, {@code 2m0s}, {@code 10s}, {@code 1.5s}, {@code 300ms}. */
   public static String format(long nanos) {
     if (nanos == 0) {
       return "0s";

@@ -4,7 +4,7 @@ import java.util.Comparator;
 
 /** The order in which docker sorts names: runs of digits count as numbers, web.2 before web.10. */
 public final class NaturalOrder implements Comparator<String> {
-  /** The order. */
+  /** The shared instance. */
   public static final NaturalOrder INSTANCE = new NaturalOrder();
 
   private NaturalOrder() {}

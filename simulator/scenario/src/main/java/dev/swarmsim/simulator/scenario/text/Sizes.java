@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes of memory as docker's options have them: {@code 512m}, {@code 8g}; powers of 1,024. */
+/** Parses and formats sizes as in docker's options: {@code 512m}, {@code 8g}; powers of 1,024. */
 public final class Sizes {
   private static final Pattern SIZE =
       Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,6})?)\\s?([A-Za-z]*)");

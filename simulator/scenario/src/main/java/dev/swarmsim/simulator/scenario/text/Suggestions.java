@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Near misses: what a mistyped word was probably meant to be. */
+/** "Did you mean" suggestions for mistyped words. */
 public final class Suggestions {
   private static final int LONGEST_WORD = 80;
   private static final Pattern NUMBERED = Pattern.compile("[a-z]+[0-9]+");
@@ -13,11 +13,10 @@ public final class Suggestions {
   private Suggestions() {}
 
   /**
-   * The candidate nearest to a word by insertions, deletions, replacements and swaps of neighbours.
-   * A numbered name ({@code m4}) is never taken for another one ({@code m1}): it is missing, not
-   * mistyped.
+   * Returns the candidate with the smallest edit distance, counting transpositions. A numbered name
+   * ({@code m4}) never suggests another ({@code m1}): it is missing, not mistyped.
    *
-   * @param candidates in order of preference: of equally near ones the first wins
+   * @param candidates in order of preference; the first wins a tie
    * @return empty if none is near: more than a third of the word would have to change
    */
   public static Optional<String> nearest(String word, Collection<String> candidates) {
@@ -43,7 +42,7 @@ public final class Suggestions {
     return NUMBERED.matcher(word).matches();
   }
 
-  /** The edit distance of two words (optimal string alignment). */
+  /** Returns the edit distance of two words (optimal string alignment). */
   static int distance(String left, String right) {
     int[] beforeLast = new int[right.length() + 1];
     int[] last = new int[right.length() + 1];

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario.text;
 
 import java.util.Optional;
 
-/** A number, unit or word is not what its place wants. */
+/** Thrown for an invalid number, unit or word. */
 public final class TextException extends Exception {
   private static final long serialVersionUID = 1L;
   private final String suggestion;
@@ -16,7 +16,7 @@ public final class TextException extends Exception {
     this.suggestion = suggestion;
   }
 
-  /** What was probably meant. */
+  /** Returns the suggested correction. */
   public Optional<String> suggestion() {
     return suggestion.isEmpty() ? Optional.empty() : Optional.of(suggestion);
   }

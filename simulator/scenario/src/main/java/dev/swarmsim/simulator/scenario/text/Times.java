@@ -2,13 +2,16 @@ package dev.swarmsim.simulator.scenario.text;
 
 import java.util.Locale;
 
-/** Moments of virtual time as people read them. */
+/** Formats virtual time for display. */
 public final class Times {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private Times() {}
 
-  /** Minutes, seconds and milliseconds, rounded down: {@code 1:30.250}; hours only if there are. */
+  /**
+   * Formats minutes, seconds and milliseconds, rounded down: {@code 1:30.250}; hours only if
+   * needed.
+   */
   public static String clock(long nanos) {
     long millis = nanos / NANOS_PER_MILLI;
     long minutes = millis / 60_000;

@@ -1,2 +1,5 @@
-/** Words and numbers as scenario files write them: durations, sizes, near misses. */
+/**
+ * Text utilities: durations, sizes, natural sort order and spelling suggestions. The classes are
+ * independent of YAML and of the scenario model.
+ */
 package dev.swarmsim.simulator.scenario.text;
