@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Does to the clocks of machines what a scenario's faults say. */
+/** Applies drift and jumps to machine clocks. */
 public final class ClockFaults {
   private final SimWorld world;
 
@@ -16,10 +16,10 @@ public final class ClockFaults {
   }
 
   /**
-   * Lets clocks run too fast or too slow.
+   * Sets the drift of clocks.
    *
-   * @param ppm by how many millionths; 0 for the right speed
-   * @return who says what it has done so far
+   * @param ppm parts per million; 0 for none
+   * @return a description of the effect so far
    */
   public Supplier<String> drift(List<String> names, long ppm) {
     var effects = new ArrayList<Supplier<String>>();
@@ -43,7 +43,7 @@ public final class ClockFaults {
   /**
    * Sets clocks forward, or back if the time is negative.
    *
-   * @return who says what it has done so far
+   * @return a description of the effect so far
    */
   public Supplier<String> jump(List<String> names, long byNanos) {
     var effects = new ArrayList<Supplier<String>>();
@@ -61,7 +61,7 @@ public final class ClockFaults {
     return () -> DiskFaults.together(effects);
   }
 
-  /** Clocks run at the right speed, and stay as wrong as they have become. */
+  /** Removes the drift; the accumulated offset stays. */
   void makeRight(List<String> names) {
     for (String name : names) {
       if (clock(name).driftPpm() != 0) {
@@ -72,8 +72,8 @@ public final class ClockFaults {
   }
 
   /**
-   * How far a jump that was just made has put a clock wrong. One back does so little by little, by
-   * a standstill that begins when those of earlier jumps are over; a later jump may end it.
+   * Tracks the offset caused by the latest jump. A backward jump builds up gradually: the clock
+   * stops after the stops of earlier jumps, and a later jump may cut that short.
    */
   private LongSupplier jumped(LocalClock clock, long byNanos) {
     long steady = clock.steadySinceNanos();
@@ -84,9 +84,9 @@ public final class ClockFaults {
   }
 
   /**
-   * Says what one fault has done to a clock.
+   * Describes one fault's effect on a clock.
    *
-   * @param wrongNanos how far this fault alone has put it ahead; negative for behind
+   * @param wrongNanos the offset caused by this fault alone; negative for behind
    */
   private Supplier<String> effect(String name, LongSupplier wrongNanos) {
     return () -> {

@@ -10,9 +10,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Does to running containers what a scenario's faults say. A target is a service ({@code web}: all
- * its running containers) or a slot of one ({@code web.1}). Each fault tells what it did; one that
- * found nothing running says that too.
+ * Applies faults to running containers. A target is a service ({@code web}) or one of its slots
+ * ({@code web.1}). Each fault logs its effect, or that no container matched.
  */
 public final class ContainerFaults {
   private final SimWorld world;
@@ -21,24 +20,24 @@ public final class ContainerFaults {
     this.world = world;
   }
 
-  /** They end at once with an exit code; their agents see it. */
+  /** Makes containers exit immediately; their agents observe the exit. */
   public String die(List<String> targets, int code) {
     return each(targets, "dies with exit code " + code, (life, place) -> life.die(code));
   }
 
   /**
-   * What a fault did to containers, and what ends it for those that still run.
+   * A container fault's effect, and the action that ends it for containers that still run.
    *
-   * @param effect what it did, in words; empty for nothing
+   * @param effect a description; empty if there was none
    */
   public record Hit(String effect, Runnable ends) {}
 
-  /** Their health checks fail from now on. */
+  /** Makes the containers' health checks fail. */
   public Hit unhealthy(List<String> targets) {
     return lasting(targets, "falls ill", "recovers", Life::sick);
   }
 
-  /** Their processes stand still from now on. */
+  /** Makes the containers' processes hang. */
   public Hit hang(List<String> targets) {
     return lasting(targets, "hangs", "goes on", Life::hang);
   }
@@ -69,9 +68,9 @@ public final class ContainerFaults {
   }
 
   /**
-   * Machines reach no registry from now on, or do again.
+   * Makes the registry unreachable, or reachable again.
    *
-   * @return who says what it has done so far
+   * @return a description of the effect so far
    */
   public Supplier<String> registryDown(List<String> names, boolean down) {
     var effects = new ArrayList<Supplier<String>>();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Does to datagrams what a scenario's faults say. */
+/** Applies loss, duplication and reordering to datagrams. */
 public final class DatagramFaults {
   private record Garbled(LinkFault.How how, DirectedLink link) {}
 
@@ -20,11 +20,11 @@ public final class DatagramFaults {
   }
 
   /**
-   * Loses, doubles or holds back datagrams between nodes, both ways.
+   * Drops, duplicates or reorders datagrams between nodes, in both directions.
    *
-   * @param to the other ends; empty for everybody, one another too
-   * @param chance of each
-   * @return who says what it has done so far
+   * @param to the peers; empty for all nodes, including those in {@code from}
+   * @param chance the probability per datagram
+   * @return a description of the effect so far
    */
   public Supplier<String> garble(
       LinkFault.How how, List<String> from, List<String> to, double chance) {
@@ -41,7 +41,7 @@ public final class DatagramFaults {
     };
   }
 
-  /** Ends what {@link #garble} began; where another fault goes on, its chance counts. */
+  /** Ends a {@link #garble} fault; if another is still active, its probability applies. */
   public void spare(LinkFault.How how, List<String> from, List<String> to, double chance) {
     for (DirectedLink link : links(from, to)) {
       chances(how, link).remove(chance);

@@ -14,14 +14,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Does to the disks of machines what a scenario's faults say. A manager keeps its log there, and
- * nothing else is: the disk of a worker suffers without anybody noticing. Each gives back who can
- * say what it has done so far, in words; empty for nothing.
+ * Applies faults to disks. Only managers' logs are stored there, so a worker's disk fault has no
+ * effect. Each returned supplier describes the fault's effect so far; empty for none.
  */
 public final class DiskFaults {
   private static final int BITS = 8;
 
-  /** A record ends with its newest bytes; this many of them belong to it in any case. */
+  /** The minimum record size: this many bytes at the end of a log belong to its last record. */
   private static final int SHORTEST_RECORD_BYTES = 8;
 
   private final SimWorld world;
@@ -62,10 +61,10 @@ public final class DiskFaults {
     return "bit %d of byte %d of %s on %s".formatted(bit, offset, hit.path(), name);
   }
 
-  /** Bytes of a file, the last not included. */
+  /** A byte range of a file; {@code to} is exclusive. */
   private record Stretch(String path, int from, int to) {}
 
-  /** Where a bit may flip. */
+  /** Returns the ranges in which a bit may flip. */
   private static List<Stretch> stretches(SimDisk disk, List<String> log, Optional<String> in) {
     var found = new ArrayList<Stretch>();
     String newest = log.stream().filter(path -> path.endsWith(".wal")).reduce("", (a, b) -> b);
@@ -93,12 +92,12 @@ public final class DiskFaults {
     return found;
   }
 
-  /** Whether bytes on a machine's disk are not those that were written there. */
+  /** Returns whether a machine's disk holds corrupted data. */
   public boolean damaged(String name) {
     return world.machine(name).disk().damaged();
   }
 
-  /** The files of a manager's log; a node that is about to become one has none yet. */
+  /** Returns the files of a manager's log; a node that is about to become one has none yet. */
   private List<String> log(String name) {
     Machine machine = world.machine(name);
     return machine
@@ -109,7 +108,7 @@ public final class DiskFaults {
         .orElse(List.of());
   }
 
-  /** How far a file is written; space that was only reserved holds zeros. */
+  /** Returns the written length of a file; preallocated space holds zeros. */
   private static int used(SimDisk disk, String path) {
     byte[] content = disk.read(path);
     int used = content.length;
@@ -119,7 +118,7 @@ public final class DiskFaults {
     return used;
   }
 
-  /** No byte more fits on the disks. */
+  /** Fills the disks. */
   public Supplier<String> fill(List<String> names) {
     return each(
         names,
@@ -130,12 +129,12 @@ public final class DiskFaults {
         "calls failed");
   }
 
-  /** There is room again; Engines that the disk has stopped start. */
+  /** Frees disk space and restarts daemons that a disk failure stopped. */
   public void empty(List<String> names) {
     cure(names, "has room again", ills -> ills.roomy());
   }
 
-  /** The next calls fail. */
+  /** Makes the next disk calls fail. */
   public Supplier<String> fail(List<String> names, DiskFault.On on, int times) {
     return each(
         names,
@@ -152,12 +151,12 @@ public final class DiskFaults {
         "calls failed");
   }
 
-  /** Nothing fails any more; Engines that the disk has stopped start. */
+  /** Ends disk errors and restarts daemons that a disk failure stopped. */
   public void repair(List<String> names) {
     cure(names, "works again", DiskIlls::failNothing);
   }
 
-  /** The next write goes elsewhere. */
+  /** Sends the next write to a wrong offset. */
   public Supplier<String> misdirect(List<String> names) {
     for (String name : names) {
       world.machine(name).disk().ills().misdirect(world.faults().dice("misdirect", name));
@@ -169,7 +168,7 @@ public final class DiskFaults {
             .collect(Collectors.joining(", "));
   }
 
-  /** The disks answer nothing. */
+  /** Makes the disks stop responding. */
   public Supplier<String> stall(List<String> names) {
     return each(
         names,
@@ -180,12 +179,12 @@ public final class DiskFaults {
         "syncs waited");
   }
 
-  /** The disks answer again. */
+  /** Ends a stall. */
   public void release(List<String> names) {
     cure(names, "answers again", DiskIlls::release);
   }
 
-  /** The disks alone are slower. */
+  /** Slows down only the disks. */
   public Supplier<String> slow(List<String> names, double factor) {
     return each(
         names,
@@ -234,7 +233,7 @@ public final class DiskFaults {
     world.faults().power().restartFailed(names);
   }
 
-  /** What several effects are in words; empty if none is anything. */
+  /** Joins the non-empty effect descriptions. */
   static String together(List<Supplier<String>> effects) {
     return effects.stream()
         .map(Supplier::get)

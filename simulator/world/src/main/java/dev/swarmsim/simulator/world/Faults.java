@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Does to a world what a scenario's faults say. Each tells what it did; one that found nothing to
- * do says that too.
+ * Entry point for injecting faults into a world. Each fault logs its effect, or that it had none.
  */
 public final class Faults {
   private final SimWorld world;
@@ -42,73 +41,73 @@ public final class Faults {
     this.ongoing = new OngoingFaults(world);
   }
 
-  /** What can be done to power and Engines. */
+  /** Returns the faults of power and daemons. */
   public PowerFaults power() {
     return power;
   }
 
-  /** What can be done to links. */
+  /** Returns the link faults. */
   public NetworkFaults links() {
     return network;
   }
 
-  /** What can be done to datagrams, where there are any. */
+  /** Returns the datagram faults, which need the datagram model. */
   public DatagramFaults datagrams() {
     return datagrams;
   }
 
-  /** What can be done to disks. */
+  /** Returns the disk faults. */
   public DiskFaults disks() {
     return disks;
   }
 
-  /** What can be done to clocks. */
+  /** Returns the clock faults. */
   public ClockFaults clocks() {
     return clocks;
   }
 
-  /** The faults that a scenario's steps began. */
+  /** Returns the active faults that steps have started. */
   public OngoingFaults ongoing() {
     return ongoing;
   }
 
-  /** Which machines are held by which of them. */
+  /** Returns the tracker for overlapping faults. */
   public Overlaps overlaps() {
     return overlaps;
   }
 
-  /** What can be done to containers. */
+  /** Returns the container faults. */
   public ContainerFaults containers() {
     return containers;
   }
 
-  /** The links on which everything takes longer now. */
+  /** Returns the links that are currently delayed. */
   List<DirectedLink> slowLinks() {
     return links.slow();
   }
 
-  /** The links on which nothing passes now. */
+  /** Returns the links that are currently cut. */
   public List<DirectedLink> cutLinks() {
     return links.cut();
   }
 
-  /** Machines lose power, and writes that were not synced are lost. */
+  /** Cuts the power of machines; unsynced writes are lost. */
   public String crash(List<String> names) {
     return power.crash(names, NodeFault.Losing.UNSYNCED);
   }
 
-  /** Engines are killed, as {@link PowerFaults#kill} does. */
+  /** Kills daemons; see {@link PowerFaults#kill}. */
   public String kill(List<String> names) {
     return power.kill(names);
   }
 
-  /** Starts what does not run, as {@link PowerFaults#restart} does. */
+  /** Starts stopped machines and daemons; see {@link PowerFaults#restart}. */
   public void restart(List<String> names) {
     overlaps.release(NodeFault.Crash.class, names);
     power.restart(names);
   }
 
-  /** The Engine's process stands still. */
+  /** Suspends daemons. */
   public Supplier<String> pause(List<String> names) {
     var frozen = new ArrayList<Supplier<String>>();
     for (String name : names) {
@@ -137,7 +136,7 @@ public final class Faults {
     return () -> DiskFaults.together(frozen);
   }
 
-  /** A paused process goes on. */
+  /** Resumes paused daemons. */
   public void resume(List<String> names) {
     overlaps.release(NodeFault.Pause.class, names);
     for (String name : names) {
@@ -157,12 +156,12 @@ public final class Faults {
     var unused = network.partition(fault, groups, true, true);
   }
 
-  /** Cuts nodes off from all others, as {@link NetworkFaults#isolate} does. */
+  /** Isolates nodes; see {@link NetworkFaults#isolate}. */
   public void isolate(String fault, List<String> names, boolean in, boolean out) {
     var unused = network.isolate(fault, names, in, out);
   }
 
-  /** Ends what one fault, or all, did to links and speed. */
+  /** Ends one link fault or slowdown, or all of them. */
   public void heal(Optional<String> fault) {
     boolean any =
         ongoing.heal(
@@ -182,9 +181,9 @@ public final class Faults {
   }
 
   /**
-   * A machine's disk and containers take longer.
+   * Slows down the machines' disks and containers.
    *
-   * @return who says what it has done so far
+   * @return a description of the effect so far
    */
   public Supplier<String> slow(List<String> names, double factor) {
     var effects = new ArrayList<Supplier<String>>();
@@ -207,7 +206,7 @@ public final class Faults {
     return () -> DiskFaults.together(effects);
   }
 
-  /** Machines have the memory again that they had at first. */
+  /** Restores the machines' original memory. */
   public void regrowMemory(List<String> names) {
     for (String name : names) {
       NodePlan first = world.machine(name).firstPlan();
@@ -215,7 +214,7 @@ public final class Faults {
     }
   }
 
-  /** Machines have the processors again that they had at first. */
+  /** Restores the machines' original CPUs. */
   public void regrowProcessors(List<String> names) {
     for (String name : names) {
       NodePlan first = world.machine(name).firstPlan();
@@ -223,14 +222,14 @@ public final class Faults {
     }
   }
 
-  /** These machines run, at their usual speed, and reach one another; all else stays as it is. */
+  /** Heals these machines and the links among them; other machines keep their faults. */
   public void revive(List<String> names) {
     log("%s are made whole; all others stay as they are".formatted(String.join(", ", names)));
     overlaps.release(names);
     links.healAmong(names);
     network.makeWhole(names);
     clocks.makeRight(names);
-    // What waited for a disk goes on at once, and must not run into a fault that is over.
+    // Stalled disk operations resume immediately and must not hit an old crash point.
     names.forEach(name -> world.machine(name).crashPoint().clear());
     for (String name : names) {
       Machine machine = world.machine(name);
@@ -249,9 +248,9 @@ public final class Faults {
   }
 
   /**
-   * Machines have so much memory and so many processors from now on; the swarm hears of it.
+   * Sets the machines' memory and CPUs, and notifies the swarm.
    *
-   * @return what it did, in words; empty for nothing
+   * @return a description of the effect; empty for none
    */
   public String resize(List<String> names, Optional<Long> memoryBytes, Optional<Long> nanoCpus) {
     var effects = new ArrayList<String>();
@@ -279,18 +278,18 @@ public final class Faults {
     return world.streams().stream(purpose, name, Long.toString(world.nowNanos()));
   }
 
-  /** From now on is watched whether anything is hit. */
+  /** Starts tracking whether the next faults have an effect; see {@link #missed}. */
   public void aim() {
     hit = false;
     misses.clear();
   }
 
-  /** Why nothing was hit since {@link #aim}, in words; empty if something was. */
+  /** Returns why no fault has had an effect since {@link #aim}; empty if one has. */
   public Optional<String> missed() {
     return hit || misses.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", misses));
   }
 
-  /** Tells that a fault found nothing to do. */
+  /** Logs that a fault had no effect. */
   void miss(String text) {
     misses.add(text);
     world.log().fault(world.nowNanos(), text);

@@ -8,8 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Which links are cut or slow, and by which faults: two faults may hit the same link, and it is
- * whole again only when both have ended.
+ * Tracks which faults cut or delay each link. A link recovers only when all its faults have ended.
  */
 final class LinkFaults {
   private record Hit(String fault, Optional<Distribution> extraDelay) {}
@@ -24,8 +23,8 @@ final class LinkFaults {
   /**
    * Cuts links.
    *
-   * @param fault names the fault, so that it can be ended
-   * @return how many links it cut that were whole
+   * @param fault the id by which the fault can be ended
+   * @return the number of newly cut links
    */
   int cut(String fault, List<DirectedLink> links) {
     int cut = 0;
@@ -39,7 +38,7 @@ final class LinkFaults {
     return cut;
   }
 
-  /** Lets everything on the links take longer. */
+  /** Adds a delay to links. */
   void delay(String fault, List<DirectedLink> links, Distribution by) {
     for (DirectedLink link : links) {
       add(link, new Hit(fault, Optional.of(by)));
@@ -56,7 +55,7 @@ final class LinkFaults {
     return heal((link, hit) -> fault.isEmpty() || hit.fault().equals(fault.get()));
   }
 
-  /** Ends whatever hits links between two of these machines. */
+  /** Ends all faults on the links among these machines. */
   int healAmong(List<String> names) {
     return heal((link, hit) -> names.contains(link.from()) && names.contains(link.to()));
   }
@@ -83,22 +82,22 @@ final class LinkFaults {
     return count;
   }
 
-  /** How many links are cut or slow now. */
+  /** Returns how many links are cut or slow now. */
   int hit() {
     return hits.size();
   }
 
-  /** The links on which nothing passes now, in the order of their names. */
+  /** Returns the cut links, sorted by name. */
   List<DirectedLink> cut() {
     return hits.keySet().stream().filter(this::isCut).toList();
   }
 
-  /** Ends what one fault did to one link. */
+  /** Ends one fault on one link. */
   void heal(String fault, DirectedLink link) {
     var unused = heal((at, hit) -> at.equals(link) && hit.fault().equals(fault));
   }
 
-  /** The links on which everything takes longer now, in the order of their names. */
+  /** Returns the delayed links, sorted by name. */
   List<DirectedLink> slow() {
     return hits.keySet().stream()
         .filter(link -> hits.get(link).stream().anyMatch(hit -> hit.extraDelay().isPresent()))

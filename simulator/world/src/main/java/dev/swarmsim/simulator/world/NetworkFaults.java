@@ -11,17 +11,20 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Does to the links of a world what a scenario's faults say. Each gives back who can say what it
- * has done so far, in words; empty for nothing.
+ * Applies partitions and other faults to links. Each returned supplier describes the fault's effect
+ * so far; empty for none.
+ *
+ * <p>The faults are those that TCP shows: a cut link stalls bytes and connection attempts, but an
+ * open stream never loses data from its middle.
  */
 public final class NetworkFaults {
   private final SimWorld world;
   private final LinkFaults links;
 
-  /** How many faults refuse connections on a link. */
+  /** The number of faults that reject connections on each link. */
   private final TreeMap<DirectedLink, Integer> refusing = new TreeMap<>();
 
-  /** Faults that go on by themselves, as long as they are here. */
+  /** Ids of clogs and swizzles that may still schedule events. */
   private final TreeSet<String> running = new TreeSet<>();
 
   NetworkFaults(SimWorld world, LinkFaults links) {
@@ -32,8 +35,8 @@ public final class NetworkFaults {
   /**
    * Cuts the links between groups; a node in no group keeps all its links.
    *
-   * @param in whether what others send to the first group is lost
-   * @param out whether what the first group sends is lost
+   * @param in whether traffic to the first group is blocked
+   * @param out whether traffic from the first group is blocked
    */
   public Supplier<String> partition(
       String fault, List<List<String>> groups, boolean in, boolean out) {
@@ -56,7 +59,7 @@ public final class NetworkFaults {
     return cut(fault, cut, "the network is cut: " + sides);
   }
 
-  /** Lets each node reach only the nearest on both sides of a ring: a majority in all. */
+  /** Cuts links so that each node reaches only enough ring neighbours to form a majority. */
   public Supplier<String> ring(String fault, List<String> names) {
     int nodes = names.size();
     int reach = (nodes / 2 + 1) / 2;
@@ -72,7 +75,7 @@ public final class NetworkFaults {
     return cut(fault, cut, "the network becomes a ring: " + String.join(" ", names));
   }
 
-  /** Cuts all but the bridge in two halves. */
+  /** Splits all nodes except the bridge into two halves. */
   public Supplier<String> bridge(String fault, String bridge, List<String> among) {
     List<String> rest = among.stream().filter(name -> !name.equals(bridge)).toList();
     List<String> left = rest.subList(0, rest.size() / 2);
@@ -87,10 +90,10 @@ public final class NetworkFaults {
   }
 
   /**
-   * Cuts nodes off from all others.
+   * Cuts nodes off from the rest.
    *
-   * @param in whether what others send is lost
-   * @param out whether what they send is lost
+   * @param in whether incoming traffic is blocked
+   * @param out whether outgoing traffic is blocked
    */
   public Supplier<String> isolate(String fault, List<String> names, boolean in, boolean out) {
     String way = in && out ? "cut off" : in ? "deaf" : "mute";
@@ -108,7 +111,7 @@ public final class NetworkFaults {
     return effect;
   }
 
-  /** Makes links slower. */
+  /** Adds a delay to links. */
   public Supplier<String> delay(
       String fault, List<String> from, List<String> to, Distribution by, boolean in, boolean out) {
     List<DirectedLink> slow = all(from, to, in, out);
@@ -118,7 +121,7 @@ public final class NetworkFaults {
     return effect;
   }
 
-  /** Attempts to connect are refused, or taken again if no other fault refuses them. */
+  /** Rejects new connections, or accepts them again unless another fault rejects them. */
   public Supplier<String> refuse(List<String> from, List<String> to, boolean refuses) {
     List<DirectedLink> both = all(from, to, true, true);
     Supplier<String> effect = effect(both);
@@ -138,7 +141,7 @@ public final class NetworkFaults {
     return effect;
   }
 
-  /** Links stall for random spells until the fault ends. */
+  /** Stalls links at random intervals until the fault ends. */
   public Supplier<String> clog(
       String fault, List<String> from, List<String> to, Distribution spells, Distribution every) {
     running.add(fault);
@@ -179,9 +182,9 @@ public final class NetworkFaults {
   }
 
   /**
-   * Cuts nodes off one by one and takes them back one by one.
+   * Isolates nodes one by one, then reconnects them one by one.
    *
-   * @param forNanos how long all of it takes
+   * @param forNanos the total duration
    */
   public Supplier<String> swizzle(String fault, List<String> names, long forNanos) {
     running.add(fault);
@@ -207,7 +210,7 @@ public final class NetworkFaults {
     return effect;
   }
 
-  /** Ends what {@link #swizzle} began. */
+  /** Ends a {@link #swizzle} fault. */
   public void endSwizzle(String fault, List<String> names) {
     running.remove(fault);
     names.forEach(name -> end(part(fault, name)));
@@ -226,7 +229,7 @@ public final class NetworkFaults {
     return drawn;
   }
 
-  /** Open connections break. */
+  /** Resets open connections. */
   public Supplier<String> reset(List<String> from, List<String> to) {
     int broken = 0;
     for (DirectedLink link : all(from, to, false, true)) {
@@ -237,7 +240,7 @@ public final class NetworkFaults {
     return () -> effect;
   }
 
-  /** Ends what a fault did to links. */
+  /** Ends a fault's cuts and delays. */
   public void end(String fault) {
     running.remove(fault);
     int before = links.hit();
@@ -247,7 +250,9 @@ public final class NetworkFaults {
     }
   }
 
-  /** Nothing befalls the links among these machines any more, and nothing goes on by itself. */
+  /**
+   * Clears connection and datagram faults among these machines, and stops all clogs and swizzles.
+   */
   void makeWhole(List<String> names) {
     running.clear();
     for (DirectedLink link : between(names, names)) {
@@ -271,7 +276,7 @@ public final class NetworkFaults {
                 : "%s whole again, %d still cut or slow".formatted(count(healed), left));
   }
 
-  // ---- Which links
+  // ---- Link selection
 
   private Supplier<String> effect(List<DirectedLink> touched) {
     NetCounters before = counters(touched);
@@ -284,12 +289,15 @@ public final class NetworkFaults {
         .reduce(NetCounters.NONE, NetCounters::plus);
   }
 
-  /** The links of some nodes, to these or to everybody, one another included. */
+  /** Returns the links between {@code from} and {@code to}; an empty {@code to} means all nodes. */
   List<DirectedLink> all(List<String> from, List<String> to, boolean in, boolean out) {
     return ways(from, to.isEmpty() ? world.names() : to, in, out);
   }
 
-  /** The links of some nodes, to these or to everybody else. */
+  /**
+   * Returns the links between {@code from} and {@code to}; an empty {@code to} means all nodes
+   * outside {@code from}.
+   */
   private List<DirectedLink> ways(List<String> from, List<String> to, boolean in, boolean out) {
     List<String> others =
         to.isEmpty() ? world.names().stream().filter(name -> !from.contains(name)).toList() : to;
@@ -300,7 +308,7 @@ public final class NetworkFaults {
     if (out) {
       ways.addAll(between(from, others));
     }
-    // Nodes that are on both sides have their links named twice.
+    // A node in both lists would yield duplicates.
     return ways.stream().distinct().toList();
   }
 

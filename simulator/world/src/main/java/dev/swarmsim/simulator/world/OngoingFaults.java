@@ -9,13 +9,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The faults of a run from their beginning to their end, and what came of each. One that did
- * nothing is a finding.
+ * Tracks active faults and reports the effect of each when it ends.
+ *
+ * <p>A fault without an effect is a finding, not a failed check: the swarm did nothing wrong, but
+ * the scenario did not test what its author intended.
  */
 public final class OngoingFaults {
   private final SimWorld world;
 
-  /** Those that have not ended, and what each had done when it began: that was told then. */
+  /** Active faults, each with its initial effect, which is already logged. */
   private final Map<Ongoing, String> ongoing = new LinkedHashMap<>();
 
   private boolean frozen;
@@ -26,34 +28,34 @@ public final class OngoingFaults {
   }
 
   /**
-   * A fault under way.
+   * An active fault.
    *
    * @param id the name of its step
-   * @param what what it is, in words
-   * @param heals whether a healing step ends it
-   * @param effect says what it has done so far, in words; empty for nothing
-   * @param ends what ends it
+   * @param what its description
+   * @param heals whether a {@code heal} step ends it
+   * @param effect describes its effect so far; empty for none
+   * @param ends ends the fault
    */
   public record Ongoing(
       String id, String what, boolean heals, Supplier<String> effect, Runnable ends) {}
 
-  /** A fault has begun. */
+  /** Registers a started fault. */
   public Ongoing begin(Ongoing fault) {
     ongoing.put(fault, fault.effect().get());
     return fault;
   }
 
-  /** From now on no fault ends by itself. */
+  /** Stops faults from expiring. */
   public void freeze() {
     frozen = true;
   }
 
-  /** Whether no fault ends by itself any more. */
+  /** Returns whether {@link #freeze} was called. */
   public boolean frozen() {
     return frozen;
   }
 
-  /** A fault ends, unless it has ended before or all are frozen. */
+  /** Ends a fault, unless it has already ended or faults are frozen. */
   public void end(Ongoing fault) {
     if (!frozen && ongoing.containsKey(fault)) {
       String first = ongoing.remove(fault);
@@ -64,9 +66,9 @@ public final class OngoingFaults {
   }
 
   /**
-   * Faults that can be healed end: that of one step, or all.
+   * Ends the healable fault of one step, or all healable faults.
    *
-   * @param links heals the links and says whether there was anything to heal
+   * @param links heals the links and returns whether any needed it
    * @return whether anything was healed
    */
   boolean heal(Optional<String> step, BooleanSupplier links) {
@@ -84,18 +86,18 @@ public final class OngoingFaults {
     return any || !healed.isEmpty();
   }
 
-  /** The run ends: says of each fault that has not ended what it did. */
+  /** Reports the effects of the faults that are still active at the end of the run. */
   public void close() {
     ongoing.forEach((fault, first) -> report(fault, first, fault.effect().get()));
     ongoing.clear();
   }
 
-  /** What is strange but breaks nothing: faults that did nothing. */
+  /** Returns the warnings that do not fail the run, such as faults without an effect. */
   public List<String> findings() {
     return List.copyOf(findings);
   }
 
-  /** Something is strange. */
+  /** Records and logs a finding. */
   public void find(String finding) {
     findings.add(finding);
     world.faults().log(finding);

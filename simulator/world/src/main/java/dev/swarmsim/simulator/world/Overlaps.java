@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Which machines are held by which faults. Two faults of one kind may hold the same machine: it is
- * whole again when the last of them has ended, and until then the newest says how it is.
+ * Tracks overlapping faults of the same kind on a machine. The newest active fault applies, and the
+ * machine recovers when the last one ends.
  */
 public final class Overlaps {
   private record Held(Class<?> kind, String machine) {}
 
-  /** One fault's hold. Equal only to itself, for two faults may do the same. */
+  /** One fault's hold. Compared by identity, because two faults may be equal. */
   private static final class Hold {
     private final Consumer<List<String>> again;
 
@@ -25,12 +25,12 @@ public final class Overlaps {
   private final Map<Held, List<Hold>> holds = new HashMap<>();
 
   /**
-   * A fault begins to hold machines.
+   * Registers a fault on machines.
    *
-   * @param kind faults of one kind are in each other's way
-   * @param again does to machines once more what the fault did, when a newer one has ended
-   * @param whole makes machines whole
-   * @return what ends the fault
+   * @param kind faults of the same kind overlap
+   * @param again reapplies this fault when a newer one ends
+   * @param whole restores machines when their last fault ends
+   * @return the action that ends the fault
    */
   public Runnable hold(
       Class<?> kind,
@@ -50,12 +50,12 @@ public final class Overlaps {
     };
   }
 
-  /** Machines were made whole by hand: no fault of that kind holds them any longer. */
+  /** Drops the holds of one kind, after an explicit recovery such as {@code restart}. */
   void release(Class<?> kind, List<String> machines) {
     machines.forEach(machine -> holds.remove(new Held(kind, machine)));
   }
 
-  /** Machines were made whole in every way. */
+  /** Drops all holds on these machines. */
   void release(List<String> machines) {
     holds.keySet().removeIf(held -> machines.contains(held.machine()));
   }

@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Takes power and life from machines and their Engines, and gives it back. */
+/** Crashes, kills, restarts and replaces machines and daemons. */
 public final class PowerFaults {
   private final SimWorld world;
 
-  /** Machines whose Engine could not go on. */
+  /** Machines whose daemon stopped with a fatal error. */
   private final TreeSet<String> failed = new TreeSet<>();
 
   PowerFaults(SimWorld world) {
@@ -25,10 +25,10 @@ public final class PowerFaults {
   }
 
   /**
-   * Machines lose power: containers end, connections go silent.
+   * Cuts the power of machines: containers stop, and connections go silent.
    *
-   * @param losing what becomes of writes that were not synced
-   * @return what it did, in words; empty for nothing
+   * @param losing what happens to unsynced writes
+   * @return a description of the effect; empty for none
    */
   public String crash(List<String> names, NodeFault.Losing losing) {
     var effects = new ArrayList<String>();
@@ -69,11 +69,11 @@ public final class PowerFaults {
   }
 
   /**
-   * Machines lose power when their manager comes to a point of its code.
+   * Arms a crash point on each target machine.
    *
    * @param fault the point, how often it is passed, and what is lost
-   * @param then hears of each machine when it has lost power
-   * @return who says what it has done so far
+   * @param then receives each machine's name after it has crashed
+   * @return a description of the effect so far
    */
   public Supplier<String> crashAt(NodeFault.CrashAt fault, Consumer<String> then) {
     List<String> names = fault.target().names();
@@ -103,7 +103,7 @@ public final class PowerFaults {
     return () -> String.join(", ", crashed);
   }
 
-  /** The Engine's process is killed; containers go on, connections are refused. */
+  /** Kills daemons; containers keep running, and new connections are rejected. */
   public String kill(List<String> names) {
     var effects = new ArrayList<String>();
     for (String name : names) {
@@ -126,7 +126,7 @@ public final class PowerFaults {
     world.log().forget(machine.hostname());
   }
 
-  /** An Engine cannot go on and ends; containers go on. */
+  /** Stops a daemon after a fatal error; containers keep running. */
   void engineFails(Machine machine, String why) {
     killed(machine);
     failed.add(machine.hostname());
@@ -134,7 +134,7 @@ public final class PowerFaults {
     world.changed();
   }
 
-  /** Starts Engines that could not go on. */
+  /** Restarts daemons that stopped with a fatal error. */
   void restartFailed(List<String> names) {
     List<String> stopped = names.stream().filter(failed::contains).toList();
     if (!stopped.isEmpty()) {
@@ -142,7 +142,7 @@ public final class PowerFaults {
     }
   }
 
-  /** Starts what does not run. Nodes that run are left alone. */
+  /** Starts stopped machines and daemons; running ones are unaffected. */
   public void restart(List<String> names) {
     boolean any = false;
     for (String name : names) {
@@ -153,7 +153,7 @@ public final class PowerFaults {
         boolean powerLost = !machine.powered();
         world.faults().log(name + " starts");
         if (!powerLost) {
-          // Containers of a killed Engine do not outlive its return (recorded: exit code 137).
+          // A restarting daemon kills its old containers (recorded: exit code 137).
           machine.containers().killAll();
         }
         world.boot(machine, powerLost ? ContainerRuntime.POWER_LOST : ContainerRuntime.KILLED);
@@ -169,7 +169,7 @@ public final class PowerFaults {
     world.changed();
   }
 
-  /** The machine is replaced by an empty one of the same name, and starts. */
+  /** Replaces machines with empty ones of the same name, and starts them. */
   public String replace(List<String> names) {
     world.faults().overlaps().release(NodeFault.Crash.class, names);
     var effects = new ArrayList<String>();
