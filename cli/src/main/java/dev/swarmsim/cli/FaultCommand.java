@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Breaks something in a served swarm. */
+/** {@code swarmsim fault}: injects or heals a fault in a served swarm. */
 @picocli.CommandLine.Command(
     name = "fault",
     header = "Injects or heals a fault in the swarm that swarmsim serve runs.",
@@ -96,7 +96,7 @@ final class FaultCommand extends Command {
     return ExitCode.HELD;
   }
 
-  /** The step in the words of a scenario. */
+  /** Returns the step in scenario syntax. */
   private String step() {
     var step = new StringBuilder("{").append(fault).append(": ").append(target());
     lasts.ifPresent(value -> step.append(", for: ").append(value));
@@ -129,7 +129,7 @@ final class FaultCommand extends Command {
     return new MistakeException(ExitCode.USAGE, message);
   }
 
-  /** {@code m1,m2} as a list; a single name as it is. */
+  /** Converts {@code m1,m2} to a YAML list; returns any other value unchanged. */
   private static String list(String names) {
     boolean yaml = names.startsWith("{") || names.startsWith("[");
     return names.contains(",") && !yaml ? "[" + names.replace(",", ", ") + "]" : names;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Says what there is, one line each. */
+/** {@code swarmsim list}: lists scenarios and the vocabulary of scenario files. */
 @picocli.CommandLine.Command(
     name = "list",
     header = "Says what there is, one line each.",
@@ -40,7 +40,7 @@ final class ListCommand extends Command {
     this.surroundings = surroundings;
   }
 
-  /** What can be listed. */
+  /** The topics that can be listed. */
   enum Topic {
     SCENARIOS,
     FAULTS,

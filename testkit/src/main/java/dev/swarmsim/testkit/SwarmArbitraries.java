@@ -12,7 +12,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** What jqwik can draw of a swarm and of what happens to it. */
+/** jqwik arbitraries for clusters, faults and docker commands. */
 public final class SwarmArbitraries {
   private static final int MOST_FAULTS = 6;
   private static final int LONGEST_PAUSE_SECONDS = 20;
@@ -21,7 +21,7 @@ public final class SwarmArbitraries {
   private SwarmArbitraries() {}
 
   /**
-   * Swarms of 1 to so many managers and 0 to so many workers; a failing one shrinks to fewer.
+   * Generates clusters with at least one manager, up to the given sizes; shrinks to fewer nodes.
    *
    * @param mostManagers 1 or more
    * @param mostWorkers 0 or more
@@ -36,9 +36,9 @@ public final class SwarmArbitraries {
   }
 
   /**
-   * Up to six faults that leave a quorum: each hits the leader, a follower, as many managers as may
-   * be lost, or workers. In a swarm of one or two managers those that hit managers cost the quorum
-   * for as long as they last.
+   * Generates up to six faults that preserve the quorum: each hits the leader, a follower, a
+   * minority of managers, or workers. With one or two managers, a manager fault costs the quorum
+   * while it lasts.
    */
   public static Arbitrary<FaultSchedule> schedules() {
     return schedules(
@@ -49,7 +49,7 @@ public final class SwarmArbitraries {
         Target.Group.WORKERS);
   }
 
-  /** Up to six faults that hit no more than those. */
+  /** Generates up to six faults on the given targets. */
   public static Arbitrary<FaultSchedule> schedules(Target... targets) {
     return faults(Arbitraries.of(targets))
         .list()
@@ -58,14 +58,17 @@ public final class SwarmArbitraries {
         .map(FaultSchedule::new);
   }
 
-  /** One fault that ends by itself. */
+  /** Generates one fault with a duration. */
   public static Arbitrary<FaultSchedule.Fault> faults(Arbitrary<? extends Target> targets) {
     return Combinators.combine(
             seconds(0, LONGEST_PAUSE_SECONDS), actions(targets), seconds(1, LONGEST_FAULT_SECONDS))
         .as(FaultSchedule.Fault::new);
   }
 
-  /** Something that happens to a machine or its links and can end by itself. */
+  /**
+   * Generates temporary faults: the kinds with {@link Trait#IN_TESTKIT}, such as crash, pause and
+   * isolate.
+   */
   public static Arbitrary<Action> actions(Arbitrary<? extends Target> targets) {
     return Arbitraries.oneOf(
         FaultCatalogue.kinds().stream()
@@ -81,8 +84,8 @@ public final class SwarmArbitraries {
   }
 
   /**
-   * A docker command that changes services: creates, scales, updates and removes those of the given
-   * names. It may be refused, as when the service is not there.
+   * Generates docker commands that create, scale, update or remove the named services. A command
+   * may fail, for example if its service does not exist.
    */
   public static Arbitrary<String> operations(String... services) {
     Arbitrary<String> names = Arbitraries.of(services);

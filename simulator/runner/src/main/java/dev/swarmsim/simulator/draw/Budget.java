@@ -14,9 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds the faults of one seed to what may be lost at once. Who is meant is not known yet, so that
- * each fault counts with as many managers as it can hit at its worst, and two faults as if they hit
- * different ones.
+ * Limits how many managers the faults of one seed may disable concurrently.
+ *
+ * <p>Targets are not resolved yet, so each fault counts with the most managers it can hit, and
+ * overlapping faults count as hitting different ones.
  */
 final class Budget {
   private final SwarmPlan.Budget kind;
@@ -27,7 +28,7 @@ final class Budget {
   private final List<Step> taken = new ArrayList<>();
 
   /**
-   * @param commands what people do meanwhile: who demotes managers leaves fewer that may be lost
+   * @param commands the drawn commands; each demotion reduces the number of managers that may fail
    */
   Budget(SwarmPlan.Budget kind, ClusterPlan cluster, List<Step> commands) {
     this.kind = kind;
@@ -52,7 +53,7 @@ final class Budget {
             .count();
   }
 
-  /** Whether a fault may come on top of those taken so far. */
+  /** Returns whether a fault fits in addition to those accepted so far. */
   boolean allows(Step fault) {
     return switch (kind) {
       case NONE -> true;
@@ -76,7 +77,9 @@ final class Budget {
     return one.atNanos() <= end(other) && other.atNanos() <= end(one);
   }
 
-  /** A machine that was replaced, or whose log is broken, is lost to its old group for ever. */
+  /**
+   * Returns when a fault stops counting: never if it is permanent or strikes at an unknown time.
+   */
   private static long end(Step step) {
     boolean unbounded =
         FaultCatalogue.has(step.action(), Trait.PERMANENT)
@@ -96,7 +99,7 @@ final class Budget {
         : all;
   }
 
-  /** How many managers a target stands for at the most. */
+  /** Returns the most managers that a target can match. */
   private int worst(Target target) {
     int workers = workersMayVote ? 1 : 0;
     return switch (target) {

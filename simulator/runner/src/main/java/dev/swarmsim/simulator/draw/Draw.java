@@ -22,13 +22,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes a scenario with a {@code swarm:} section concrete: a function of the scenario and a seed.
+ * Expands a scenario's {@code swarm:} section into concrete steps, as a function of the seed.
  *
- * <p>A seed first chooses which kinds of faults there are at all, each with a chance of one half: a
- * run with all kinds at once seldom gets as far as a run with few (Groce and others, «Swarm
- * Testing», 2012). Then it draws single faults f1, f2, ... and commands o1, o2, ... of these. Each
- * has dice of its own, so that the times and values of one say nothing of the others'. What is
- * drawn may fail: a target may stand for nobody, a command may be refused.
+ * <p>A seed first enables each kind of fault with probability 1/2, because a run with all kinds
+ * rarely gets as deep as a run with a few (Groce et al., "Swarm Testing", 2012). It then draws
+ * faults f1, f2, ... and commands o1, o2, .... Each has its own random stream, so they are
+ * independent. A drawn step may fail: its target may match no node, or its command may be rejected.
+ *
+ * <p>A step is drawn by filling in a text template and parsing it with the normal step reader. A
+ * campaign can therefore draw anything that a scenario can express.
  */
 public final class Draw {
   private static final long GRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -48,9 +50,9 @@ public final class Draw {
   }
 
   /**
-   * The scenario as that seed has it; itself, with the seed, if it has no {@code swarm:}.
+   * Returns the scenario for a seed; without a {@code swarm:} section only its seed changes.
    *
-   * @throws IllegalArgumentException if what was drawn is not valid
+   * @throws IllegalArgumentException if a drawn value is invalid
    */
   public static Scenario concrete(Scenario scenario, long seed) {
     if (scenario.swarm().isEmpty()) {
@@ -70,7 +72,7 @@ public final class Draw {
     List<Step> commands = commands();
     steps.addAll(commands);
     steps.addAll(faults(commands));
-    // Of equal times the file's own steps come first, then commands, then faults.
+    // At equal times the file's steps come first, then commands, then faults.
     steps.sort(Comparator.comparingLong(Step::atNanos));
     return scenario.but().seed(streams.seed()).swarm(Optional.empty()).steps(steps).build();
   }
@@ -111,7 +113,7 @@ public final class Draw {
         series.addAll(followers(kind, kind.again().get(), fault, dice));
       }
       for (Step one : series) {
-        // A stream loses, doubles and reorders nothing.
+        // The seed's network may have no datagrams.
         boolean happens = !(onStreams && FaultCatalogue.has(one.action(), Trait.NEEDS_DATAGRAMS));
         if (happens && budget.allows(one)) {
           budget.take(one);
@@ -122,7 +124,7 @@ public final class Draw {
     return drawn;
   }
 
-  /** What comes after the first of a series, each with values of its own. */
+  /** Draws the rest of a series, each fault with its own values. */
   private List<Step> followers(
       SwarmPlan.Kind kind, SwarmPlan.Again again, Step first, RandomGenerator dice) {
     var drawn = new ArrayList<Step>();
@@ -155,7 +157,7 @@ public final class Draw {
     return new Step(read.id(), at, read.action(), length, 0, true);
   }
 
-  /** Only machines that are there: a seed may have fewer than the file. */
+  /** Restricts a target to existing machines; a seed may have fewer than the file. */
   private Target present(Target target) {
     return switch (target) {
       case Target.Node node -> isThere(node) ? node : Target.Group.A_LIVE_MANAGER;

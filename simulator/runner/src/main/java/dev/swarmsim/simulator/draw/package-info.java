@@ -1,6 +1,6 @@
 /**
- * Draws what a seed adds to a scenario: {@link dev.swarmsim.simulator.draw.Draw} makes one concrete
- * scenario of a {@code swarm:} section, within the budget of faults that leave the swarm able to
- * recover. Draws nothing while a run happens.
+ * Random faults and commands for campaigns. Start at {@link dev.swarmsim.simulator.draw.Draw},
+ * which expands a {@code swarm:} section into a concrete scenario within its fault budget. All
+ * drawing happens before the run starts.
  */
 package dev.swarmsim.simulator.draw;

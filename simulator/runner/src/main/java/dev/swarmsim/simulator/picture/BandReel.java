@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps faults from their beginning to their end. One that does not end by itself ends when its
- * machines are up again or, if it took none down, when the network is healed.
+ * Records the time span of each fault for reports. A fault without {@code for:} ends when its
+ * machines are up again or, if it is healable, at a {@code heal} step.
  */
 final class BandReel {
   private static final class Open {
@@ -89,7 +89,7 @@ final class BandReel {
     }
   }
 
-  /** What a fault did is told right after it began. */
+  /** Attaches a log line to the fault that started at the same time. */
   void told(StoryLine line) {
     if (line.kind() == StoryLine.Kind.FAULT) {
       latest

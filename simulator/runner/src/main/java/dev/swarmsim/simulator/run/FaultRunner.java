@@ -22,7 +22,12 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Lets faults begin and end, whose targets have been found. */
+/**
+ * Applies faults to the world and schedules their end. Targets must already be resolved.
+ *
+ * <p>This is the only dispatch over kinds of faults; everything else follows from the {@link
+ * FaultCatalogue}.
+ */
 final class FaultRunner {
   private final SimWorld world;
   private final Faults faults;
@@ -34,15 +39,15 @@ final class FaultRunner {
     this.overlaps = faults.overlaps();
   }
 
-  /** What came of a fault's beginning: who says what it does, and what ends it. */
+  /** A started fault: a description of its effect so far, and the action that ends it. */
   private record Begun(Supplier<String> effect, Runnable ends) {}
 
-  /** What a shrunk machine may lack: faults of one kind are in each other's way. */
+  /** Keys for {@link Overlaps}: {@code shrink} holds memory and CPUs separately. */
   private interface Memory {}
 
   private interface Processors {}
 
-  /** Begins a fault. */
+  /** Starts a fault. */
   void run(Fault fault, String id, Optional<Long> forNanos) {
     Optional<Begun> begun =
         switch (fault) {
@@ -62,7 +67,7 @@ final class FaultRunner {
             .begin(
                 new Ongoing(id, fault.toString(), heals, begun.get().effect(), begun.get().ends()));
     if (FaultCatalogue.has(fault, Trait.DEFERRED)) {
-      // Its time begins when it happens.
+      // Its effect starts the timer.
       return;
     }
     forNanos.ifPresent(nanos -> world.queue().after(nanos, () -> faults.ongoing().end(ongoing)));
@@ -109,7 +114,7 @@ final class FaultRunner {
     List<String> names = shrink.target().names();
     String effect = faults.resize(names, shrink.memoryBytes(), shrink.nanoCpus());
     var ends = new ArrayList<Runnable>();
-    // Each resource by itself: of two faults one may take memory, the other processors.
+    // One fault may reduce memory while another reduces CPUs.
     shrink
         .memoryBytes()
         .ifPresent(
@@ -137,7 +142,7 @@ final class FaultRunner {
     var unused = faults.resize(machines, memory, cpus);
   }
 
-  /** Machines are off until the last fault that took their power or their Engine has ended. */
+  /** Keeps machines down until the last crash or kill that hit them has ended. */
   private Runnable down(List<String> names) {
     return overlaps.hold(NodeFault.Crash.class, names, FaultRunner::stay, faults::restart);
   }
@@ -157,12 +162,12 @@ final class FaultRunner {
                     }));
   }
 
-  /** Holds machines for a fault that leaves nothing to choose. */
+  /** Holds machines for a fault without parameters. */
   private Runnable hold(Fault fault, List<String> names, Consumer<List<String>> whole) {
     return overlaps.hold(fault.getClass(), names, FaultRunner::stay, whole);
   }
 
-  /** Holds machines for a fault that has a measure, such as a factor. */
+  /** Holds machines for a fault with a value, such as a factor. */
   private <T> Runnable hold(
       Fault fault,
       List<String> names,
@@ -260,7 +265,7 @@ final class FaultRunner {
           new Begun(
               faults.clocks().jump(target.names(), by),
               () -> {
-                // Set back, one that is ahead would stand still for as long: a second fault.
+                // Undoing a forward jump would stop the clock, which is a second fault.
                 if (by < 0) {
                   var unused = faults.clocks().jump(target.names(), -by);
                 }
@@ -304,10 +309,10 @@ final class FaultRunner {
   }
 
   private static void nothing() {
-    // What has no end needs none.
+    // One-shot faults have nothing to undo.
   }
 
   private static void stay(List<String> machines) {
-    // They are as an older fault left them already.
+    // The older fault is still in effect.
   }
 }

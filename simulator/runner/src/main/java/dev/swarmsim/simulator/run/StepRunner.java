@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/**
- * Lets a scenario's steps happen. Targets are found out when a step comes, with dice of its own.
- */
+/** Runs a scenario's steps. Each resolves its targets when it runs, with its own random stream. */
 final class StepRunner {
   private final SimWorld world;
   private final Observers observers;
@@ -89,13 +87,13 @@ final class StepRunner {
     return watch;
   }
 
-  /** The run ends: steps whose condition never came true are findings. */
+  /** Ends the run; steps whose condition never came true become findings. */
   void close() {
     waiting.forEach(Runnable::run);
     world.faults().ongoing().close();
   }
 
-  /** From now on no step begins, and nothing that a step began ends by itself. */
+  /** Stops further steps from starting and active faults from expiring. */
   void freeze() {
     frozen = true;
     world.faults().ongoing().freeze();
@@ -123,7 +121,7 @@ final class StepRunner {
     }
   }
 
-  /** Lets a fault begin; says what speaks against it, if anything does. */
+  /** Starts a fault; returns an error if it cannot be applied. */
   private Optional<String> run(Fault fault, String id, Optional<Long> forNanos) {
     if (FaultCatalogue.has(fault, Trait.NEEDS_DATAGRAMS) && !world.carriesDatagrams()) {
       return Optional.of("messages travel on streams here; it needs network: {model: datagram}");
@@ -140,7 +138,7 @@ final class StepRunner {
         wrong.orElse(""));
   }
 
-  /** Tells why; empty unless something is wrong with the answer. */
+  /** Logs an explanation; returns an error if the subject or an expected text is missing. */
   private Optional<String> explain(Action.Explain question) {
     List<String> lines;
     try {
@@ -159,12 +157,12 @@ final class StepRunner {
         .map(text -> "it does not show \"%s\": %s".formatted(text, told));
   }
 
-  /** The nodes that a target stands for now. */
+  /** Returns the nodes that a target matches now. */
   private List<String> meant(Target target, RandomGenerator dice) {
     return TargetResolver.resolve(target, world.targets(), dice);
   }
 
-  /** The node of a target that has been resolved. */
+  /** Returns the node of a resolved target. */
   private static String node(Target target) {
     return target.names().getFirst();
   }

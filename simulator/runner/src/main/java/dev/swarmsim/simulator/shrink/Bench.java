@@ -16,21 +16,20 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Where scenarios are tried: holds the best one so far, knows what was tried before, and tries
- * several at once.
+ * Runs shrink candidates concurrently, caches their results, and keeps the best so far.
  *
- * <p>A candidate is tried as it reads back from its own text. One that cannot be read back shows
- * nothing.
+ * <p>Each candidate is written and parsed again before it runs, so the resulting file is exactly
+ * what was tested. A candidate that does not parse is discarded.
  */
 final class Bench {
-  /** A scenario that shows the symptom, and its run. */
+  /** A scenario that reproduces the symptom, and its result. */
   record Shown(Scenario scenario, Trial.Ran ran) {
     Size size() {
       return Size.of(scenario, ran.endNanos());
     }
   }
 
-  /** Told of each improvement. */
+  /** Callback for each improvement. */
   interface Listener {
     void improved(Shown before, Shown after);
   }
@@ -62,12 +61,12 @@ final class Bench {
     this.listener = listener;
   }
 
-  /** The smallest scenario so far that shows the symptom. */
+  /** Returns the smallest scenario so far that reproduces the symptom. */
   Scenario best() {
     return best.scenario();
   }
 
-  /** It, and its run. */
+  /** Returns the best scenario with its result. */
   Shown shown() {
     return best;
   }
@@ -76,20 +75,20 @@ final class Bench {
     return workers.over();
   }
 
-  /** How many scenarios were run. */
+  /** Returns the number of scenarios run. */
   int runs() {
     return runs.get();
   }
 
-  /** How many had been run before, so that their end was known. */
+  /** Returns the number of cache hits. */
   int repeats() {
     return repeats.get();
   }
 
   /**
-   * Tries scenarios in their order; the first that shows the symptom is the best from now on.
+   * Tries candidates in order and keeps the first that reproduces the symptom.
    *
-   * @return which one it was
+   * @return its index
    */
   OptionalInt improve(List<Scenario> candidates) {
     List<Optional<Shown>> tried = tried(candidates, Optional::isPresent);
@@ -101,19 +100,19 @@ final class Bench {
     return OptionalInt.of(last);
   }
 
-  /** Cuts a list down as far as scenarios that are made of its parts show the symptom. */
+  /** Minimizes a list while the scenario built from it still reproduces the symptom. */
   <T> void cutDown(List<T> items, Function<List<T>, Scenario> maker) {
     List<T> unused =
         DeltaDebugging.minimal(
             items, candidates -> improve(candidates.stream().map(maker).toList()));
   }
 
-  /** Tries all of them, as far as time allows. */
+  /** Tries all candidates until the time limit. */
   List<Optional<Shown>> all(List<Scenario> candidates) {
     return tried(candidates, shown -> false);
   }
 
-  /** Takes a scenario, which was tried, for the best. */
+  /** Makes a tested scenario the best. */
   void keep(Shown better) {
     Shown before = best;
     best = better;
@@ -129,7 +128,7 @@ final class Bench {
     return workers.until(tasks, wanted);
   }
 
-  /** The candidate as it reads back, if it shows the symptom. */
+  /** Returns the reparsed candidate if it reproduces the symptom. */
   private Optional<Shown> tried(Scenario candidate) {
     String text = ScenarioWriter.write(candidate);
     Optional<Scenario> read = read(text);
@@ -140,7 +139,7 @@ final class Bench {
     if (ran == null) {
       ran = trial.run(read.get());
       runs.incrementAndGet();
-      // Most runs show nothing: of these no more than that is kept.
+      // Most runs do not reproduce it; they share one result to save memory.
       known.put(text, symptom.shownBy(ran) ? ran : NOTHING);
     } else {
       repeats.incrementAndGet();

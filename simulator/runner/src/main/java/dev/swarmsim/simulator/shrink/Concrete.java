@@ -15,16 +15,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Puts what a run chose in the place of choices: whom each step meant, and what files held. */
+/**
+ * Replaces a scenario's run-time choices with their outcomes: resolved targets and file contents.
+ */
 public final class Concrete {
   private Concrete() {}
 
   /**
-   * The same story with its choices made, as it went under its seed.
+   * Runs a scenario with its seed and returns concrete variants of it.
    *
-   * @return scenarios that should go as it went, the plainest first: all choices made, and steps
-   *     that found nobody left out; these kept; nothing changed but the files, which are brought
-   *     along
+   * @return variants that should behave the same, simplest first: resolved and without steps that
+   *     matched no node; with those steps; also with {@code when:} kept; unchanged except for
+   *     inlined files
    */
   public static List<Scenario> of(Scenario scenario, WorldTrial.Runs runs, RunOptions options) {
     Scenario drawn = Draw.concrete(scenario, scenario.seed());
@@ -33,7 +35,7 @@ public final class Concrete {
     try {
       runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen), line -> {});
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException expected) {
-      // The simulator's own mistake may be what is shrunk: what began before it is known.
+      // The failure may be a simulator bug; the steps before it are still recorded.
     }
     Scenario whole = holding.but().files(new ScenarioFiles(seen.files, Optional.empty())).build();
     return List.of(
@@ -43,7 +45,7 @@ public final class Concrete {
         whole);
   }
 
-  /** What a run chose, and what it read. */
+  /** Records the resolved steps and the files that a run reads. */
   private static final class Seen implements Observer {
     private final Map<String, FaultBegan> begun = new TreeMap<>();
     private final SortedMap<String, String> files = new TreeMap<>();

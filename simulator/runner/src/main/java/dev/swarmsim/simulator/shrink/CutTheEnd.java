@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What comes after the failure did not cause it. */
+/** Shrink pass that removes everything after the failure. */
 final class CutTheEnd implements Pass {
   @Override
   public String name() {
@@ -22,7 +22,7 @@ final class CutTheEnd implements Pass {
     var steps = new ArrayList<Step>();
     for (Step step : best.steps()) {
       if (step.atNanos() <= failure) {
-        // A fault that outlives the failure need not end.
+        // A fault that lasts beyond the failure needs no duration.
         steps.add(step.endNanos() > failure ? Parts.lasting(step, Optional.empty()) : step);
       }
     }

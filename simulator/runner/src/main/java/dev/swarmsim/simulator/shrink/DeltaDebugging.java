@@ -6,19 +6,19 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
- * Finds a small part of a list that still has a property: first halves and what is left without
- * them, then quarters, and so on, until no single item can go.
+ * Delta debugging: minimizes a list while it keeps a property. Tries halves and their complements,
+ * then quarters, and so on, until no single item can be removed.
  */
 final class DeltaDebugging {
   private DeltaDebugging() {}
 
   /**
-   * Cuts a list down.
+   * Minimizes a list.
    *
    * @param items a list that has the property
-   * @param first finds the first of some lists that has it; empty if none has, or time is up
-   * @return a part of the list, in its order; without a time limit no item of it can be left out
-   *     alone
+   * @param first returns the index of the first list with the property; empty if there is none or
+   *     time is up
+   * @return a sublist in the original order; unless time ran out, no single item can be removed
    */
   static <T> List<T> minimal(List<T> items, Function<List<List<T>>, OptionalInt> first) {
     if (items.isEmpty() || first.apply(List.of(List.of())).isPresent()) {
@@ -55,7 +55,7 @@ final class DeltaDebugging {
     return chunks;
   }
 
-  /** The list without each of its chunks; later ones are left out first. */
+  /** Returns the complement of each chunk, starting with the last. */
   private static <T> List<List<T>> rests(List<T> items, List<List<T>> chunks) {
     var rests = new ArrayList<List<T>>();
     int to = items.size();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Heals the core of managers sooner after the last step. How long it may take to come to life again
- * stays: with less of it a swarm that is merely slow would show the same failure.
+ * Shrink pass that moves the liveness {@code heal} closer to the last step. The time allowed for
+ * recovery stays: with less, a merely slow swarm would show the same failure.
  */
 final class EarlierHealing implements Pass {
   private static final long SECOND = 1_000_000_000L;

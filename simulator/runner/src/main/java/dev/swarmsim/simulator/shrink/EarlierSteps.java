@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Closes the gaps between steps: all that comes after a gap comes earlier. */
+/** Shrink pass that shortens the gaps between steps. */
 final class EarlierSteps implements Pass {
   private static final long SECOND = 1_000_000_000L;
   private static final List<Long> GAPS =
@@ -37,7 +37,7 @@ final class EarlierSteps implements Pass {
     }
   }
 
-  /** All that is at that moment or later, so much earlier. */
+  /** Moves everything at or after a time earlier. */
   private static Scenario earlier(Scenario from, long sinceNanos, long byNanos) {
     Expectations old = from.expect();
     var shift = new Shift(sinceNanos, byNanos);
@@ -73,7 +73,7 @@ final class EarlierSteps implements Pass {
         .build();
   }
 
-  /** Moments that move. */
+  /** A shift of all times from {@code sinceNanos} on. */
   private record Shift(long sinceNanos, long byNanos) {
     long of(long nanos) {
       return nanos >= sinceNanos && nanos != Long.MAX_VALUE ? nanos - byNanos : nanos;

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lets fewer clients do less, for a shorter time, to fewer keys. */
+/** Shrink pass that reduces the workload: clients, operations, duration, keys and rate. */
 final class FewerClients implements Pass {
   private static final long SECOND = 1_000_000_000L;
 
@@ -77,7 +77,7 @@ final class FewerClients implements Pass {
     return from.but().workload(workload).build();
   }
 
-  /** The plan over another time, for other clients and operations. */
+  /** Returns the plan with another period, client count and operations. */
   static ClientsPlan with(
       ClientsPlan old, long fromNanos, long toNanos, int clients, List<Operation> operations) {
     return new ClientsPlan(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Expects nothing but what fails. */
+/** Shrink pass that removes all expectations except the failing one. */
 final class FewerExpectations implements Pass {
   @Override
   public String name() {
@@ -36,7 +36,7 @@ final class FewerExpectations implements Pass {
     }
   }
 
-  /** All checks run where none is named: naming the one that breaks leaves the others out. */
+  /** Names only the failing check, because all checks run if none is named. */
   private static void onlyTheBrokenCheck(Bench bench) {
     Scenario best = bench.best();
     String line = bench.shown().ran().failure().orElseThrow().check();
@@ -82,7 +82,7 @@ final class FewerExpectations implements Pass {
         history ? Optional.empty() : from.history());
   }
 
-  /** Expectations with one list of them cut down. */
+  /** Builds expectations with one of their lists replaced. */
   private interface Maker<T> {
     Expectations with(Expectations from, List<T> kept);
   }

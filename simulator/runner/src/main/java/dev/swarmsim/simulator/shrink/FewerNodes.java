@@ -9,14 +9,14 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Leaves out machines: all workers at once, pairs of managers, then one after the other. With fewer
- * machines other dice fall, so that each is tried under some other seeds too.
+ * Shrink pass that removes machines: all workers, pairs of managers, and single nodes. A smaller
+ * cluster changes the random choices, so each is also tried with a few other seeds.
  */
 final class FewerNodes implements Pass {
   private final int seeds;
 
   /**
-   * @param seeds under how many seeds besides its own each smaller cluster is tried
+   * @param seeds the number of extra seeds to try for each smaller cluster
    */
   FewerNodes(int seeds) {
     this.seeds = seeds;
@@ -62,7 +62,7 @@ final class FewerNodes implements Pass {
         goners.add(new TreeSet<>(List.of(node)));
       }
     }
-    // An odd number stays odd where it can: the quorum is the better for it.
+    // Try pairs first, so that an odd number of managers stays odd.
     for (int i = managers.size() - 1; i > 0 && managers.size() > 2; i--) {
       for (int j = i - 1; j >= 0; j--) {
         goners.add(new TreeSet<>(List.of(managers.get(i), managers.get(j))));

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Leaves out as many faults, or as many other steps, as can be left out. */
+/** Shrink pass that removes as many faults, or commands, as possible. */
 final class FewerSteps implements Pass {
   private final String name;
   private final boolean commands;
@@ -38,7 +38,7 @@ final class FewerSteps implements Pass {
     bench.cutDown(mine, kept -> Parts.withSteps(from, merged(from.steps(), kept, others)));
   }
 
-  /** In the order of the file, which counts at equal times. */
+  /** Merges steps in file order, which breaks ties between equal times. */
   private static List<Step> merged(List<Step> order, List<Step> kept, List<Step> others) {
     var merged = new ArrayList<Step>();
     for (Step step : order) {
@@ -49,7 +49,7 @@ final class FewerSteps implements Pass {
     return merged;
   }
 
-  @SuppressWarnings("ReferenceEquality") // This very step, not one like it.
+  @SuppressWarnings("ReferenceEquality") // Distinct steps may be equal.
   private static boolean holds(List<Step> steps, Step wanted) {
     return steps.stream().anyMatch(step -> step == wanted);
   }

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.List;
 import java.util.Optional;
 
-/** A failing scenario as one that can be kept: it says what fails, and holds when it does. */
+/** Turns a failing scenario into a regression test whose verdict expects the failure. */
 final class KeptScenario {
   private static final int LONGEST_SEEN = 300;
   private static final int LONGEST_NAME = 63;
@@ -39,7 +39,7 @@ final class KeptScenario {
         : name + SHRUNK;
   }
 
-  /** The word for what fails after {@code breaks:}, if the scenario looks at nothing else. */
+  /** Returns the name for {@code breaks:}, if the scenario checks nothing else. */
   private static Optional<String> named(String check, Scenario scenario) {
     List<String> checked =
         scenario.expect().checks().stream().map(Expectations.NamedCheck::name).toList();
@@ -50,7 +50,7 @@ final class KeptScenario {
     return RunResult.invariant(check).filter(name -> checked.equals(List.of(name)));
   }
 
-  /** In words, on one line. */
+  /** Describes the failure in one line. */
   private static String about(Failure failure) {
     String seen = failure.text().replaceAll("\\s+", " ").strip();
     String cut = seen.length() > LONGEST_SEEN ? seen.substring(0, LONGEST_SEEN) + "..." : seen;

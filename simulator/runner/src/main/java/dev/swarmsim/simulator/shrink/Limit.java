@@ -4,20 +4,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * How long somebody is willing to wait.
+ * A wall-clock deadline that can also be cancelled.
  *
  * @param nanoClock a real clock, in nanoseconds; only differences count
  * @param deadlineNanos when time is up, on that clock
- * @param stopped whether somebody wants it to end now
+ * @param stopped whether cancellation was requested
  */
 public record Limit(LongSupplier nanoClock, long deadlineNanos, BooleanSupplier stopped) {
 
-  /** So many nanoseconds of that clock from now on. */
+  /** Returns a limit that expires {@code wallNanos} from now. */
   public static Limit after(LongSupplier nanoClock, long wallNanos, BooleanSupplier stopped) {
     return new Limit(nanoClock, nanoClock.getAsLong() + wallNanos, stopped);
   }
 
-  /** Whether it is time to end. */
+  /** Returns whether the deadline has passed or cancellation was requested. */
   public boolean reached() {
     return stopped.getAsBoolean() || nanoClock.getAsLong() - deadlineNanos >= 0;
   }

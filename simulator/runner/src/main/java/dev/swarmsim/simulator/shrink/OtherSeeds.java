@@ -5,14 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Tries the same scenario with other dice, and keeps those that fail earliest. */
+/** Shrink pass that tries other seeds and keeps the one that fails earliest. */
 final class OtherSeeds implements Pass {
   private static final long WORTH_NANOS = 500_000_000L;
 
   private final int seeds;
 
   /**
-   * @param seeds how many are tried, from 1 on
+   * @param seeds the number of seeds to try, starting at 1
    */
   OtherSeeds(int seeds) {
     this.seeds = seeds;

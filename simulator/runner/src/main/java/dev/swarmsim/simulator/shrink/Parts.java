@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Scenarios with other steps or times, which still hang together. */
+/** Edits of steps and times that keep a scenario consistent. */
 final class Parts {
   private Parts() {}
 
-  /** Those steps in the order of time, without heals of what is not there. */
+  /** Replaces the steps, sorting them by time and dropping heals of removed steps. */
   static Scenario withSteps(Scenario scenario, List<Step> steps) {
     var ids = new TreeSet<String>();
     steps.forEach(step -> step.id().ifPresent(ids::add));
@@ -32,21 +32,21 @@ final class Parts {
         && heal.step().filter(id -> !ids.contains(id)).isPresent();
   }
 
-  /** Steps other than one of them. */
-  @SuppressWarnings("ReferenceEquality") // This very step, not one like it.
+  /** Removes one step. */
+  @SuppressWarnings("ReferenceEquality") // Distinct steps may be equal.
   static Scenario without(Scenario scenario, Step step) {
     return withSteps(scenario, scenario.steps().stream().filter(s -> s != step).toList());
   }
 
-  /** Another step in the place of one. */
-  @SuppressWarnings("ReferenceEquality") // This very step, not one like it.
+  /** Replaces one step. */
+  @SuppressWarnings("ReferenceEquality") // Distinct steps may be equal.
   static Scenario replaced(Scenario scenario, Step step, Step other) {
     return withSteps(scenario, scenario.steps().stream().map(s -> s == step ? other : s).toList());
   }
 
   /**
-   * The scenario with the end that a file has that does not say one, if the failure is in it; else
-   * ending at the next full second after the failure.
+   * Sets the default end if that includes the failure, otherwise the next full second after the
+   * failure.
    *
    * @param failureNanos when it fails, in virtual nanoseconds
    */
@@ -66,7 +66,7 @@ final class Parts {
     return copy(step, step.id(), step.atNanos(), action, step.forNanos());
   }
 
-  /** The step at the moment for which it waited. */
+  /** Replaces a step's {@code when:} with the time at which it fired. */
   static Step happening(Step step, long atNanos, Action action) {
     return new Step(step.id(), atNanos, action, step.forNanos(), step.line(), step.mayFail());
   }
@@ -84,7 +84,7 @@ final class Parts {
     return new Step(id, atNanos, action, forNanos, step.line(), step.mayFail(), step.when());
   }
 
-  /** The expectations with other named checks. */
+  /** Returns the expectations with other named checks. */
   static Expectations checking(Expectations expect, List<Expectations.NamedCheck> checks) {
     return new Expectations(
         checks,

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.shrink;
 
-/** One way to make a scenario smaller. */
+/** One strategy for making a scenario smaller. */
 interface Pass {
-  /** What it does, for a line of progress: {@code fewer faults}. */
+  /** Returns the label for progress output, such as {@code fewer faults}. */
   String name();
 
-  /** Lets the bench try smaller scenarios than its best one, as long as that helps. */
+  /** Tries smaller variants of the best scenario for as long as that helps. */
   void improve(Bench bench);
 }

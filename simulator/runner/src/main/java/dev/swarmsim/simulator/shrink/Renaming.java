@@ -23,8 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A scenario without some of its machines: the others move up, so that there is an m2 if there is
- * an m3. Steps and expectations that are about nobody else are left out.
+ * Removes machines from a scenario and renumbers the rest without gaps. Steps and expectations that
+ * depend on a removed machine are dropped.
  */
 final class Renaming {
   private static final Pattern MACHINE = Pattern.compile("\\b[mwn][1-9][0-9]*\\b");
@@ -50,7 +50,7 @@ final class Renaming {
             group(old.spares(), counts.getOrDefault(NodePlan.Part.SPARE, 0)));
   }
 
-  /** The scenario without these machines. */
+  /** Returns the scenario without these machines. */
   static Scenario without(Scenario scenario, Set<String> gone) {
     return new Renaming(scenario, gone).scenario();
   }
@@ -100,7 +100,7 @@ final class Renaming {
     };
   }
 
-  /** A text with new names; empty if it names a machine that is gone. */
+  /** Renumbers the machines in a text; empty if it names a removed one. */
   private Optional<String> renamed(String text) {
     Matcher machine = MACHINE.matcher(text);
     List<String> old = scenario.cluster().names();

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Cuts failing scenarios down. Without a limit in time, equal scenarios come down to equal ones, on
- * however many threads.
+ * Minimizes failing scenarios. Without a time limit the result is deterministic and independent of
+ * the number of threads.
  */
 public final class Shrinker {
-  /** So many equal runs make a failure a steady one. */
+  /** The number of identical reruns that make a failure count as stable. */
   private static final int PROOFS = 3;
 
   private static final int SEEDS_FOR_FEWER_NODES = 5;
@@ -27,23 +27,22 @@ public final class Shrinker {
   private final Consumer<Progress> listener;
 
   /**
-   * A step on the way.
+   * One improvement.
    *
-   * @param what which way it was made smaller
-   * @param before how large it was
-   * @param after how large it is
+   * @param what the name of the pass
+   * @param before the previous size
+   * @param after the new size
    * @param runs how many scenarios were run so far
    * @param best the scenario so far, with its verdict
    */
   public record Progress(String what, Size before, Size after, int runs, Scenario best) {}
 
   /**
-   * @param trial finds out what a scenario comes to
-   * @param concrete gives scenarios that should go as one went, with less left to chance; see
-   *     {@link Concrete#of}
+   * @param trial runs a scenario
+   * @param concrete returns equivalent scenarios with fewer random choices; see {@link Concrete#of}
    * @param reader reads what {@link ScenarioWriter} wrote
-   * @param workers try several scenarios at once, and know when time is up
-   * @param listener told of each improvement
+   * @param workers runs candidates concurrently, within the time limit
+   * @param listener receives each improvement
    */
   public Shrinker(
       Trial trial,
@@ -59,9 +58,9 @@ public final class Shrinker {
   }
 
   /**
-   * Cuts a scenario down.
+   * Minimizes a scenario.
    *
-   * @return what is left of it; empty if it does not fail
+   * @return the result; empty if the scenario does not fail
    */
   public Optional<Shrunk> shrink(Scenario scenario) {
     Trial.Ran ran = trial.run(scenario);
@@ -121,7 +120,7 @@ public final class Shrinker {
     return true;
   }
 
-  /** The passes, one after the other. */
+  /** Runs the passes and tracks the current one. */
   private static final class Round {
     private Bench bench;
     private String pass = "";
@@ -146,7 +145,7 @@ public final class Shrinker {
       next.improve(bench);
     }
 
-    /** All of them, again and again until none helps; false if time was up before. */
+    /** Repeats the passes until none helps; returns false if time ran out first. */
     private boolean passes(List<Pass> passes) {
       String before;
       do {

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes each step easier to read: fewer targets, no options, round times. */
+/** Shrink pass that simplifies each step: fewer targets, no options, round times. */
 final class SimplerSteps implements Pass {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** No step is moved before the swarm has surely been formed. */
+  /** No step moves before this time, by which the swarm has formed. */
   private static final long FORMED_NANOS = 5 * SECOND;
 
   @Override
@@ -33,7 +33,7 @@ final class SimplerSteps implements Pass {
     }
   }
 
-  /** One change after the other, as long as one helps; the number of steps stays. */
+  /** Simplifies one step until no change helps; the number of steps stays the same. */
   private static void improve(Bench bench, int number) {
     boolean helped = true;
     while (helped && !bench.over() && number < bench.best().steps().size()) {
@@ -73,7 +73,7 @@ final class SimplerSteps implements Pass {
     return simpler;
   }
 
-  /** The action with one machine less in one of its targets. */
+  /** Returns variants of the action with one machine removed from a target. */
   private static List<Action> fewerTargets(Action action) {
     List<Target> targets = ActionTargets.of(action);
     var fewer = new ArrayList<Action>();
@@ -100,7 +100,7 @@ final class SimplerSteps implements Pass {
     return ActionTargets.mapped(action, target -> asked[0]++ == number ? other : target);
   }
 
-  /** The action without an option, or with a simpler value for one; what is no simpler, too. */
+  /** Returns variants of the action with an option removed or simplified; not all are shorter. */
   private static List<Action> plainer(Action action) {
     if (action instanceof Fault fault) {
       return List.copyOf(FaultCatalogue.kindOf(fault).simplifications(fault));

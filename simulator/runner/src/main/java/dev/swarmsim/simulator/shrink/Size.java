@@ -9,18 +9,18 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much of a scenario a person has to read.
+ * The size of a scenario, for progress output.
  *
  * @param faults steps that break or heal something
- * @param commands steps that a user takes
+ * @param commands all other steps
  * @param clients clients that read and write
  * @param nodes machines
- * @param virtualNanos how long it is, in virtual nanoseconds
+ * @param virtualNanos the length of the run
  */
 public record Size(int faults, int commands, int clients, int nodes, long virtualNanos) {
 
   /**
-   * The size of a scenario.
+   * Returns the size of a scenario.
    *
    * @param endNanos when its run ends
    */
@@ -34,7 +34,7 @@ public record Size(int faults, int commands, int clients, int nodes, long virtua
         endNanos);
   }
 
-  /** Whether a step is something that a user does, and no fault. */
+  /** Returns whether a step is a command rather than a fault. */
   static boolean isCommand(Step step) {
     return !(step.action() instanceof Fault);
   }

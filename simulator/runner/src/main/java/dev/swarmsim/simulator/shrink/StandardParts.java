@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Puts what a file need not say in the place of what is special, part by part. */
+/** Shrink pass that resets sections to their defaults, one at a time. */
 final class StandardParts implements Pass {
   private static final Distribution A_MILLISECOND = new Distribution.Fixed(1_000_000);
 
@@ -48,7 +48,7 @@ final class StandardParts implements Pass {
     settings(bench);
   }
 
-  /** Tries a change if it leaves less to read. */
+  /** Tries a change if it shortens the file. */
   private static void attempt(Bench bench, UnaryOperator<Scenario> change) {
     Scenario changed = change.apply(bench.best());
     int before = ScenarioWriter.write(bench.best()).length();
@@ -106,7 +106,7 @@ final class StandardParts implements Pass {
     return others;
   }
 
-  /** Docker's numbers all at once, then one after the other. */
+  /** Tries all of Docker's defaults together, then individually. */
   private static void settings(Bench bench) {
     Settings docker = Settings.docker();
     RaftConfig raft = docker.raft();

@@ -3,18 +3,17 @@ package dev.swarmsim.simulator.shrink;
 import dev.swarmsim.simulator.run.Failure;
 
 /**
- * What makes two failures the same one: what was broken and what was seen, without machines, times
- * and numbers.
+ * The identity of a failure: its check and message, with machines, times and numbers masked.
  *
- * @param signature as {@link Failure#signature()} has it
+ * @param signature see {@link Failure#signature()}
  */
 public record Symptom(String signature) {
-  /** The symptom of a failure. */
+  /** Returns the symptom of a failure. */
   public static Symptom of(Failure failure) {
     return new Symptom(failure.signature());
   }
 
-  /** Whether a run shows it. */
+  /** Returns whether a run reproduces this symptom. */
   public boolean shownBy(Trial.Ran ran) {
     return ran.failure().filter(failure -> failure.signature().equals(signature)).isPresent();
   }

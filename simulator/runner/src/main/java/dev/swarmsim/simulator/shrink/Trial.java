@@ -4,20 +4,17 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.Optional;
 
-/**
- * Finds out what a scenario comes to under its own seed. Equal scenarios come to equal ends; may be
- * asked on several threads at once.
- */
+/** Runs a scenario with its own seed. Must be deterministic and thread-safe. */
 @FunctionalInterface
 public interface Trial {
-  /** Runs it. */
+  /** Runs the scenario. */
   Ran run(Scenario scenario);
 
   /**
-   * What a run came to.
+   * The result of a run.
    *
-   * @param failure what went wrong first, or worst; empty if all went well
-   * @param alone whether it is the only thing that went wrong
+   * @param failure the first or most severe failure; empty if there is none
+   * @param alone whether it is the only failure
    * @param traceHash equal for equal runs
    * @param endNanos when it ended, in virtual nanoseconds
    */

@@ -4,8 +4,8 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import java.util.List;
 
 /**
- * Tries the scenario over another wire: over the quick one first, so that there is time for more
- * candidates, and at the end over the one that a file need not name.
+ * Shrink pass that switches the wire: to the direct one first, for speed, and to the default at the
+ * end.
  */
 final class Wires implements Pass {
   private final String name;

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
- * Does several things at once, and hands their results back in the order in which they were given,
- * so that the answer does not depend on who was quicker.
+ * Runs tasks concurrently and returns their results in submission order, so that the outcome does
+ * not depend on thread count or timing.
  */
 public final class Workers {
   private static final long GLANCE_MILLIS = 100;
@@ -25,9 +25,9 @@ public final class Workers {
   private final Limit limit;
 
   /**
-   * @param pool does the work
-   * @param jobs how many things are begun at once, 1 or more
-   * @param limit when nothing more is begun, and nobody waits any longer
+   * @param pool runs the tasks
+   * @param jobs the maximum number of concurrent tasks, 1 or more
+   * @param limit when to stop starting and awaiting tasks
    */
   public Workers(ExecutorService pool, int jobs, Limit limit) {
     this.pool = pool;
@@ -35,16 +35,15 @@ public final class Workers {
     this.limit = limit;
   }
 
-  /** Whether it is time to end. */
+  /** Returns whether the deadline has passed or cancellation was requested. */
   public boolean over() {
     return limit.reached();
   }
 
   /**
-   * Does things until one comes to what is wanted.
+   * Runs tasks until a result matches.
    *
-   * @return the results in order, up to the first that is wanted or to the last that was done in
-   *     time
+   * @return the results in order, up to the first match or the last that finished in time
    */
   public <T> List<T> until(List<Callable<T>> tasks, Predicate<T> wanted) {
     var results = new ArrayList<T>();
@@ -67,7 +66,7 @@ public final class Workers {
     return List.copyOf(results);
   }
 
-  /** What comes of it; empty if time is up first. */
+  /** Waits for a result; empty if time runs out first. */
   private <T> Optional<T> result(Future<T> running) {
     while (true) {
       try {

@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Runs scenarios in the simulated world. A run that the simulator itself cannot end is a failure
- * too.
+ * Runs scenarios in the simulated world. An exception in the simulator also counts as a failure.
  */
 public final class WorldTrial implements Trial {
   private final Runs runs;
@@ -26,7 +25,7 @@ public final class WorldTrial implements Trial {
   }
 
   /**
-   * @param options how to run: a planted bug, say; the seed is each scenario's own
+   * @param options run options, such as a planted bug; each scenario keeps its own seed
    */
   public WorldTrial(Runs runs, RunOptions options) {
     this.runs = runs;

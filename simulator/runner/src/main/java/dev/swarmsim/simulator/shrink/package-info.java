@@ -1,14 +1,14 @@
 /**
- * Cuts a failing scenario down to what its failure needs, so that a person can read it.
+ * Shrinking: reduces a failing scenario to what its failure needs.
  *
- * <p>Start at {@link dev.swarmsim.simulator.shrink.Shrinker}. It makes every choice of the run
- * concrete, then tries one smaller scenario after the other, each {@link
- * dev.swarmsim.simulator.shrink.Pass} in its way, and keeps a candidate only if it shows the same
- * {@link dev.swarmsim.simulator.shrink.Symptom}. Candidates are tried as they read back from their
- * own text, so that the file that comes out is what was tried. What a scenario does is found out by
- * a {@link dev.swarmsim.simulator.shrink.Trial}: the simulated world, or in tests a function.
+ * <p>Start at {@link dev.swarmsim.simulator.shrink.Shrinker}. It makes the run's choices concrete,
+ * lets each {@link dev.swarmsim.simulator.shrink.Pass} propose smaller scenarios, and keeps a
+ * candidate only if it reproduces the same {@link dev.swarmsim.simulator.shrink.Symptom}. A {@link
+ * dev.swarmsim.simulator.shrink.Trial} runs the candidates: the simulated world, or a function in
+ * tests.
  *
- * <p>Nothing here knows a clock, a thread or a terminal: they are given. Delta debugging is
- * Zeller's and Hildebrandt's (IEEE Transactions on Software Engineering 28, 2002).
+ * <p>Shrinking removes faults, steps and machines and rounds numbers; it does not remove single
+ * messages. The caller supplies the clock and the threads. Delta debugging follows Zeller and
+ * Hildebrandt (IEEE Transactions on Software Engineering 28, 2002).
  */
 package dev.swarmsim.simulator.shrink;
