@@ -1,23 +1,17 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpAnswer;
-import dev.swarmsim.simulator.engine.ContainerPlan;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
-import dev.swarmsim.simulator.json.ContainerCreateJson;
-import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /** What makes, moves and ends single containers under {@code /containers}. */
@@ -77,17 +71,8 @@ final class ContainerLifeOperations {
 
   private static CompletableFuture<HttpAnswer> create(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
-    ContainerPlan plan;
-    try {
-      plan = ContainerCreateJson.read(call.body(), name.startsWith("/") ? name.substring(1) : name);
-    } catch (JsonException malformed) {
-      throw new ApiException(BAD_REQUEST, malformed.getMessage());
-    }
-    if (plan.task().getSpec().getContainer().getImage().isEmpty()) {
-      throw new ApiException(BAD_REQUEST, "No command specified");
-    }
-    return call.node()
-        .await(engine -> engine.life().create(plan))
+    Object body = call.body();
+    return call.await(daemon -> daemon.containers().create(name, body))
         .thenApply(
             id ->
                 HttpAnswer.json(
@@ -120,8 +105,7 @@ final class ContainerLifeOperations {
       return OptionalLong.empty();
     }
     try {
-      int seconds = Integer.parseInt(text.get());
-      return OptionalLong.of(seconds < 0 ? Long.MAX_VALUE / 4 : TimeUnit.SECONDS.toNanos(seconds));
+      return OptionalLong.of(ContainerBackend.graceNanos(Integer.parseInt(text.get())));
     } catch (NumberFormatException malformed) {
       throw new ApiException(
           BAD_REQUEST, "strconv.Atoi: parsing \"%s\": invalid syntax".formatted(text.get()));
@@ -130,12 +114,7 @@ final class ContainerLifeOperations {
 
   private static CompletableFuture<HttpAnswer> rename(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
-    return call.node()
-        .await(
-            engine ->
-                engine
-                    .life()
-                    .rename(call.argument(), name.startsWith("/") ? name.substring(1) : name))
+    return call.await(daemon -> daemon.containers().rename(call.argument(), name))
         .thenApply(done -> Answers.gone());
   }
 
@@ -143,33 +122,12 @@ final class ContainerLifeOperations {
     if (!(call.body() instanceof Map<?, ?> body)) {
       throw new ApiException(BAD_REQUEST, "invalid JSON: an object is wanted");
     }
-    Map<String, Object> host = new LinkedHashMap<>();
-    body.forEach((key, value) -> host.put(String.valueOf(key), value));
-    Object policy = host.remove("RestartPolicy");
-    // Clients send a policy without a name for one that stays as it is.
-    boolean named =
-        policy instanceof Map<?, ?> map
-            && map.get("Name") instanceof String text
-            && !text.isEmpty();
-    Optional<ContainerPlan.Restart> restart =
-        named ? Optional.of(ContainerCreateJson.restart(policy)) : Optional.empty();
-    host.values().removeIf(value -> value == null || value.equals(0L) || value.equals(""));
-    return call.node()
-        .await(engine -> engine.life().update(call.argument(), restart, host))
+    return call.await(daemon -> daemon.containers().update(call.argument(), body))
         .thenApply(done -> Answers.ok(new JsonObject().put("Warnings", null).build()));
   }
 
   private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
-    PruneFilters filters = PruneFilters.of(call, PruneFilters.KEYS);
-    return call.node()
-        .await(
-            engine ->
-                engine
-                    .life()
-                    .prune(
-                        container ->
-                            filters.allow(
-                                ContainerJson.labels(container), container.createdAtNanos())))
+    return call.await(daemon -> daemon.containers().prune(call.filters()))
         .thenApply(
             ids ->
                 Answers.ok(
@@ -216,12 +174,5 @@ final class ContainerLifeOperations {
 
   private static String words(Throwable lost) {
     return String.valueOf(lost.getMessage());
-  }
-
-  /** What a simulated container cannot do, in words that say so. */
-  static Operation unsimulated(String what, String instead) {
-    return call -> {
-      throw ContainerRefusals.unsimulated(what, instead);
-    };
   }
 }

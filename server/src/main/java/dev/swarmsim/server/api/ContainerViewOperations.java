@@ -84,8 +84,7 @@ final class ContainerViewOperations {
               var engine = call.node().engine(stage);
               Container container = engine.life().find(call.argument());
               if (once) {
-                return Answers.ok(
-                    StatsJson.of(container, engine.info().description(), stage.nowNanos()));
+                return Answers.ok(statsJson(call, stage, container));
               }
               return new HttpAnswer.Pieces(
                   200,
@@ -100,6 +99,15 @@ final class ContainerViewOperations {
                                     return null;
                                   })));
             });
+  }
+
+  private static Map<String, Object> statsJson(
+      EngineCall call, WorldStage stage, Container container) {
+    return StatsJson.of(
+        container,
+        call.node().daemon(stage).containers().stats(container),
+        call.node().engine(stage).info().description(),
+        stage.nowNanos());
   }
 
   /** One client that is told figures each virtual second. */
@@ -122,9 +130,7 @@ final class ContainerViewOperations {
         outlet.end();
         return;
       }
-      Map<String, Object> figures =
-          StatsJson.of(
-              container.get(), engine.orElseThrow().info().description(), stage.nowNanos());
+      Map<String, Object> figures = statsJson(call, stage, container.get());
       outlet.write((Json.escaped(figures) + "\n").getBytes(StandardCharsets.UTF_8));
       Answers.letGo(stage.sleep(SECOND_NANOS).thenRun(() -> tell(stage)));
     }

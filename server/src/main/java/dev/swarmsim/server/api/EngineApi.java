@@ -50,8 +50,7 @@ public final class EngineApi implements HttpHandler {
     ServiceOperations.addTo(routes);
     TaskOperations.addTo(routes);
     NetworkOperations.addTo(routes);
-    SecretOperations.addTo(routes);
-    ConfigOperations.addTo(routes);
+    PayloadOperations.addTo(routes);
     EventOperations.addTo(routes);
     ContainerOperations.addTo(routes);
     ContainerLifeOperations.addTo(routes);

@@ -1,10 +1,14 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * One call of the API.
@@ -60,5 +64,20 @@ record EngineCall(
           "invalid %s version '%s': strconv.ParseUint: parsing \"%s\": invalid syntax"
               .formatted(noun, text, text));
     }
+  }
+
+  /** Returns the {@code filters} parameter. */
+  Filters filters() {
+    return FilterParameter.parse(request.parameter("filters").orElse(""));
+  }
+
+  /** Runs an operation of the node's daemon that takes virtual time. */
+  <T> CompletableFuture<T> await(Function<Dockerd, CompletableFuture<T>> operation) {
+    return node.awaitDaemon(operation);
+  }
+
+  /** Runs an operation of the node's daemon that returns immediately. */
+  <T> CompletableFuture<T> ask(Function<Dockerd, T> operation) {
+    return await(operation.andThen(CompletableFuture::completedFuture));
   }
 }

@@ -1,8 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpAnswer;
-import dev.swarmsim.simulator.docker.EventFilter;
-import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.dockerd.EventFilter;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.json.EventJson;
 import dev.swarmsim.simulator.json.Json;
@@ -10,6 +9,7 @@ import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** {@code /events}: what the Engine told since a moment, and what it tells until another. */
 final class EventOperations {
@@ -20,77 +20,39 @@ final class EventOperations {
   }
 
   private static CompletableFuture<HttpAnswer> events(EngineCall call) {
-    Filters filters = Filters.of(call, EventFilter.KEYS);
-    Optional<Long> since = Moments.parameter(call, "since");
-    Optional<Long> until = Moments.parameter(call, "until");
-    return call.node()
-        .ask(
-            engine ->
-                new HttpAnswer.Pieces(
-                    200,
-                    "application/json",
-                    outlet ->
-                        Answers.letGo(
-                            call.node()
-                                .world()
-                                .ask(
-                                    stage -> {
-                                      new Told(filters, outlet).tell(stage, call, since, until);
-                                      return null;
-                                    }))));
+    var subscription =
+        new Subscription(
+            call.node(),
+            new EventFilter(call.filters()),
+            Moments.parameter(call, "since"),
+            Moments.parameter(call, "until"));
+    return call.ask(daemon -> new HttpAnswer.Pieces(200, "application/json", subscription::open));
   }
 
-  /** One client that is told events. */
-  private record Told(Filters filters, HttpAnswer.Outlet outlet) {
-
-    /** On the world's thread. */
-    void tell(WorldStage stage, EngineCall call, Optional<Long> since, Optional<Long> until) {
-      Engine engine = call.node().engine(stage);
-      if (since.isPresent()) {
-        for (EngineEvent event : engine.events()) {
-          if (event.timeNanos() >= since.get()
-              && event.timeNanos() <= until.orElse(Long.MAX_VALUE)) {
-            tell(event);
-          }
-        }
-      }
-      long left = until.orElse(Long.MAX_VALUE) - stage.nowNanos();
-      if (left <= 0) {
-        outlet.end();
-        return;
-      }
-      Runnable stop = engine.listen(this::tell);
-      outlet.whenClosed(
-          () ->
-              Answers.letGo(
-                  call.node()
-                      .world()
-                      .ask(
-                          world -> {
-                            stop.run();
-                            return null;
-                          })));
-      if (until.isPresent()) {
-        Answers.letGo(
-            stage
-                .sleep(left)
-                .thenRun(
-                    () -> {
-                      stop.run();
-                      outlet.end();
-                    }));
-      }
+  /** The event stream of one client. */
+  private record Subscription(
+      NodePort node, EventFilter filter, Optional<Long> since, Optional<Long> until) {
+    void open(HttpAnswer.Outlet outlet) {
+      inWorld(
+          stage ->
+              node.daemon(stage)
+                  .system()
+                  .events(filter, since, until, event -> outlet.write(line(event)), outlet::end)
+                  .ifPresent(stop -> outlet.whenClosed(() -> inWorld(later -> stop.run()))));
     }
 
-    private void tell(EngineEvent event) {
-      if (passes(event)) {
-        outlet.write((Json.escaped(EventJson.of(event)) + "\n").getBytes(StandardCharsets.UTF_8));
-      }
+    private void inWorld(Consumer<WorldStage> action) {
+      Answers.letGo(
+          node.world()
+              .ask(
+                  stage -> {
+                    action.accept(stage);
+                    return null;
+                  }));
     }
 
-    private boolean passes(EngineEvent event) {
-      return new EventFilter(filters::of).passes(event)
-          && filters.passesLabels("label", event.attributes());
+    private static byte[] line(EngineEvent event) {
+      return (Json.escaped(EventJson.of(event)) + "\n").getBytes(StandardCharsets.UTF_8);
     }
   }
 }

@@ -1,14 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.simulator.dockerd.ImageFilter;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
-import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineImages;
-import dev.swarmsim.simulator.engine.ImageInfo;
-import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.JsonObject;
-import dev.swarmsim.simulator.stack.ImageNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,11 +13,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code /images} and {@code /distribution}: what the node has, and what its registry has. */
 final class ImageOperations {
-  private static final List<String> FILTERS = List.of("dangling", "label", "reference");
-  private static final List<String> PRUNE_FILTERS = List.of("dangling", "label", "label!", "until");
   private static final int CREATED = 201;
-  private static final int BAD_REQUEST = 400;
-  private static final int UNAUTHORIZED = 401;
 
   private ImageOperations() {}
 
@@ -39,50 +32,20 @@ final class ImageOperations {
   }
 
   private static CompletableFuture<HttpAnswer> list(EngineCall call) {
-    Filters filters = Filters.of(call, FILTERS);
-    return call.node()
-        .ask(
-            engine ->
-                Answers.ok(
-                    engine.images().list().stream()
-                        .filter(image -> passes(filters, image))
-                        .map(ImageJson::listed)
-                        .toList()));
-  }
-
-  private static boolean passes(Filters filters, ImageInfo image) {
-    return filters.passes("dangling", wanted -> !Filters.isTrue(wanted))
-        && filters.passes(
-            "reference", wanted -> image.tags().stream().anyMatch(tag -> isLike(tag, wanted)))
-        && filters.passesLabels("label", Map.of());
-  }
-
-  /** A name, perhaps without its tag, perhaps with stars. */
-  private static boolean isLike(String tag, String pattern) {
-    String wanted = pattern.contains(":") ? pattern : pattern + ":*";
-    String expression =
-        java.util.regex.Pattern.quote(wanted).replace("*", "\\E[^/]*\\Q").replace("?", "\\E.\\Q");
-    return tag.matches(expression);
-  }
-
-  private static ImageInfo here(Engine engine, String reference) {
-    return engine
-        .images()
-        .find(reference)
-        .orElseThrow(
-            () ->
-                ContainerRefusals.noSuchImage(
-                    reference.contains("sha256:") ? reference : ImageName.of(reference).tagged()));
+    var filter = new ImageFilter(call.filters());
+    return call.ask(
+        daemon ->
+            Answers.ok(daemon.images().list(filter).stream().map(ImageJson::listed).toList()));
   }
 
   private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
-    return call.node()
-        .ask(engine -> Answers.ok(ImageJson.inspected(here(engine, call.argument()))));
+    return call.ask(
+        daemon -> Answers.ok(ImageJson.inspected(daemon.images().find(call.argument()))));
   }
 
   private static CompletableFuture<HttpAnswer> history(EngineCall call) {
-    return call.node()
-        .ask(engine -> Answers.ok(List.of(ImageJson.layer(here(engine, call.argument())))));
+    return call.ask(
+        daemon -> Answers.ok(List.of(ImageJson.layer(daemon.images().find(call.argument())))));
   }
 
   private static CompletableFuture<HttpAnswer> tag(EngineCall call) {
@@ -111,24 +74,16 @@ final class ImageOperations {
   }
 
   private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
-    PruneFilters filters = PruneFilters.of(call, PRUNE_FILTERS);
-    boolean all = filters.of("dangling").stream().anyMatch(wanted -> !Filters.isTrue(wanted));
-    return call.node()
-        .ask(
-            engine -> {
-              List<Map<String, Object>> removed =
-                  engine
-                      .images()
-                      .prune(all, image -> filters.allow(Map.of(), image.createdAtNanos()))
-                      .stream()
-                      .map(ImageOperations::removal)
-                      .toList();
-              return Answers.ok(
-                  new JsonObject()
-                      .put("ImagesDeleted", removed.isEmpty() ? null : removed)
-                      .put("SpaceReclaimed", 0)
-                      .build());
-            });
+    return call.ask(
+        daemon -> {
+          List<Map<String, Object>> removed =
+              daemon.images().prune(call.filters()).stream().map(ImageOperations::removal).toList();
+          return Answers.ok(
+              new JsonObject()
+                  .put("ImagesDeleted", removed.isEmpty() ? null : removed)
+                  .put("SpaceReclaimed", 0)
+                  .build());
+        });
   }
 
   /** Nothing was ever built here. */
@@ -141,33 +96,15 @@ final class ImageOperations {
   }
 
   private static CompletableFuture<HttpAnswer> distribution(EngineCall call) {
-    requireName(call.argument());
-    return call.node()
-        .await(engine -> engine.images().digest(call.argument()))
+    return call.await(daemon -> daemon.images().digest(call.argument()))
         .thenApply(digest -> Answers.ok(ImageJson.distribution(digest)));
   }
 
-  /** Refuses what cannot name an image. */
-  private static void requireName(String image) {
-    String complaint = ImageNames.complaint(image);
-    if (!complaint.isEmpty()) {
-      throw new ApiException(BAD_REQUEST, complaint);
-    }
-  }
-
-  /** The registry has an image of exactly the name that is looked for, or none. */
   private static CompletableFuture<HttpAnswer> search(EngineCall call) {
     String term = call.request().parameter("term").orElse("");
-    requireName(term);
-    return call.node()
-        .await(engine -> engine.images().digest(term))
-        .thenApply(digest -> List.of(ImageJson.found(term)))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof EngineException refused
-                        && refused.status() == UNAUTHORIZED
-                    ? CompletableFuture.completedFuture(List.of())
-                    : CompletableFuture.failedFuture(failure))
+    return call.await(daemon -> daemon.images().search(term, call.filters()))
+        .thenApply(
+            all -> all.stream().map(one -> ImageJson.found(one.name(), one.official())).toList())
         .thenApply(Answers::ok);
   }
 
@@ -182,15 +119,7 @@ final class ImageOperations {
     String tag = call.request().parameter("tag").orElse("");
     String name =
         tag.isEmpty() ? from.get() : from.get() + (tag.startsWith("sha256:") ? "@" : ":") + tag;
-    requireName(name);
-    return call.node()
-        .await(
-            engine -> {
-              EngineImages.Pull pull = engine.images().pull(name);
-              // What fails fails before it has told anything, and is refused as such.
-              return pull.refusal().isPresent()
-                  ? pull.done().thenApply(never -> Answers.done())
-                  : CompletableFuture.completedFuture(PullProgress.of(name, pull));
-            });
+    return call.ask(daemon -> daemon.images().pull(name))
+        .thenCompose(pull -> pull.accepted().thenApply(accepted -> PullProgress.of(pull)));
   }
 }

@@ -7,12 +7,13 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Logs of containers, tasks and services. A service's lines are fetched from every node whose
- * Engine runs.
+ * Logs of containers, tasks and services. A service's lines are fetched from every reachable node
+ * whose Engine runs.
  */
 final class LogOperations {
   private static final int BAD_REQUEST = 400;
@@ -34,33 +35,36 @@ final class LogOperations {
   }
 
   private static CompletableFuture<HttpAnswer> ofService(EngineCall call) {
-    return Swarm.of(call)
-        .service(call.argument())
+    return call.await(daemon -> daemon.services().find(call.argument()))
         .thenApply(
             service ->
                 LogStream.of(
                     call,
-                    stage -> sources(stage, task -> task.getServiceId().equals(service.getId()))));
+                    stage ->
+                        sources(call, stage, task -> task.getServiceId().equals(service.getId()))));
   }
 
   private static CompletableFuture<HttpAnswer> ofTask(EngineCall call) {
-    return Swarm.of(call)
-        .tasks()
-        .thenApply(all -> Finder.TASKS.find(all, call.argument()))
+    return call.await(daemon -> daemon.tasks().find(call.argument()))
         .thenApply(
             task ->
                 LogStream.of(
-                    call, stage -> sources(stage, other -> other.getId().equals(task.getId()))));
+                    call,
+                    stage -> sources(call, stage, other -> other.getId().equals(task.getId()))));
   }
 
-  /** The containers of such tasks on all nodes whose Engine runs. */
-  private static List<LogStream.Source> sources(WorldStage stage, Predicate<Task> wanted) {
+  /** The containers of such tasks whose logs the manager can reach. */
+  private static List<LogStream.Source> sources(
+      EngineCall call, WorldStage stage, Predicate<Task> wanted) {
+    Optional<Engine> manager = stage.engine(call.node().node());
     var sources = new ArrayList<LogStream.Source>();
     for (String node : stage.names()) {
       for (Container container :
           stage.engine(node).map(Engine::containers).orElse(List.of()).reversed()) {
         Task task = container.task();
-        if (!container.isOwn() && wanted.test(task)) {
+        if (!container.isOwn()
+            && wanted.test(task)
+            && manager.filter(engine -> !engine.taskLogs(task).isEmpty()).isPresent()) {
           sources.add(new LogStream.Source(node, container.id(), details(task)));
         }
       }

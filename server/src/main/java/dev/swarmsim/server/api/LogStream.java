@@ -1,6 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.json.Times;
@@ -29,9 +30,7 @@ final class LogStream {
   private final Function<WorldStage, List<Source>> sources;
   private final Manner manner;
   private final TreeMap<String, Integer> read = new TreeMap<>();
-  private final Optional<Integer> tail;
-  private final Optional<Long> since;
-  private final Optional<Long> until;
+  private final LogFilter filter;
   private volatile boolean gone;
 
   /**
@@ -57,13 +56,11 @@ final class LogStream {
     this.call = call;
     this.sources = sources;
     this.manner = manner;
-    this.tail =
-        call.request()
-            .parameter("tail")
-            .filter(text -> text.matches("\\d{1,9}"))
-            .map(Integer::valueOf);
-    this.since = Moments.parameter(call, "since").filter(nanos -> nanos > 0);
-    this.until = Moments.parameter(call, "until").filter(nanos -> nanos > 0);
+    this.filter =
+        new LogFilter(
+            call.request().parameter("tail").orElse(""),
+            Moments.parameter(call, "since").filter(nanos -> nanos > 0),
+            Moments.parameter(call, "until").filter(nanos -> nanos > 0));
   }
 
   /** The logs of many containers; with {@code follow} until the client goes away. */
@@ -163,7 +160,7 @@ final class LogStream {
       List<LogLine> lines =
           stage.engine(source.node()).map(e -> e.logs(source.container())).orElse(List.of());
       for (LogLine line : lines.subList(first(source, lines), lines.size())) {
-        if (call.request().flag(line.error() ? "stderr" : "stdout") && isInTime(line)) {
+        if (call.request().flag(line.error() ? "stderr" : "stdout") && filter.matches(line)) {
           outlet.write(piece(source, line));
         }
       }
@@ -171,7 +168,7 @@ final class LogStream {
         read.put(source.container(), lines.size());
       }
     }
-    boolean late = until.isPresent() && stage.nowNanos() > until.get();
+    boolean late = filter.endsBefore(stage.nowNanos());
     if (manner.follows() && !gone && !over && !late) {
       Answers.letGo(stage.sleep(manner.lookNanos()).thenRun(() -> look(stage, outlet)));
     } else {
@@ -180,16 +177,7 @@ final class LogStream {
   }
 
   private int first(Source source, List<LogLine> lines) {
-    int known =
-        read.containsKey(source.container())
-            ? read.get(source.container())
-            : tail.map(wanted -> Math.max(0, lines.size() - wanted)).orElse(0);
-    return Math.min(known, lines.size());
-  }
-
-  private boolean isInTime(LogLine line) {
-    return since.map(from -> line.timeNanos() >= from).orElse(true)
-        && until.map(to -> line.timeNanos() <= to).orElse(true);
+    return Math.min(read.getOrDefault(source.container(), filter.firstIndex(lines)), lines.size());
   }
 
   private byte[] piece(Source source, LogLine line) {

@@ -1,11 +1,10 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.dockerd.Timestamps;
 import java.util.Optional;
 
 /** Times as the API's parameters give them: seconds since 1970, perhaps with a fraction. */
 final class Moments {
-  private static final double SECOND = 1e9;
 
   private Moments() {}
 
@@ -17,9 +16,7 @@ final class Moments {
   static Optional<Long> parameter(EngineCall call, String name) {
     Optional<String> text = call.request().parameter(name).filter(given -> !given.isEmpty());
     try {
-      return text.map(
-          given ->
-              (long) ((Double.parseDouble(given) - VirtualClock.EPOCH.getEpochSecond()) * SECOND));
+      return text.map(Double::valueOf).map(Timestamps::fromUnixSeconds);
     } catch (NumberFormatException malformed) {
       throw new ApiException(400, "invalid value for \"%s\": %s".formatted(name, text.orElse("")));
     }

@@ -1,9 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -36,5 +38,28 @@ record NodePort(LiveWorld world, String node) {
    */
   Engine engine(WorldStage stage) {
     return stage.engine(node).orElseThrow(() -> new EngineLostException(node));
+  }
+
+  /** Calls the node's daemon on the world's thread, as soon as it is not paused. */
+  <T> CompletableFuture<T> awaitDaemon(Function<Dockerd, CompletableFuture<T>> operation) {
+    return world.await(
+        stage -> whenAwake(stage).thenCompose(engine -> operation.apply(daemon(stage))));
+  }
+
+  /** Returns the node's daemon, under the same conditions as {@link #engine}. */
+  Dockerd daemon(WorldStage stage) {
+    return new Dockerd(engine(stage), new StageClock(stage));
+  }
+
+  private record StageClock(WorldStage stage) implements VirtualClock {
+    @Override
+    public long nowNanos() {
+      return stage.nowNanos();
+    }
+
+    @Override
+    public CompletableFuture<Void> sleep(long delayNanos) {
+      return stage.sleep(delayNanos);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.server.api;
 
+import dev.swarmsim.simulator.dockerd.SystemBackend;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,7 +15,7 @@ final class PluginOperations {
             "GET",
             "/plugins/{}/json",
             call -> {
-              throw new ApiException(404, "plugin \"" + call.argument() + "\" not found");
+              throw SystemBackend.noSuchPlugin(call.argument());
             });
   }
 }

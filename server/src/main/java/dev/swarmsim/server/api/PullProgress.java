@@ -1,54 +1,30 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpAnswer;
-import dev.swarmsim.simulator.engine.EngineImages;
-import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
 /** What a pull tells while it goes on: one JSON object a line, as {@code docker pull} prints it. */
 final class PullProgress {
-  private static final int LAYER_DIGITS = 12;
 
   private PullProgress() {}
 
-  static HttpAnswer of(String reference, EngineImages.Pull pull) {
-    ImageName name = ImageName.of(reference);
-    String path =
-        name.repository().contains("/") ? name.repository() : "library/" + name.repository();
-    String layer = name.imageId().replace("sha256:", "").substring(0, LAYER_DIGITS);
-    return new HttpAnswer.Pieces(
-        200,
-        "application/json",
-        outlet -> {
-          tell(outlet, "Pulling from " + path, name.tag());
-          if (!pull.here()) {
-            tell(outlet, "Pulling fs layer", layer);
-          }
-          Answers.letGo(
-              pull.done()
-                  .whenComplete(
-                      (image, lost) -> {
-                        if (lost == null) {
-                          if (!pull.here()) {
-                            tell(outlet, "Pull complete", layer);
-                          }
-                          tell(outlet, "Digest: " + name.manifestDigest(), "");
-                          tell(
-                              outlet,
-                              "Status: "
-                                  + (pull.here()
-                                      ? "Image is up to date for "
-                                      : "Downloaded newer image for ")
-                                  + name.tagged(),
-                              "");
-                        } else {
-                          error(outlet, String.valueOf(lost.getMessage()));
-                        }
-                        outlet.end();
-                      }));
-        });
+  static HttpAnswer of(ImagePull pull) {
+    return new HttpAnswer.Pieces(200, "application/json", outlet -> stream(pull, outlet));
+  }
+
+  private static void stream(ImagePull pull, HttpAnswer.Outlet outlet) {
+    Answers.letGo(
+        pull.follow((id, status) -> tell(outlet, status, id))
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure != null) {
+                    error(outlet, String.valueOf(failure.getCause().getMessage()));
+                  }
+                  outlet.end();
+                }));
   }
 
   private static void tell(HttpAnswer.Outlet outlet, String status, String id) {

@@ -1,20 +1,17 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.scheduler.model.ControlReply;
-import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.simulator.dockerd.ServiceBackend;
+import dev.swarmsim.simulator.dockerd.ServiceFilter;
 import dev.swarmsim.simulator.json.ServiceJson;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /services}. */
 final class ServiceOperations {
-  private static final List<String> FILTERS = List.of("id", "label", "mode", "name", "runtime");
 
   private static final int BAD_REQUEST = 400;
 
@@ -30,44 +27,16 @@ final class ServiceOperations {
   }
 
   private static CompletableFuture<HttpAnswer> list(EngineCall call) {
-    Filters filters = Filters.of(call, FILTERS);
+    var filter = new ServiceFilter(call.filters());
     boolean counted = call.request().flag("status");
-    return Swarm.of(call)
-        .services()
-        .thenApply(
-            all -> {
-              var listed = new ArrayList<Map<String, Object>>();
-              for (int i = 0; i < all.getServicesCount(); i++) {
-                Service service = all.getServices(i);
-                if (passes(filters, service)) {
-                  listed.add(
-                      counted
-                          ? ServiceJson.of(service, all.getCounts(i))
-                          : ServiceJson.of(service));
-                }
-              }
-              return Answers.ok(listed);
-            });
+    return call.await(daemon -> daemon.services().list(filter))
+        .thenApply(all -> Answers.ok(all.stream().map(one -> json(one, counted)).toList()));
   }
 
-  private static boolean passes(Filters filters, Service service) {
-    ServiceSpec spec = service.getSpec();
-    String name = spec.getAnnotations().getName();
-    return filters.passes("id", wanted -> service.getId().startsWith(wanted))
-        && filters.passes("name", name::startsWith)
-        && filters.passes("mode", wanted -> wanted.equals(mode(spec)))
-        && filters.passes("runtime", "container"::equals)
-        && filters.passesLabels("label", spec.getAnnotations().getLabelsMap());
-  }
-
-  private static String mode(ServiceSpec spec) {
-    return switch (spec.getModeCase()) {
-      case REPLICATED -> "replicated";
-      case GLOBAL -> "global";
-      case REPLICATED_JOB -> "replicated-job";
-      case GLOBAL_JOB -> "global-job";
-      case MODE_NOT_SET -> "";
-    };
+  private static Map<String, Object> json(ServiceBackend.Listed listed, boolean counted) {
+    return counted
+        ? ServiceJson.of(listed.service(), listed.count())
+        : ServiceJson.of(listed.service());
   }
 
   /** What is to run; services can run containers only. */
@@ -81,16 +50,8 @@ final class ServiceOperations {
 
   private static CompletableFuture<HttpAnswer> create(EngineCall call) {
     ServiceSpec spec = wanted(call);
-    var swarm = Swarm.of(call);
-    return ServiceWishes.named(call, spec)
-        .thenCompose(named -> ServiceWishes.withSwarmsNetworks(call, named))
-        .thenCompose(
-            whole ->
-                swarm.control(
-                    r ->
-                        r.setCreateService(
-                            ControlRequest.CreateService.newBuilder().setSpec(whole))))
-        .thenApply(ControlReply::getService)
+    return call.await(
+            daemon -> daemon.services().prepare(spec).thenCompose(daemon.services()::create))
         .thenApply(service -> Answers.created(service.getId()));
   }
 
@@ -98,20 +59,16 @@ final class ServiceOperations {
     long version = call.objectVersion("service");
     boolean rollback = call.request().parameter("rollback").filter("previous"::equals).isPresent();
     ServiceSpec spec = wanted(call);
-    var swarm = Swarm.of(call);
-    return swarm
-        .service(call.argument())
-        .thenCombine(ServiceWishes.withSwarmsNetworks(call, spec), Update::new)
-        .thenCompose(
-            update ->
-                swarm.control(
-                    r ->
-                        r.setUpdateService(
-                            ControlRequest.UpdateService.newBuilder()
-                                .setId(update.service().getId())
-                                .setVersion(version)
-                                .setSpec(update.spec())
-                                .setRollback(rollback))))
+    return call.await(
+            daemon -> {
+              ServiceBackend services = daemon.services();
+              return services
+                  .find(call.argument())
+                  .thenCombine(daemon.networks().resolve(spec), Update::new)
+                  .thenCompose(
+                      update ->
+                          services.update(update.service(), version, update.spec(), rollback));
+            })
         .thenApply(done -> Answers.ok(Collections.singletonMap("Warnings", null)));
   }
 
@@ -120,23 +77,14 @@ final class ServiceOperations {
 
   private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
     boolean defaults = call.request().flag("insertDefaults");
-    return Swarm.of(call)
-        .service(call.argument())
+    return call.await(daemon -> daemon.services().find(call.argument()))
         .thenApply(
             service ->
                 Answers.ok(defaults ? ServiceJson.withDefaults(service) : ServiceJson.of(service)));
   }
 
   private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
-    var swarm = Swarm.of(call);
-    return swarm
-        .service(call.argument())
-        .thenCompose(
-            service ->
-                swarm.control(
-                    r ->
-                        r.setRemoveService(
-                            ControlRequest.RemoveService.newBuilder().setId(service.getId()))))
+    return call.await(daemon -> daemon.services().remove(call.argument()))
         .thenApply(done -> Answers.done());
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.NodeDescription;
+import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.Times;
@@ -37,18 +38,19 @@ final class StatsJson {
 
   private StatsJson() {}
 
-  static Map<String, Object> of(Container container, NodeDescription machine, long nowNanos) {
+  static Map<String, Object> of(
+      Container container, ContainerBackend.Stats stats, NodeDescription machine, long nowNanos) {
     boolean runs = container.state().alive();
     return new JsonObject()
         .put("read", runs ? Times.text(nowNanos) : NEVER)
         .put("preread", runs ? Times.text(Math.max(0, nowNanos - SECOND_NANOS)) : NEVER)
-        .put("pids_stats", runs ? Map.of("current", 1) : Map.of())
+        .put("pids_stats", runs ? Map.of("current", stats.processes()) : Map.of())
         .put("blkio_stats", disks())
         .put("num_procs", 0)
         .put("storage_stats", Map.of())
         .put("cpu_stats", cpu(machine, nowNanos, runs))
         .put("precpu_stats", cpu(machine, Math.max(0, nowNanos - SECOND_NANOS), runs))
-        .put("memory_stats", runs ? memory(container, machine) : Map.of())
+        .put("memory_stats", runs ? memory(stats.memoryLimitBytes()) : Map.of())
         .put("name", "/" + container.name())
         .put("id", container.id())
         .putIfAny("networks", runs ? networks(container) : Map.of())
@@ -92,8 +94,7 @@ final class StatsJson {
     return json.put("throttling_data", throttling).build();
   }
 
-  private static Map<String, Object> memory(Container container, NodeDescription machine) {
-    long limit = container.task().getSpec().getLimits().getMemoryBytes();
+  private static Map<String, Object> memory(long limitBytes) {
     var figures = new JsonObject();
     for (String scope : List.of("", "total_")) {
       MEMORY.forEach(what -> figures.put(scope + what, 0));
@@ -102,7 +103,7 @@ final class StatsJson {
         .put("usage", 0)
         .put("max_usage", 0)
         .put("stats", figures.build())
-        .put("limit", limit > 0 ? limit : machine.getResources().getMemoryBytes())
+        .put("limit", limitBytes)
         .build();
   }
 

@@ -2,26 +2,17 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.simulator.dockerd.ListenAddress;
+import dev.swarmsim.simulator.dockerd.NodeBackend;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.json.ClusterJson;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the bodies of {@code /swarm/init}, {@code /swarm/join} and {@code /swarm/unlock}. */
 final class SwarmBodies {
-  private static final String CLUSTER_NAME = "default";
   private static final int BAD_REQUEST = 400;
-  private static final int INTERNAL_ERROR = 500;
-  private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}");
-  private static final List<String> OWN_ADDRESSES = List.of("0.0.0.0", "127.0.0.1");
-
-  private static final Pattern PORT = Pattern.compile(":(\\d{1,9})$");
-  private static final int SWARM_PORT = 2377;
-  private static final int LAST_PORT = 65_535;
 
   private SwarmBodies() {}
 
@@ -30,7 +21,7 @@ final class SwarmBodies {
     Object spec = fields.get("Spec");
     ClusterSpec.Builder settings =
         (spec == null ? ClusterSpec.getDefaultInstance() : ClusterJson.readSpec(spec)).toBuilder();
-    requireName(settings.build());
+
     if (Boolean.TRUE.equals(fields.get("AutoLockManagers"))) {
       settings.setAutoLockManagers(true);
     }
@@ -42,35 +33,11 @@ final class SwarmBodies {
         number(fields, "SubnetSize"),
         number(fields, "DataPathPort"),
         text(fields, "AdvertiseAddr"),
-        listenPort(fields));
+        listenAddress(body).port());
   }
 
-  /** Where a manager is to listen; 0 if the body does not say. */
-  private static int listenPort(Map<?, ?> fields) {
-    Matcher port = PORT.matcher(text(fields, "ListenAddr"));
-    if (!port.find()) {
-      return 0;
-    }
-    int number = Integer.parseInt(port.group(1));
-    if (number > LAST_PORT) {
-      throw new ApiException(
-          INTERNAL_ERROR,
-          "manager stopped: failed to listen on remote API address: listen tcp: address %d: invalid port"
-              .formatted(number));
-    }
-    return number;
-  }
-
-  /** Refuses to listen at an address of another machine. */
-  static void requireOwnListenAddress(Object body) {
-    Map<?, ?> fields = fields(body);
-    String host = text(fields, "ListenAddr").replaceFirst(":\\d+$", "");
-    if (ADDRESS.matcher(host).matches() && !OWN_ADDRESSES.contains(host)) {
-      throw new ApiException(
-          INTERNAL_ERROR,
-          "manager stopped: failed to listen on remote API address: listen tcp %s:%d: bind: cannot assign requested address"
-              .formatted(host, listenPort(fields) == 0 ? SWARM_PORT : listenPort(fields)));
-    }
+  static ListenAddress listenAddress(Object body) {
+    return ListenAddress.parse(text(fields(body), "ListenAddr"));
   }
 
   /** The first of the addresses given is asked: here every manager can be reached or none. */
@@ -81,7 +48,10 @@ final class SwarmBodies {
       throw new ApiException(BAD_REQUEST, "at least 1 RemoteAddr is required to join");
     }
     return new SwarmJoin(
-        remotes.getFirst(), text(fields, "JoinToken"), availability(fields), listenPort(fields));
+        remotes.getFirst(),
+        text(fields, "JoinToken"),
+        availability(fields),
+        listenAddress(body).port());
   }
 
   static String unlockKey(Object body) {
@@ -117,35 +87,8 @@ final class SwarmBodies {
         : List.of();
   }
 
-  /** Settings without a name are those of the one cluster there can be. */
-  static ClusterSpec named(ClusterSpec settings) {
-    if (!settings.getAnnotations().getName().isEmpty()) {
-      return settings;
-    }
-    ClusterSpec.Builder named = settings.toBuilder();
-    named.getAnnotationsBuilder().setName(CLUSTER_NAME);
-    return named.build();
-  }
-
-  /**
-   * Refuses settings with another name than that of the one cluster there can be.
-   *
-   * @throws ApiException 400
-   */
-  static void requireName(ClusterSpec settings) {
-    String name = settings.getAnnotations().getName();
-    if (!name.isEmpty() && !name.equals(CLUSTER_NAME)) {
-      throw new ApiException(400, "swarm spec must be named \"default\"");
-    }
-  }
-
   private static NodeSpec.Availability availability(Map<?, ?> fields) {
     String word = text(fields, "Availability");
-    return switch (word.toLowerCase(Locale.ROOT)) {
-      case "", "active" -> NodeSpec.Availability.ACTIVE;
-      case "pause" -> NodeSpec.Availability.PAUSE;
-      case "drain" -> NodeSpec.Availability.DRAIN;
-      default -> throw new ApiException(BAD_REQUEST, "invalid Availability: \"" + word + "\"");
-    };
+    return word.isEmpty() ? NodeSpec.Availability.ACTIVE : NodeBackend.availability(word);
   }
 }

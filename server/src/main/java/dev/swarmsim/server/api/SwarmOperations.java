@@ -2,19 +2,16 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.json.ClusterJson;
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.TlsInfo;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /swarm}. */
 final class SwarmOperations {
-  private static final long LOOK_NANOS = 50_000_000;
 
   private SwarmOperations() {}
 
@@ -30,38 +27,18 @@ final class SwarmOperations {
   }
 
   private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
-    return Swarm.of(call)
-        .cluster()
+    return call.await(daemon -> daemon.swarm().inspect())
         .thenApply(cluster -> Answers.ok(ClusterJson.of(cluster, TlsInfo.of(cluster))));
   }
 
   private static CompletableFuture<HttpAnswer> init(EngineCall call) {
     Object body = call.body();
-    SwarmInit wanted = SwarmBodies.init(body);
-    return call.node()
-        .await(
-            engine -> {
-              if (engine.info().state().equals("inactive")) {
-                SwarmBodies.requireOwnListenAddress(body);
-              }
-              return engine.swarmInit(wanted);
-            })
-        .thenCompose(id -> whenReady(call, id))
-        .thenApply(id -> HttpAnswer.json(200, Json.compact(id)));
-  }
-
-  /** The beginning is answered when the first node is ready, so that clients can use it at once. */
-  private static CompletableFuture<String> whenReady(EngineCall call, String nodeId) {
-    return Swarm.of(call)
-        .node(nodeId)
+    SwarmInit request = SwarmBodies.init(body);
+    return call.await(daemon -> daemon.swarm().init(request, SwarmBodies.listenAddress(body)))
+        // Clients expect to use the node as soon as they have the response.
         .thenCompose(
-            node ->
-                node.getStatus().getState() == NodeStatus.State.READY
-                    ? CompletableFuture.completedFuture(nodeId)
-                    : call.node()
-                        .world()
-                        .await(stage -> stage.sleep(LOOK_NANOS))
-                        .thenCompose(slept -> whenReady(call, nodeId)));
+            id -> call.await(daemon -> daemon.swarm().awaitReady(id)).thenApply(ready -> id))
+        .thenApply(Answers::ok);
   }
 
   private static CompletableFuture<HttpAnswer> join(EngineCall call) {
@@ -75,9 +52,8 @@ final class SwarmOperations {
   }
 
   private static CompletableFuture<HttpAnswer> unlockKey(EngineCall call) {
-    return Swarm.of(call)
-        .control(r -> r.getGetUnlockKeyBuilder())
-        .thenApply(reply -> Answers.ok(Map.of("UnlockKey", reply.getUnlockKey().getKey())));
+    return call.await(daemon -> daemon.swarm().unlockKey())
+        .thenApply(key -> Answers.ok(Map.of("UnlockKey", key)));
   }
 
   private static CompletableFuture<HttpAnswer> leave(EngineCall call) {
@@ -91,17 +67,12 @@ final class SwarmOperations {
     var update =
         ControlRequest.UpdateCluster.newBuilder()
             .setVersion(version)
-            .setSpec(SwarmBodies.named(wanted))
+            .setSpec(wanted)
             .setRotateWorkerToken(call.request().flag("rotateWorkerToken"))
             .setRotateManagerToken(call.request().flag("rotateManagerToken"))
             .setRotateUnlockKey(call.request().flag("rotateManagerUnlockKey"));
-    return Swarm.of(call)
-        .cluster()
-        .thenCompose(
-            known -> {
-              SwarmBodies.requireName(wanted);
-              return Swarm.of(call).control(r -> r.setUpdateCluster(update));
-            })
+    return call.await(daemon -> daemon.swarm().inspect())
+        .thenCompose(known -> call.await(daemon -> daemon.swarm().update(update.build())))
         .thenApply(done -> Answers.done());
   }
 }

@@ -6,9 +6,9 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.json.ContainerJson;
-import dev.swarmsim.simulator.json.InfoJson;
+import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.JsonObject;
-import dev.swarmsim.simulator.json.TlsInfo;
+import dev.swarmsim.simulator.json.VolumeJson;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -92,21 +92,7 @@ final class SystemOperations {
   }
 
   private static CompletableFuture<HttpAnswer> info(EngineCall call) {
-    return call.node()
-        .world()
-        .ask(
-            stage -> {
-              var engine = call.node().engine(stage);
-              EngineInfo info = engine.info();
-              Map<String, Object> json =
-                  InfoJson.of(
-                      info,
-                      engine.hostname(),
-                      stage.nowNanos(),
-                      info.cluster().flatMap(TlsInfo::of));
-              return Answers.ok(
-                  EngineFacts.addedTo(json, engine.images().list().size(), engine.listeners()));
-            });
+    return call.node().world().ask(stage -> Answers.ok(call.node().daemon(stage).system().info()));
   }
 
   private static CompletableFuture<HttpAnswer> diskUsage(EngineCall call) {
@@ -127,7 +113,7 @@ final class SystemOperations {
                           containers.stream().map(c -> ContainerJson.listed(c, now)).toList())
                       .put(
                           "Volumes",
-                          engine.volumes().list().stream().map(VolumeOperations::used).toList())
+                          engine.volumes().list().stream().map(VolumeJson::used).toList())
                       .put("BuildCache", List.of())
                       .build());
             });

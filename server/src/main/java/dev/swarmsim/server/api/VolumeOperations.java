@@ -1,19 +1,17 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpAnswer;
-import dev.swarmsim.simulator.engine.VolumeInfo;
+import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.dockerd.VolumeFilter;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
-import dev.swarmsim.simulator.json.Times;
-import java.util.List;
+import dev.swarmsim.simulator.json.VolumeJson;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /volumes}: those of the node. */
 final class VolumeOperations {
-  private static final List<String> FILTERS = List.of("dangling", "driver", "label", "name");
-  private static final List<String> PRUNE_FILTERS = List.of("all", "label", "label!");
 
   private VolumeOperations() {}
 
@@ -27,46 +25,10 @@ final class VolumeOperations {
   }
 
   private static CompletableFuture<HttpAnswer> list(EngineCall call) {
-    Filters filters = Filters.of(call, FILTERS);
-    return call.node()
-        .ask(
-            engine ->
-                Answers.ok(
-                    new JsonObject()
-                        .put(
-                            "Volumes",
-                            engine.volumes().list().stream()
-                                .filter(volume -> passes(filters, volume))
-                                .map(VolumeOperations::json)
-                                .toList())
-                        .put("Warnings", null)
-                        .build()));
-  }
-
-  private static boolean passes(Filters filters, VolumeInfo volume) {
-    return filters.passes("name", volume.name()::contains)
-        && filters.passes("driver", volume.driver()::equals)
-        && filters.passes("dangling", wanted -> Filters.isTrue(wanted) == (volume.users() == 0))
-        && filters.passesLabels("label", volume.labels());
-  }
-
-  static Map<String, Object> json(VolumeInfo volume) {
-    return new JsonObject()
-        .put("CreatedAt", Times.text(volume.createdAtNanos() / 1_000_000_000L * 1_000_000_000L))
-        .put("Driver", volume.driver())
-        .put("Labels", volume.labels().isEmpty() ? null : volume.labels())
-        .put("Mountpoint", volume.mountpoint())
-        .put("Name", volume.name())
-        .put("Options", volume.options().isEmpty() ? null : volume.options())
-        .put("Scope", "local")
-        .build();
-  }
-
-  /** As disk usage shows it. */
-  static Map<String, Object> used(VolumeInfo volume) {
-    Map<String, Object> json = json(volume);
-    json.put("UsageData", new JsonObject().put("RefCount", volume.users()).put("Size", 0).build());
-    return json;
+    var filter = new VolumeFilter(call.filters());
+    return call.ask(daemon -> daemon.volumes().list(filter).stream().map(VolumeJson::of).toList())
+        .thenApply(
+            all -> Answers.ok(new JsonObject().put("Volumes", all).put("Warnings", null).build()));
   }
 
   private static CompletableFuture<HttpAnswer> create(EngineCall call) {
@@ -77,7 +39,7 @@ final class VolumeOperations {
                 HttpAnswer.json(
                     201,
                     Json.escaped(
-                        json(
+                        VolumeJson.of(
                             engine
                                 .volumes()
                                 .create(
@@ -100,7 +62,8 @@ final class VolumeOperations {
   }
 
   private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
-    return call.node().ask(engine -> Answers.ok(json(engine.volumes().find(call.argument()))));
+    return call.node()
+        .ask(engine -> Answers.ok(VolumeJson.of(engine.volumes().find(call.argument()))));
   }
 
   private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
@@ -114,22 +77,14 @@ final class VolumeOperations {
 
   /** From API 1.42 on only those without a name, unless all are asked for. */
   private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
-    PruneFilters filters = PruneFilters.of(call, PRUNE_FILTERS);
-    boolean all =
-        !call.version().atLeast(42) || filters.of("all").stream().anyMatch(Filters::isTrue);
-    return call.node()
-        .ask(
-            engine ->
+    Filters filters =
+        call.version().atLeast(42) ? call.filters() : call.filters().with("all", "true");
+    return call.ask(daemon -> daemon.volumes().prune(filters))
+        .thenApply(
+            names ->
                 Answers.ok(
                     new JsonObject()
-                        .put(
-                            "VolumesDeleted",
-                            engine
-                                .volumes()
-                                .prune(
-                                    all,
-                                    volume ->
-                                        filters.allow(volume.labels(), volume.createdAtNanos())))
+                        .put("VolumesDeleted", names)
                         .put("SpaceReclaimed", 0)
                         .build()));
   }

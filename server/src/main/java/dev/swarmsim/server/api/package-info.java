@@ -1,6 +1,10 @@
 /**
- * The Docker Engine API, one for each node of a live world. A family of operations is a class; each
- * operation reads its request, asks the node's Engine, and writes what the Engine of dockerd 20.10
- * would. All JSON is {@code dev.swarmsim.simulator.json}'s.
+ * The Docker Engine API over HTTP, one for each node of a live world, and the control and metrics
+ * endpoints.
+ *
+ * <p>Start at {@link dev.swarmsim.server.api.EngineApi}. Each family of operations is a class. An
+ * operation parses its request, calls the node's daemon and writes the response in the form of
+ * dockerd 20.10. The daemon's rules are in {@code dev.swarmsim.simulator.dockerd}, shared with the
+ * in-process docker command; the JSON of objects is in {@code dev.swarmsim.simulator.json}.
  */
 package dev.swarmsim.server.api;

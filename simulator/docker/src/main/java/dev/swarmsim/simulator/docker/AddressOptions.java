@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.ListenAddress;
 import picocli.CommandLine.Option;
 
 /**
@@ -7,7 +8,6 @@ import picocli.CommandLine.Option;
  * looked at as Docker looks at it, and nothing depends on it but the port.
  */
 final class AddressOptions {
-  private static final String PORT = "2377";
 
   @Option(names = "--advertise-addr", paramLabel = "ADDR", description = "One of the node's own.")
   private String advertise = "";
@@ -27,25 +27,9 @@ final class AddressOptions {
     return advertise;
   }
 
-  /** Where a manager of this node is to listen; 0 for Docker's port. */
-  int listenPort() {
-    int colon = listen.lastIndexOf(':');
-    return colon < 0 ? 0 : Integer.parseInt(listen.substring(colon + 1));
-  }
-
-  /**
-   * To be called when the daemon is asked.
-   *
-   * @throws DockerException what the daemon says of an address that is none of its own
-   */
-  void requireOwnListenAddress() {
-    String host = listen.replaceFirst(":\\d+$", "");
-    boolean numbers = host.matches("\\d+(\\.\\d+){3}");
-    if (numbers && !host.equals("0.0.0.0") && !host.equals("127.0.0.1")) {
-      throw DockerException.daemon(
-          "manager stopped: failed to listen on remote API address: listen tcp %s:%s: bind: cannot assign requested address"
-              .formatted(host, listenPort() == 0 ? PORT : listenPort()));
-    }
+  /** Returns the address at which a manager on this node listens. */
+  ListenAddress listen() {
+    return ListenAddress.parse(listen);
   }
 
   /** What was given, for those who want to tell of it. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ final class Commands {
   private static final Set<String> NOT_SIMULATED =
       new TreeSet<>(
           List.of(
-              "attach",
               "build",
               "builder",
               "buildx",
@@ -28,21 +28,15 @@ final class Commands {
               "context",
               "cp",
               "export",
-              "history",
               "import",
               "load",
               "login",
               "logout",
               "manifest",
               "plugin",
-              "port",
               "push",
               "save",
-              "search",
-              "trust",
-              "update",
-              "network connect",
-              "network disconnect"));
+              "trust"));
 
   static {
     TABLE.put("service create", ServiceCreateCommand::new);
@@ -127,6 +121,17 @@ final class Commands {
     put(VolumeLsCommand::new, "volume ls", "volume list");
     put(VolumeRmCommand::new, "volume rm", "volume remove");
     TABLE.put("volume prune", VolumePruneCommand::new);
+    put(SearchCommand::new, "search");
+    put(ImageInspectCommand::new, "image inspect");
+    put(ImageHistoryCommand::new, "history", "image history");
+    put(BuilderPruneCommand::new, "builder prune");
+    put(PluginLsCommand::new, "plugin ls", "plugin list");
+    put(PluginInspectCommand::new, "plugin inspect");
+    put(NetworkConnectCommand::new, "network connect");
+    put(NetworkDisconnectCommand::new, "network disconnect");
+    put(ContainerUpdateCommand::new, "update", "container update");
+    put(PortCommand::new, "port", "container port");
+    put(AttachCommand::new, "attach", "container attach");
     TABLE.put("system df", SystemDfCommand::new);
     TABLE.put("system prune", SystemPruneCommand::new);
   }
@@ -163,6 +168,9 @@ final class Commands {
     } catch (DockerException refused) {
       parsed.release();
       throw refused;
+    } catch (EngineException invalid) {
+      parsed.release();
+      throw DockerException.daemon(invalid.getMessage());
     }
   }
 
@@ -228,7 +236,7 @@ final class Commands {
     if (TABLE.containsKey(first)) {
       return 1;
     }
-    if (NOT_SIMULATED.contains(first)) {
+    if (NOT_SIMULATED.contains(first) && named(args) < 2) {
       throw DockerException.notSimulated("docker " + first);
     }
     if (!isGroup(first)) {
@@ -248,9 +256,7 @@ final class Commands {
       throw DockerException.refusal(Phrase.GROUP_WITHOUT_COMMAND.with(group) + usage);
     }
     String name = group + " " + args.get(1);
-    if (NOT_SIMULATED.contains(name)) {
-      throw DockerException.notSimulated("docker " + name);
-    }
+
     if (!TABLE.containsKey(name)) {
       throw DockerException.refusal("docker: unknown command: docker " + name + usage);
     }

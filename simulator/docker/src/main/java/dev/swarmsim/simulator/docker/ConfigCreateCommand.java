@@ -36,10 +36,7 @@ final class ConfigCreateCommand extends DockerCommand {
     if (!templating.isEmpty()) {
       spec.setTemplating(Driver.newBuilder().setName(templating));
     }
-    return session
-        .swarm()
-        .createConfig(spec.build())
-        .thenAccept(config -> session.print(config.getId()));
+    return session.daemon().configs().create(spec.build()).thenAccept(session::print);
   }
 
   private ByteString content(Session session) {

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.json.ConfigJson;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +20,8 @@ final class ConfigInspectCommand extends PayloadInspectCommand<Config> {
   }
 
   @Override
-  CompletableFuture<List<Config>> all(SwarmClient swarm) {
-    return swarm.configs();
+  CompletableFuture<List<Config>> all(Dockerd daemon) {
+    return daemon.configs().list();
   }
 
   @Override

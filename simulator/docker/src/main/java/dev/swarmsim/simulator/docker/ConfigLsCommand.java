@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.dockerd.PayloadFilter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
@@ -15,9 +17,10 @@ final class ConfigLsCommand extends PayloadLsCommand {
   }
 
   @Override
-  CompletableFuture<List<Payload>> all(SwarmClient swarm) {
-    return swarm
+  CompletableFuture<List<Payload>> list(Dockerd daemon, PayloadFilter filter) {
+    return daemon
         .configs()
+        .list(filter)
         .thenApply(
             configs ->
                 configs.stream()

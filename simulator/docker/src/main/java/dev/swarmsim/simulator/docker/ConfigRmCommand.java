@@ -16,14 +16,9 @@ final class ConfigRmCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
     return Futures.forEach(
         arguments(),
         reference ->
-            swarm
-                .configs()
-                .thenApply(all -> Lookup.CONFIGS.find(all, reference))
-                .thenCompose(swarm::removeConfig)
-                .thenAccept(ignored -> session.print(reference)));
+            session.daemon().configs().remove(reference).thenRun(() -> session.print(reference)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
@@ -11,10 +12,8 @@ import picocli.CommandLine.Command;
 final class ContainerInspectCommand extends InspectingCommand {
   @Override
   CompletableFuture<Void> run(Session session) {
-    printNamed(
+    return inspectLocal(
         session,
-        reference -> InspectCommand.container(session.engine(), reference),
-        reference -> DockerException.DAEMON + "No such container: " + reference);
-    return Futures.done();
+        reference -> ContainerJson.inspected(session.daemon().containers().find(reference)));
   }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
     customSynopsis = "docker container prune [OPTIONS]",
     description = "Remove all stopped containers")
 final class ContainerPruneCommand extends DockerCommand {
-  @Mixin private ConfirmOption confirm;
+  @Mixin private PruneOptions options;
 
   @Override
   ArgumentCount argumentCount() {
@@ -19,13 +19,13 @@ final class ContainerPruneCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    if (!confirm.allows(session, "WARNING! This will remove all stopped containers.")) {
+    if (!options.allows(session, "WARNING! This will remove all stopped containers.")) {
       return Futures.done();
     }
     return session
-        .engine()
-        .life()
-        .prune()
+        .daemon()
+        .containers()
+        .prune(options.filters())
         .thenAccept(
             ids -> {
               Removed.print(session, "Deleted Containers:", ids);

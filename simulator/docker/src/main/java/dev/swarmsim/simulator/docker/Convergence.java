@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.dockerd.UpToDate;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -58,15 +59,18 @@ final class Convergence {
   }
 
   private CompletableFuture<Boolean> ask() {
-    var swarm = session.swarm();
-    return swarm
-        .service(reference)
+    var daemon = session.daemon();
+    return daemon
+        .services()
+        .find(reference)
         .thenCompose(
             service ->
-                swarm
+                daemon
                     .tasks()
+                    .list()
                     .thenCompose(
-                        tasks -> swarm.nodes().thenApply(nodes -> look(service, tasks, nodes))));
+                        tasks ->
+                            daemon.nodes().list().thenApply(nodes -> look(service, tasks, nodes))));
   }
 
   private void sleep() {

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.EventFilter;
+import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.json.EventJson;
 import dev.swarmsim.simulator.json.Json;
@@ -44,62 +46,29 @@ final class EventsCommand extends DockerCommand {
 
   @Override
   void check() {
-    filters();
+    filter();
     Format.parse(format);
   }
 
-  private Filters filters() {
-    return new Filters(filters, EventFilter.KEYS);
+  private EventFilter filter() {
+    return new EventFilter(FilterFlags.parse(filters));
   }
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var asked = filters();
     long now = session.clock().nowNanos();
-    long from = since.isEmpty() ? now : moment(since, now);
-    if (!since.isEmpty()) {
-      for (EngineEvent event : session.engine().events()) {
-        if (event.timeNanos() >= from
-            && (until.isEmpty() || event.timeNanos() <= moment(until, now))) {
-          print(session, asked, event);
-        }
-      }
-    }
     var ended = new CompletableFuture<Void>();
-    if (!until.isEmpty() && moment(until, now) <= now) {
-      ended.complete(null);
-      return ended;
-    }
-    Runnable stop = session.engine().listen(event -> print(session, asked, event));
-    session.whenInterrupted(stop);
-    if (!until.isEmpty()) {
-      Futures.whenEnded(
-          session.clock().sleep(moment(until, now) - now),
-          (ignored, failure) -> {
-            stop.run();
-            ended.complete(null);
-          });
-    }
+    session
+        .daemon()
+        .system()
+        .events(
+            filter(),
+            Timestamps.optionalNanos(since, now),
+            Timestamps.optionalNanos(until, now),
+            event -> session.print(line(event)),
+            () -> ended.complete(null))
+        .ifPresent(session::whenInterrupted);
     return ended;
-  }
-
-  private static long moment(String text, long now) {
-    try {
-      return Timestamps.nanos(text, now);
-    } catch (IllegalArgumentException malformed) {
-      throw DockerException.daemon(malformed.getMessage());
-    }
-  }
-
-  private void print(Session session, Filters asked, EngineEvent event) {
-    if (passes(asked, event)) {
-      session.print(line(event));
-    }
-  }
-
-  private static boolean passes(Filters asked, EngineEvent event) {
-    return new EventFilter(asked::of).passes(event)
-        && asked.allowsLabels("label", event.attributes());
   }
 
   private String line(EngineEvent event) {

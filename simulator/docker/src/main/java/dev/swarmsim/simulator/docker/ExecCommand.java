@@ -71,23 +71,7 @@ final class ExecCommand extends DockerCommand {
   }
 
   private CompletableFuture<Void> watched(Session session, String id) {
-    var end = new CompletableFuture<Integer>();
-    var reader =
-        new ExecReader() {
-          @Override
-          public void printed(String text, boolean error) {
-            if (error) {
-              session.complainText(text);
-            } else {
-              session.printText(text);
-            }
-          }
-
-          @Override
-          public void ended(int exitCode) {
-            end.complete(exitCode);
-          }
-        };
+    var reader = new ProcessOutput(session);
     EngineExecs execs = session.engine().execs();
     return execs
         .start(id, reader)
@@ -97,13 +81,7 @@ final class ExecCommand extends DockerCommand {
                 execs.type(id, session.stdin().orElse(""));
                 execs.endInput(id);
               }
-              return end;
-            })
-        .thenAccept(
-            code -> {
-              if (code != 0) {
-                throw new DockerException(code, "");
-              }
+              return reader.end();
             });
   }
 }

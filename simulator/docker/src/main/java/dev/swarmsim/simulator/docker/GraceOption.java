@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
 /** How long a container may take to end. */
@@ -17,6 +17,6 @@ final class GraceOption {
     if (seconds == null) {
       return OptionalLong.empty();
     }
-    return OptionalLong.of(seconds < 0 ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(seconds));
+    return OptionalLong.of(ContainerBackend.graceNanos(seconds));
   }
 }

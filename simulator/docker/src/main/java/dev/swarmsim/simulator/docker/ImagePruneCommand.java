@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
     customSynopsis = "docker image prune [OPTIONS]",
     description = "Remove unused images")
 final class ImagePruneCommand extends DockerCommand {
-  @Mixin private ConfirmOption confirm;
+  @Mixin private PruneOptions options;
 
   @Option(
       names = {"-a", "--all"},
@@ -27,7 +27,7 @@ final class ImagePruneCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    if (!confirm.allows(
+    if (!options.allows(
         session,
         all
             ? "WARNING! This will remove all images without at least one container associated to"
@@ -36,7 +36,11 @@ final class ImagePruneCommand extends DockerCommand {
       return Futures.done();
     }
     List<String> removed =
-        session.engine().images().prune(all).stream()
+        session
+            .daemon()
+            .images()
+            .prune(options.filters().with("dangling", Boolean.toString(!all)))
+            .stream()
             .map(one -> one.what().toLowerCase(Locale.ROOT) + ": " + one.name())
             .toList();
     Removed.print(session, "Deleted Images:", removed);

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.dockerd.ImageFilter;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.json.HumanDuration;
 import java.util.ArrayList;
@@ -70,7 +72,7 @@ final class ImagesCommand extends DockerCommand {
 
   @Override
   void check() {
-    var unused = options.filters("reference", "dangling");
+    filter();
     LISTING.check(options.format());
   }
 
@@ -81,21 +83,11 @@ final class ImagesCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    Filters filters = options.filters("reference", "dangling");
+
     List<Row> rows = new ArrayList<>();
-    for (ImageInfo image : session.engine().images().list()) {
+    for (ImageInfo image : session.daemon().images().list(filter())) {
       for (String tag : image.tags().isEmpty() ? List.of("<none>") : image.tags()) {
-        var row = new Row(image, tag, session.age(image.createdAtNanos()), noTrunc);
-        boolean asked =
-            arguments().isEmpty()
-                || arguments().contains(row.repository())
-                || arguments().contains(tag);
-        boolean dangling = image.tags().isEmpty();
-        if (asked
-            && filters.allows("reference", wanted -> matches(row, wanted))
-            && filters.allows("dangling", Boolean.toString(dangling)::equals)) {
-          rows.add(row);
-        }
+        rows.add(new Row(image, tag, session.age(image.createdAtNanos()), noTrunc));
       }
     }
     if (options.quiet()) {
@@ -106,8 +98,9 @@ final class ImagesCommand extends DockerCommand {
     return Futures.done();
   }
 
-  private static boolean matches(Row row, String pattern) {
-    String expression = pattern.replace(".", "\\.").replace("*", "[^/]*");
-    return row.repository().matches(expression) || row.name().matches(expression);
+  private ImageFilter filter() {
+    Filters filters = options.filters();
+    return new ImageFilter(
+        arguments().isEmpty() ? filters : filters.with("reference", arguments().getFirst()));
   }
 }

@@ -2,10 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.json.InfoJson;
-import dev.swarmsim.simulator.json.TlsInfo;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
@@ -38,7 +35,7 @@ final class InfoCommand extends DockerCommand {
   CompletableFuture<Void> run(Session session) {
     EngineInfo info = session.engine().info();
     if (options.formatted()) {
-      session.print(options.print(json(session, info)));
+      session.print(options.print(session.daemon().system().info()));
       return Futures.done();
     }
     session.printText(
@@ -75,14 +72,6 @@ final class InfoCommand extends DockerCommand {
       new TreeMap<>(description.getEngineLabelsMap())
           .forEach((label, value) -> session.print("  " + label + "=" + value));
     }
-  }
-
-  private static Map<String, Object> json(Session session, EngineInfo info) {
-    return InfoJson.of(
-        info,
-        session.engine().hostname(),
-        session.clock().nowNanos(),
-        info.cluster().flatMap(TlsInfo::of));
   }
 
   private static void printSwarm(Session session, EngineInfo info) {

@@ -1,33 +1,40 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.json.ConfigJson;
 import dev.swarmsim.simulator.json.ContainerJson;
-import dev.swarmsim.simulator.json.NetworkJson;
+import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.NodeJson;
+import dev.swarmsim.simulator.json.NodeNetworkJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
 import dev.swarmsim.simulator.json.TaskJson;
-import java.util.ArrayList;
+import dev.swarmsim.simulator.json.VolumeJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Prints whatever a name or id stands for: a container of this node, or on a manager a network,
- * service, task, node or secret.
- */
+/** Prints the object that a name or id refers to, whatever its type. */
 @Command(
     name = "docker inspect",
     customSynopsis = "docker inspect [OPTIONS] NAME|ID [NAME|ID...]",
     description = "Return low-level information on Docker objects")
 final class InspectCommand extends InspectingCommand {
+
+  private static final int NOT_FOUND = 404;
+  private static final int NOT_A_MANAGER = 503;
+
+  /** Types that are queried concurrently, in docker's order of precedence. */
   private static final List<String> TYPES =
-      List.of("container", "network", "service", "task", "node", "secret");
+      List.of("container", "image", "network", "volume", "service", "task", "node", "secret");
+
+  /** Queried only if no other type matches. */
+  private static final String CONFIG = "config";
 
   @Option(names = "--type", paramLabel = "TYPE", description = "Only objects of that type.")
   private String type = "";
@@ -40,10 +47,7 @@ final class InspectCommand extends InspectingCommand {
   @Override
   void check() {
     super.check();
-    if (!type.isEmpty()
-        && !TYPES.contains(type)
-        && !type.equals("image")
-        && !type.equals("volume")) {
+    if (!type.isEmpty() && !TYPES.contains(type) && !type.equals(CONFIG)) {
       throw DockerException.refusal("\"" + type + "\" is not a valid value for --type");
     }
   }
@@ -55,114 +59,69 @@ final class InspectCommand extends InspectingCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    List<Kind> kinds = new ArrayList<>();
-    for (Kind kind : kinds(session)) {
-      if (type.isEmpty() || type.equals(kind.type())) {
-        kinds.add(kind);
-      }
-    }
-    return search(session, kinds, 0, new ArrayList<>())
-        .thenAccept(
-            sources ->
-                printNamed(
-                    session,
-                    reference -> first(sources, reference),
-                    reference ->
-                        type.isEmpty()
-                            ? "error: no such object: " + reference
-                            : "error: no such " + type + ": " + reference));
-  }
-
-  /**
-   * A type and how its objects are found.
-   *
-   * @param source gives a search by name or id
-   */
-  private record Kind(
-      String type, CompletableFuture<Function<String, Optional<Map<String, Object>>>> source) {}
-
-  /** On a worker only containers are found: what else is asked for is refused, and skipped. */
-  private static List<Kind> kinds(Session session) {
-    var swarm = session.swarm();
-    List<Kind> kinds = new ArrayList<>();
-    kinds.add(
-        new Kind(
-            "container",
-            CompletableFuture.completedFuture(name -> container(session.engine(), name))));
-    if (!session.engine().info().manager()) {
-      return kinds;
-    }
-    kinds.add(
-        new Kind(
-            "network",
-            swarm
-                .networks()
-                .thenApply(all -> name -> Lookup.NETWORKS.search(all, name).map(NetworkJson::of))));
-    kinds.add(
-        new Kind(
-            "service",
-            swarm
-                .services()
+    String missing = "error: no such " + (type.isEmpty() ? "object" : type) + ": ";
+    return inspectEach(
+        session,
+        reference ->
+            search(session, reference)
                 .thenApply(
-                    all ->
-                        name -> Lookup.SERVICES.search(all, name).map(ServiceJson::withDefaults))));
-    kinds.add(
-        new Kind(
-            "task",
-            swarm
-                .tasks()
-                .thenApply(all -> name -> Lookup.TASKS.search(all, name).map(TaskJson::of))));
-    kinds.add(
-        new Kind(
-            "node",
-            swarm
-                .nodes()
-                .thenApply(all -> name -> Lookup.NODES.search(all, name).map(NodeJson::withRoot))));
-    kinds.add(
-        new Kind(
-            "secret",
-            swarm
-                .secrets()
-                .thenApply(all -> name -> Lookup.SECRETS.search(all, name).map(SecretJson::of))));
-    return kinds;
+                    found ->
+                        found.orElseThrow(() -> DockerException.refusal(missing + reference))));
   }
 
-  private static CompletableFuture<List<Function<String, Optional<Map<String, Object>>>>> search(
-      Session session,
-      List<Kind> kinds,
-      int next,
-      List<Function<String, Optional<Map<String, Object>>>> found) {
-    if (next == kinds.size()) {
-      return CompletableFuture.completedFuture(found);
+  private CompletableFuture<Optional<Map<String, Object>>> search(
+      Session session, String reference) {
+    if (!type.isEmpty()) {
+      return query(session, type, reference);
     }
-    return kinds
-        .get(next)
-        .source()
-        .thenCompose(
-            source -> {
-              found.add(source);
-              return search(session, kinds, next + 1, found);
-            });
+    var queries = TYPES.stream().map(kind -> query(session, kind, reference)).toList();
+    // A failed query counts only if no type before it has a match.
+    CompletableFuture<Optional<Map<String, Object>>> first =
+        CompletableFuture.allOf(queries.toArray(CompletableFuture<?>[]::new))
+            .handle((done, failure) -> Optional.empty());
+    for (var query : queries) {
+      first = orElse(first, () -> query);
+    }
+    return orElse(first, () -> query(session, CONFIG, reference));
   }
 
-  private static Optional<Map<String, Object>> first(
-      List<Function<String, Optional<Map<String, Object>>>> sources, String reference) {
-    return sources.stream().flatMap(source -> source.apply(reference).stream()).findFirst();
+  private static <T> CompletableFuture<Optional<T>> orElse(
+      CompletableFuture<Optional<T>> first, Supplier<CompletableFuture<Optional<T>>> next) {
+    return first.thenCompose(found -> found.isPresent() ? first : next.get());
   }
 
-  static Optional<Map<String, Object>> container(Engine engine, String reference) {
-    return find(engine, reference).map(ContainerJson::inspected);
+  private static CompletableFuture<Optional<Map<String, Object>>> query(
+      Session session, String kind, String reference) {
+    return Futures.done()
+        .thenCompose(ignored -> inspect(session, kind, reference))
+        .thenApply(Optional::of)
+        .exceptionallyCompose(
+            failure ->
+                Futures.cause(failure) instanceof EngineException error
+                        && (error.status() == NOT_FOUND || error.status() == NOT_A_MANAGER)
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : CompletableFuture.failedFuture(failure));
   }
 
-  /** The container of that name or id, or of that beginning of an id. */
-  static Optional<Container> find(Engine engine, String reference) {
-    return engine.containers().stream()
-        .filter(container -> matches(container, reference))
-        .findFirst();
-  }
-
-  private static boolean matches(Container container, String reference) {
-    return container.name().equals(reference)
-        || (!reference.isEmpty() && container.id().startsWith(reference));
+  private static CompletableFuture<Map<String, Object>> inspect(
+      Session session, String kind, String reference) {
+    Dockerd daemon = session.daemon();
+    return switch (kind) {
+      case "container" ->
+          CompletableFuture.completedFuture(
+              ContainerJson.inspected(daemon.containers().find(reference)));
+      case "image" ->
+          CompletableFuture.completedFuture(ImageJson.inspected(daemon.images().find(reference)));
+      case "network" -> daemon.networks().find(reference, "", false).thenApply(NodeNetworkJson::of);
+      case "volume" ->
+          CompletableFuture.completedFuture(
+              VolumeJson.of(session.engine().volumes().find(reference)));
+      case "service" -> daemon.services().find(reference).thenApply(ServiceJson::withDefaults);
+      case "task" -> daemon.tasks().find(reference).thenApply(TaskJson::of);
+      case "node" -> daemon.nodes().find(reference).thenApply(NodeJson::withRoot);
+      case "secret" -> daemon.secrets().find(reference).thenApply(SecretJson::of);
+      case CONFIG -> daemon.configs().find(reference).thenApply(ConfigJson::of);
+      default -> throw new IllegalArgumentException("unknown type " + kind);
+    };
   }
 }

@@ -60,7 +60,22 @@ abstract class InspectingCommand extends DockerCommand {
     }
   }
 
-  final void printAll(Session session, List<Map<String, Object>> found) {
+  /** Inspects each argument with a request of its own, and prints the results, then the errors. */
+  final CompletableFuture<Void> inspectEach(
+      Session session, Function<String, CompletableFuture<Map<String, Object>>> inspect) {
+    List<Map<String, Object>> found = new ArrayList<>();
+    return Futures.forEach(
+            arguments(), reference -> inspect.apply(reference).thenAccept(found::add))
+        .whenComplete((done, failure) -> printAll(session, found));
+  }
+
+  /** Like {@link #inspectEach}, for objects that the node finds without the managers. */
+  final CompletableFuture<Void> inspectLocal(
+      Session session, Function<String, Map<String, Object>> inspect) {
+    return inspectEach(session, inspect.andThen(CompletableFuture::completedFuture));
+  }
+
+  private void printAll(Session session, List<Map<String, Object>> found) {
     if (options.formatted()) {
       found.forEach(object -> session.print(options.print(object)));
     } else {

@@ -9,7 +9,11 @@ final class JoinAdvice {
 
   /** Prints {@code To add a worker to this swarm, ...}. */
   static CompletableFuture<Void> print(Session session, boolean manager) {
-    return session.swarm().cluster().thenAccept(cluster -> print(session, cluster, manager));
+    return session
+        .daemon()
+        .swarm()
+        .inspect()
+        .thenAccept(cluster -> print(session, cluster, manager));
   }
 
   private static void print(Session session, Cluster cluster, boolean manager) {

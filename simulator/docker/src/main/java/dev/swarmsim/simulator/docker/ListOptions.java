@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.Filters;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -28,7 +29,7 @@ final class ListOptions {
     return quiet;
   }
 
-  Filters filters(String... known) {
-    return new Filters(filters, List.of(known));
+  Filters filters() {
+    return FilterFlags.parse(filters);
   }
 }

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.LogFilter;
+import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.json.Times;
 import java.util.List;
@@ -34,35 +36,43 @@ final class LogOptions {
     return follow;
   }
 
-  /** Prints the lines asked for, each where the container printed it. */
+  /**
+   * Returns the filter for these flags.
+   *
+   * @param until the value of {@code --until}; empty for no end
+   */
+  LogFilter filter(Session session, String until) {
+    long now = session.clock().nowNanos();
+    return new LogFilter(
+        tail, Timestamps.optionalNanos(since, now), Timestamps.optionalNanos(until, now));
+  }
+
+  /** Prints the selected lines, each to the stream that the container wrote it to. */
   void print(Session session, List<LogLine> log, String prefix) {
-    wanted(log, session.clock().nowNanos()).forEach(line -> print(session, line, prefix));
+    printMatching(session, log, prefix, filter(session, ""));
+  }
+
+  /** Prints the lines that a filter selects. */
+  void printMatching(Session session, List<LogLine> log, String prefix, LogFilter filter) {
+    log.stream()
+        .skip(filter.firstIndex(log))
+        .filter(filter::matches)
+        .forEach(line -> printLine(session, line, prefix));
   }
 
   /** Prints those lines that came after a moment. */
   void printSince(Session session, List<LogLine> log, String prefix, long momentNanos) {
     log.stream()
         .filter(line -> line.timeNanos() > momentNanos)
-        .forEach(line -> print(session, line, prefix));
+        .forEach(line -> printLine(session, line, prefix));
   }
 
-  private void print(Session session, LogLine line, String prefix) {
+  private void printLine(Session session, LogLine line, String prefix) {
     if (line.error()) {
       session.complain(text(line, prefix));
     } else {
       session.print(text(line, prefix));
     }
-  }
-
-  private List<LogLine> wanted(List<LogLine> log, long nowNanos) {
-    long from = since.isEmpty() ? Long.MIN_VALUE : moment(nowNanos);
-    List<LogLine> recent = log.stream().filter(line -> line.timeNanos() >= from).toList();
-    long skipped = tail.matches("\\d+") ? Math.max(0, recent.size() - Long.parseLong(tail)) : 0;
-    return recent.stream().skip(skipped).toList();
-  }
-
-  private long moment(long nowNanos) {
-    return since.matches("\\d{4}-.*") ? Times.nanos(since) : nowNanos - Values.durationNanos(since);
   }
 
   private String text(LogLine line, String prefix) {

@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.dockerd.LogFilter;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Prints what a container of this node has printed. */
 @Command(
@@ -13,6 +15,9 @@ import picocli.CommandLine.Mixin;
 final class LogsCommand extends DockerCommand {
   @Mixin private LogOptions options;
 
+  @Option(names = "--until", paramLabel = "TIME", description = "Shows only lines up to this time.")
+  private String until = "";
+
   @Override
   ArgumentCount argumentCount() {
     return ArgumentCount.exactly(1);
@@ -20,23 +25,24 @@ final class LogsCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    String reference = arguments().getFirst();
-    Container container =
-        InspectCommand.find(session.engine(), reference)
-            .orElseThrow(() -> DockerException.daemon("No such container: " + reference));
+    String id = session.daemon().containers().find(arguments().getFirst()).id();
     var engine = session.engine();
-    String id = container.id();
-    options.print(session, engine.logs(id), "");
+    LogFilter filter = options.filter(session, until);
+    options.printMatching(session, engine.logs(id), "", filter);
     if (!options.follow()) {
       return Futures.done();
     }
     return new LogWatch(
             session,
-            from -> options.printSince(session, engine.logs(id), "", from),
+            from ->
+                options.printSince(
+                    session, engine.logs(id).stream().filter(filter::matches).toList(), "", from),
             () ->
-                InspectCommand.find(engine, id)
-                    .filter(known -> known.state() == Container.State.RUNNING)
-                    .isEmpty())
+                filter.endsBefore(session.clock().nowNanos())
+                    || Lookup.CONTAINERS
+                        .search(engine.containers(), id)
+                        .filter(container -> container.state().alive())
+                        .isEmpty())
         .end();
   }
 }

@@ -1,9 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.simulator.json.NodeNetworkJson;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,15 +18,13 @@ final class NetworkInspectCommand extends InspectingCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    List<Map<String, Object>> found = new ArrayList<>();
-    return Futures.forEach(
-            arguments(),
-            reference ->
-                session
-                    .engine()
-                    .networks()
-                    .find(reference, verbose)
-                    .thenAccept(network -> found.add(NodeNetworkJson.of(network))))
-        .whenComplete((done, failure) -> printAll(session, found));
+    return inspectEach(
+        session,
+        reference ->
+            session
+                .daemon()
+                .networks()
+                .find(reference, "", verbose)
+                .thenApply(NodeNetworkJson::of));
   }
 }

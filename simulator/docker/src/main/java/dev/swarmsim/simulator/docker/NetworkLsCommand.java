@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.NetworkFilter;
 import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -84,30 +85,27 @@ final class NetworkLsCommand extends DockerCommand {
 
   @Override
   void check() {
-    filters();
+    filter();
     LISTING.check(options.format());
   }
 
-  private Filters filters() {
-    var filters = options.filters("driver", "id", "label", "name", "scope", "type", "dangling");
-    for (String type : filters.of("type")) {
-      if (!List.of("builtin", "custom").contains(type)) {
-        throw DockerException.daemon("invalid filter: 'type'='" + type + "'");
-      }
-    }
-    return filters;
+  private NetworkFilter filter() {
+    return new NetworkFilter(options.filters());
   }
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    return session.engine().networks().list().thenAccept(networks -> print(session, networks));
+    return session
+        .daemon()
+        .networks()
+        .list(filter())
+        .thenAccept(networks -> print(session, networks));
   }
 
   private void print(Session session, List<NetworkInfo> networks) {
-    Filters filters = filters();
+
     List<Row> rows =
         networks.stream()
-            .filter(network -> passes(filters, network))
             .map(network -> new Row(network, whole))
             .sorted(
                 Comparator.comparing((Row row) -> row.network().name(), NaturalOrder.INSTANCE)
@@ -118,18 +116,5 @@ final class NetworkLsCommand extends DockerCommand {
       return;
     }
     session.printText(LISTING.print(rows, options.format()));
-  }
-
-  private static boolean passes(Filters filters, NetworkInfo network) {
-    boolean builtin = List.of("bridge", "host", "none").contains(network.name());
-    return filters.allows("driver", network.driver()::equals)
-        && filters.allows("id", network.id()::startsWith)
-        && filters.allows("name", network.name()::contains)
-        && filters.allows("scope", network.scope()::equals)
-        && filters.allows("type", (builtin ? "builtin" : "custom")::equals)
-        && filters.allows(
-            "dangling", wanted -> wanted.equals(Boolean.toString(!builtin && network.isUnused())))
-        && filters.allowsLabels(
-            "label", network.network().getSpec().getAnnotations().getLabelsMap());
   }
 }

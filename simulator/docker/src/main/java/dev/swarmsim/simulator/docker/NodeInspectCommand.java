@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.json.NodeJson;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,15 +19,15 @@ final class NodeInspectCommand extends InspectingCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    return orEmpty(session, pretty, session.swarm().nodes())
+    return orEmpty(session, pretty, session.daemon().nodes().list())
         .thenAccept(nodes -> print(session, nodes));
   }
 
   private void print(Session session, List<Node> nodes) {
-    String self = session.engine().info().nodeId();
+
     if (pretty) {
       for (String reference : arguments()) {
-        Node node = Lookup.NODES.find(nodes, reference.equals("self") ? self : reference);
+        Node node = Lookup.NODES.find(nodes, NodeReference.resolve(session, reference));
         session.print(NodePretty.of(node));
       }
       return;
@@ -35,8 +36,8 @@ final class NodeInspectCommand extends InspectingCommand {
         session,
         reference ->
             Lookup.NODES
-                .search(nodes, reference.equals("self") ? self : reference)
+                .search(nodes, NodeReference.resolve(session, reference))
                 .map(NodeJson::withRoot),
-        reference -> DockerException.DAEMON + "node " + reference + " not found");
+        reference -> Futures.refusal(Lookup.NODES.notFound().apply(reference)));
   }
 }

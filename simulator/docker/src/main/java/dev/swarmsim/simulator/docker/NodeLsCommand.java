@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.dockerd.NodeFilter;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
@@ -66,28 +67,24 @@ final class NodeLsCommand extends DockerCommand {
 
   @Override
   void check() {
-    filters();
+    filter();
     LISTING.check(options.format());
   }
 
-  private Filters filters() {
-    var filters = options.filters("id", "name", "label", "node.label", "role", "membership");
-    filters.check("role", List.of("manager", "worker"));
-    filters.check("membership", List.of("accepted", "pending"));
-    return filters;
+  private NodeFilter filter() {
+    return new NodeFilter(options.filters());
   }
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    return session.swarm().nodes().thenAccept(nodes -> print(session, nodes));
+    return session.daemon().nodes().list(filter()).thenAccept(nodes -> print(session, nodes));
   }
 
   private void print(Session session, List<Node> nodes) {
-    var filters = filters();
+
     String self = session.engine().info().nodeId();
     List<Row> rows =
         nodes.stream()
-            .filter(node -> passes(filters, node))
             .map(node -> new Row(node, node.getId().equals(self)))
             .sorted(
                 Comparator.comparing(Row::hostname, NaturalOrder.INSTANCE)
@@ -98,14 +95,5 @@ final class NodeLsCommand extends DockerCommand {
       return;
     }
     session.printText(LISTING.print(rows, options.format()));
-  }
-
-  private static boolean passes(Filters filters, Node node) {
-    return filters.allows("id", node.getId()::startsWith)
-        && filters.allows("name", node.getDescription().getHostname()::startsWith)
-        && filters.allowsWord("role", Words.lower(node.getRole()))
-        && filters.allowsWord("membership", "accepted")
-        && filters.allowsLabels("label", node.getDescription().getEngineLabelsMap())
-        && filters.allowsLabels("node.label", node.getSpec().getAnnotations().getLabelsMap());
   }
 }

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -29,14 +31,15 @@ final class NodePsCommand extends TasksCommand {
     SortedSet<String> found = new TreeSet<>();
     for (String reference : references) {
       try {
-        found.add(NodeReference.find(session, swarm.nodes(), reference).getId());
-      } catch (DockerException refused) {
-        missing.add(refused.getMessage());
+        found.add(
+            Lookup.NODES.find(swarm.nodes(), NodeReference.resolve(session, reference)).getId());
+      } catch (EngineException error) {
+        missing.add(Futures.refusal(error));
       }
     }
     if (!found.isEmpty()) {
       List<Task> wanted =
-          swarm.tasks().stream().filter(task -> found.contains(task.getNodeId())).toList();
+          matching(session, swarm).filter(task -> found.contains(task.getNodeId())).toList();
       table(swarm).print(session, wanted);
     }
     if (!missing.isEmpty()) {

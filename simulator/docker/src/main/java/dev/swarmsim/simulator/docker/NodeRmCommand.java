@@ -22,13 +22,13 @@ final class NodeRmCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
     return Futures.forEach(
         arguments(),
         reference ->
-            swarm
-                .node(reference)
-                .thenCompose(node -> swarm.removeNode(node, force))
-                .thenAccept(ignored -> session.print(reference)));
+            session
+                .daemon()
+                .nodes()
+                .remove(reference, force)
+                .thenRun(() -> session.print(reference)));
   }
 }

@@ -2,8 +2,11 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.json.NodeJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,10 +44,11 @@ final class NodeUpdateCommand extends DockerCommand {
   @Override
   CompletableFuture<Void> run(Session session) {
     String reference = arguments().getFirst();
-    var swarm = session.swarm();
-    return swarm
-        .node(reference)
-        .thenCompose(node -> swarm.updateNode(node, edited(node)))
+    var daemon = session.daemon();
+    return daemon
+        .nodes()
+        .find(reference)
+        .thenCompose(node -> daemon.nodes().update(node, edited(node)))
         .thenAccept(ignored -> session.print(reference));
   }
 
@@ -63,19 +67,18 @@ final class NodeUpdateCommand extends DockerCommand {
   }
 
   private void applyWords(NodeSpec.Builder spec) {
+    Map<String, Object> json = NodeJson.spec(spec.build());
     if (role != null) {
-      spec.setDesiredRole(
-          switch (role) {
-            case "worker" -> NodeSpec.Role.WORKER;
-            case "manager" -> NodeSpec.Role.MANAGER;
-            default -> throw DockerException.daemon("invalid Role: \"" + role + "\"");
-          });
+      json.put("Role", role);
     }
     if (availability != null) {
-      spec.setAvailability(
-          Availabilities.find(availability)
-              .orElseThrow(
-                  () -> DockerException.daemon("invalid Availability: \"" + availability + "\"")));
+      json.put("Availability", availability);
+    }
+    try {
+      NodeSpec parsed = NodeJson.readSpec(json);
+      spec.setDesiredRole(parsed.getDesiredRole()).setAvailability(parsed.getAvailability());
+    } catch (JsonException invalid) {
+      throw DockerException.daemon(invalid.getMessage());
     }
   }
 }

@@ -1,8 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.json.ContainerCreateJson;
-import dev.swarmsim.simulator.json.JsonException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,15 +15,14 @@ final class OwnContainer {
   /** Completes with its id; a refusal exits with 125. */
   static CompletableFuture<String> create(
       Session session, OwnContainerOptions options, List<String> words) {
-    return image(session, words.getFirst())
+    return Futures.done()
+        .thenCompose(ignored -> image(session, words.getFirst()))
         .thenCompose(
             ignored ->
                 session
-                    .engine()
-                    .life()
-                    .create(
-                        ContainerCreateJson.read(
-                            options.body(words, session.files()), options.name())))
+                    .daemon()
+                    .containers()
+                    .create(options.name(), options.body(words, session.files())))
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(failure)));
   }
 
@@ -36,10 +34,16 @@ final class OwnContainer {
     boolean tagged = image.lastIndexOf(':') > image.lastIndexOf('/');
     String name = tagged ? image : image + ":latest";
     session.complain("Unable to find image '" + name + "' locally");
-    return images
-        .pull(image)
-        .done()
-        .thenAccept(pulled -> session.complain("Status: Downloaded newer image for " + name));
+    ImagePull pull = session.daemon().images().pull(name);
+    return pull.accepted()
+        .thenCompose(
+            accepted ->
+                pull.follow(
+                    (id, status) -> {
+                      if (status.startsWith("Status: ")) {
+                        session.complain(status);
+                      }
+                    }));
   }
 
   /** A refusal as {@code docker run} tells it. */
@@ -47,7 +51,7 @@ final class OwnContainer {
     String text =
         switch (Futures.cause(failure)) {
           case EngineException engine -> DockerException.DAEMON + engine.getMessage();
-          case JsonException malformed -> malformed.getMessage();
+
           case Throwable other -> "";
         };
     return text.isEmpty()

@@ -146,14 +146,13 @@ final class OwnContainerOptions {
   }
 
   private Map<String, Object> host() {
-    String[] policy = restart.split(":", 2);
-    long most = policy.length > 1 ? Long.parseLong(policy[1]) : 0;
+
     var host =
         new JsonObject()
             .put("Binds", volumes)
             .put("NetworkMode", networks.isEmpty() ? "default" : networks.getFirst())
             .put("PortBindings", bindings())
-            .put("RestartPolicy", Map.of("Name", policy[0], "MaximumRetryCount", most))
+            .put("RestartPolicy", RestartFlag.json(restart))
             .put("AutoRemove", remove)
             .put("Memory", memory == null ? 0L : memory)
             .put("NanoCpus", nanoCpus == null ? 0L : nanoCpus);

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +20,7 @@ abstract class PayloadInspectCommand<T> extends InspectingCommand {
   }
 
   /** All that the swarm has. */
-  abstract CompletableFuture<List<T>> all(SwarmClient swarm);
+  abstract CompletableFuture<List<T>> all(Dockerd daemon);
 
   abstract Map<String, Object> json(T payload);
 
@@ -26,7 +28,7 @@ abstract class PayloadInspectCommand<T> extends InspectingCommand {
 
   @Override
   final CompletableFuture<Void> run(Session session) {
-    return orEmpty(session, pretty, all(session.swarm())).thenAccept(all -> print(session, all));
+    return orEmpty(session, pretty, all(session.daemon())).thenAccept(all -> print(session, all));
   }
 
   private void print(Session session, List<T> all) {
@@ -40,7 +42,6 @@ abstract class PayloadInspectCommand<T> extends InspectingCommand {
     printNamed(
         session,
         reference -> lookup.search(all, reference).map(this::json),
-        reference ->
-            "%s%s %s not found".formatted(DockerException.DAEMON, lookup.kind(), reference));
+        reference -> Futures.refusal(lookup.notFound().apply(reference)));
   }
 }

@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.Meta;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.dockerd.PayloadFilter;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.ArrayList;
@@ -55,8 +57,7 @@ abstract class PayloadLsCommand extends DockerCommand {
             .withLabels(row -> row.payload().annotations().getLabelsMap());
   }
 
-  /** All that the swarm has. */
-  abstract CompletableFuture<List<Payload>> all(SwarmClient swarm);
+  abstract CompletableFuture<List<Payload>> list(Dockerd daemon, PayloadFilter filter);
 
   @Override
   final ArgumentCount argumentCount() {
@@ -65,25 +66,24 @@ abstract class PayloadLsCommand extends DockerCommand {
 
   @Override
   final void check() {
-    filters();
+    filter();
     listing.check(options.format());
   }
 
-  private Filters filters() {
-    return options.filters("id", "name", "label");
+  private PayloadFilter filter() {
+    return new PayloadFilter(options.filters());
   }
 
   @Override
   final CompletableFuture<Void> run(Session session) {
-    return all(session.swarm()).thenAccept(all -> print(session, all));
+    return list(session.daemon(), filter()).thenAccept(all -> print(session, all));
   }
 
   private void print(Session session, List<Payload> all) {
-    var filters = filters();
+
     List<Row> rows =
         all.stream()
             .map(payload -> new Row(payload, session.clock().nowNanos()))
-            .filter(row -> passes(filters, row))
             .sorted(Comparator.comparing(Row::name, NaturalOrder.INSTANCE))
             .toList();
     if (options.quiet()) {
@@ -91,11 +91,5 @@ abstract class PayloadLsCommand extends DockerCommand {
     } else {
       session.printText(listing.print(rows, options.format()));
     }
-  }
-
-  private static boolean passes(Filters filters, Row row) {
-    return filters.allows("id", row.payload().id()::startsWith)
-        && filters.allows("name", row.name()::startsWith)
-        && filters.allowsLabels("label", row.payload().annotations().getLabelsMap());
   }
 }

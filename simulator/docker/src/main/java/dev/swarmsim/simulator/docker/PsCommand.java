@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.simulator.dockerd.ContainerFilter;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.json.ContainerJson;
@@ -23,8 +24,6 @@ import picocli.CommandLine.Option;
 final class PsCommand extends DockerCommand {
   private static final int COMMAND_LENGTH = 20;
   private static final int MOUNT_LENGTH = 15;
-  private static final List<String> STATES =
-      List.of("paused", "restarting", "removing", "running", "dead", "created", "exited");
 
   private record Row(Container container, long now, boolean noTrunc) {
     String id() {
@@ -135,39 +134,20 @@ final class PsCommand extends DockerCommand {
 
   @Override
   void check() {
-    filters();
+    filter();
     LISTING.check(options.format());
   }
 
-  private Filters filters() {
-    var filters =
-        options.filters(
-            "ancestor",
-            "exited",
-            "health",
-            "id",
-            "is-task",
-            "label",
-            "name",
-            "network",
-            "status",
-            "volume");
-    for (String status : filters.of("status")) {
-      if (!STATES.contains(status)) {
-        throw DockerException.daemon("Invalid filter 'status=" + status + "'");
-      }
-    }
-    return filters;
+  private ContainerFilter filter() {
+    return new ContainerFilter(options.filters());
   }
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var filters = filters();
+
     long now = session.clock().nowNanos();
     List<Row> rows =
-        session.engine().containers().stream()
-            .filter(container -> passes(filters, container))
-            .limit(most())
+        session.daemon().containers().list(filter(), all, latest ? 1 : last).stream()
             .map(container -> new Row(container, now, noTrunc))
             .toList();
     if (options.quiet()) {
@@ -176,43 +156,6 @@ final class PsCommand extends DockerCommand {
       session.printText(LISTING.print(rows, options.format()));
     }
     return Futures.done();
-  }
-
-  private long most() {
-    return latest ? 1 : last > 0 ? last : Long.MAX_VALUE;
-  }
-
-  private boolean passes(Filters filters, Container container) {
-    boolean shown =
-        all
-            || latest
-            || last > 0
-            || container.state().alive()
-            || !filters.of("status").isEmpty()
-            || !filters.of("exited").isEmpty();
-    var row = new Row(container, 0, true);
-    return shown
-        && filters.allows("ancestor", image -> isOf(container, image))
-        && filters.allows("exited", code -> hasExited(container, code))
-        && filters.allows("health", container.health().word()::equals)
-        && filters.allows("network", List.of(row.networks().split(",", -1))::contains)
-        && filters.allows("volume", List.of(row.mounts().split(",", -1))::contains)
-        && filters.allows("id", container.id()::startsWith)
-        && filters.allows("name", container.name()::contains)
-        && filters.allows("status", container.state().word()::equals)
-        && filters.allows("is-task", Boolean.toString(!container.isOwn())::equals)
-        && filters.allowsLabels("label", labels(container));
-  }
-
-  /** An image without a tag is the latest. */
-  private static boolean isOf(Container container, String image) {
-    String made = container.task().getSpec().getContainer().getImage();
-    return made.equals(image) || made.equals(image + ":latest") || image.equals(made + ":latest");
-  }
-
-  private static boolean hasExited(Container container, String code) {
-    return container.state() == Container.State.EXITED
-        && Integer.toString(container.exitCode()).equals(code);
   }
 
   private static Map<String, String> labels(Container container) {

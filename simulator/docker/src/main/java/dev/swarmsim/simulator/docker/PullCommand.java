@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.ImagePull;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,30 +31,15 @@ final class PullCommand extends DockerCommand {
     if (!quiet && !tagged) {
       session.print("Using default tag: latest");
     }
-    var pull = session.engine().images().pull(reference);
-    return pull.done()
-        .thenAccept(
-            image -> {
-              if (!quiet) {
-                String tag = name.substring(repository.length() + 1);
-                String path = repository.contains("/") ? repository : "library/" + repository;
-                session.print(tag + ": Pulling from " + path);
-                session.print(
-                    "Digest: "
-                        + image.digests().stream()
-                            .findFirst()
-                            .map(PullCommand::digest)
-                            .orElse(image.id()));
-                session.print(
-                    pull.here()
-                        ? "Status: Image is up to date for " + name
-                        : "Status: Downloaded newer image for " + name);
-              }
-              session.print(whole);
-            });
+    ImagePull pull = session.daemon().images().pull(name);
+    return pull.accepted()
+        .thenCompose(accepted -> pull.follow((id, status) -> print(session, id, status)))
+        .thenRun(() -> session.print(whole));
   }
 
-  private static String digest(String named) {
-    return named.substring(named.indexOf('@') + 1);
+  private void print(Session session, String id, String status) {
+    if (!quiet) {
+      session.print(id.isEmpty() ? status : id + ": " + status);
+    }
   }
 }

@@ -3,10 +3,12 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.scheduler.model.ConfigReference;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.GenericResource;
+import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,24 +67,19 @@ final class ReferenceEdits {
       return CompletableFuture.completedFuture(edited.build());
     }
     return session
-        .swarm()
+        .daemon()
         .networks()
+        .listInSwarm()
         .thenApply(
             networks -> {
               List<NetworkAttachmentConfig> kept = new ArrayList<>(task.getNetworksList());
               for (String removed : networkRm) {
-                kept.removeIf(
-                    network ->
-                        network.getTarget().equals(removed)
-                            || networks.stream()
-                                .anyMatch(
-                                    known ->
-                                        known.getId().equals(network.getTarget())
-                                            && known
-                                                .getSpec()
-                                                .getAnnotations()
-                                                .getName()
-                                                .equals(removed)));
+                String id =
+                    Lookup.SWARM_NETWORKS
+                        .search(networks, removed)
+                        .map(Network::getId)
+                        .orElse(removed);
+                kept.removeIf(network -> network.getTarget().equals(id));
               }
               kept.addAll(networkAdd);
               return edited.clearNetworks().addAllNetworks(kept).build();

@@ -16,6 +16,6 @@ final class RenameCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    return session.engine().life().rename(arguments().get(0), arguments().get(1));
+    return session.daemon().containers().rename(arguments().get(0), arguments().get(1));
   }
 }

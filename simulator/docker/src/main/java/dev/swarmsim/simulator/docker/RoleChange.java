@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,9 +22,10 @@ record RoleChange(NodeSpec.Role role, String changed) {
   }
 
   private CompletableFuture<Void> change(Session session, String reference) {
-    var swarm = session.swarm();
-    return swarm
+    var daemon = session.daemon();
+    return daemon
         .nodes()
+        .list()
         .thenCompose(
             nodes -> {
               Node node = Lookup.NODES.find(nodes, reference);
@@ -32,8 +34,9 @@ record RoleChange(NodeSpec.Role role, String changed) {
                 return Futures.done();
               }
               NodeSpec spec = node.getSpec().toBuilder().setDesiredRole(role).build();
-              return swarm
-                  .updateNode(node, spec)
+              return daemon
+                  .nodes()
+                  .update(node, spec)
                   .thenAccept(ignored -> session.print(changed.formatted(reference)));
             });
   }

@@ -45,10 +45,7 @@ final class SecretCreateCommand extends DockerCommand {
     if (!templating.isEmpty()) {
       spec.setTemplating(Driver.newBuilder().setName(templating));
     }
-    return session
-        .swarm()
-        .createSecret(spec.build())
-        .thenAccept(secret -> session.print(secret.getId()));
+    return session.daemon().secrets().create(spec.build()).thenAccept(session::print);
   }
 
   private String file() {

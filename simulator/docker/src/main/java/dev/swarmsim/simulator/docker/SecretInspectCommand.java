@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Secret;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.json.SecretJson;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +20,8 @@ final class SecretInspectCommand extends PayloadInspectCommand<Secret> {
   }
 
   @Override
-  CompletableFuture<List<Secret>> all(SwarmClient swarm) {
-    return swarm.secrets();
+  CompletableFuture<List<Secret>> all(Dockerd daemon) {
+    return daemon.secrets().list();
   }
 
   @Override

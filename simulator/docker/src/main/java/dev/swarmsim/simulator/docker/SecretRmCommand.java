@@ -16,14 +16,9 @@ final class SecretRmCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
     return Futures.forEach(
         arguments(),
         reference ->
-            swarm
-                .secrets()
-                .thenApply(all -> Lookup.SECRETS.find(all, reference))
-                .thenCompose(swarm::removeSecret)
-                .thenAccept(ignored -> session.print(reference)));
+            session.daemon().secrets().remove(reference).thenRun(() -> session.print(reference)));
   }
 }

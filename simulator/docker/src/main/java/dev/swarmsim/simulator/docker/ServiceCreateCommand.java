@@ -116,9 +116,14 @@ final class ServiceCreateCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    return named(session)
-        .thenCompose(spec -> References.resolve(session, spec))
-        .thenCompose(session.swarm()::createService)
+    var spec = spec().toBuilder();
+    spec.getTaskBuilder().getContainerBuilder().addAllEnv(environment.read(session.files()));
+    return session
+        .daemon()
+        .services()
+        .prepare(spec.build())
+        .thenCompose(prepared -> References.resolve(session, prepared))
+        .thenCompose(session.daemon().services()::create)
         .thenCompose(service -> created(session, service));
   }
 
@@ -127,23 +132,6 @@ final class ServiceCreateCommand extends DockerCommand {
     return wait.detach()
         ? Futures.done()
         : new Convergence(session, service.getId(), wait.quiet()).await();
-  }
-
-  private CompletableFuture<ServiceSpec> named(Session session) {
-    var spec = spec().toBuilder();
-    spec.getTaskBuilder().getContainerBuilder().addAllEnv(environment.read(session.files()));
-    if (given("--name")) {
-      return CompletableFuture.completedFuture(spec.build());
-    }
-    return session
-        .swarm()
-        .services()
-        .thenApply(
-            services -> {
-              spec.getAnnotationsBuilder()
-                  .setName(FreeName.choose(services, session.clock().nowNanos()));
-              return spec.build();
-            });
   }
 
   private ServiceSpec spec() {

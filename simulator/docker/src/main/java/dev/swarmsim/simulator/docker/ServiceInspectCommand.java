@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.json.ServiceJson;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +24,17 @@ final class ServiceInspectCommand extends InspectingCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
-    return orEmpty(session, pretty, swarm.services())
+    var daemon = session.daemon();
+    return orEmpty(session, pretty, daemon.services().list())
         .thenCompose(
             services -> {
               boolean named =
                   pretty
                       && services.stream()
                           .anyMatch(service -> service.getSpec().getTask().getNetworksCount() > 0);
-              return (named ? swarm.networks() : CompletableFuture.completedFuture(NONE))
+              return (named
+                      ? daemon.networks().listInSwarm()
+                      : CompletableFuture.completedFuture(NONE))
                   .thenAccept(networks -> print(session, services, networks));
             });
   }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,17 +61,20 @@ final class ServiceLogsCommand extends DockerCommand {
   private record Found(List<Task> tasks, List<Node> nodes) {}
 
   private CompletableFuture<Found> look(Session session) {
-    var swarm = session.swarm();
-    return swarm
+    var daemon = session.daemon();
+    return daemon
         .services()
+        .list()
         .thenCompose(
             services ->
-                swarm
+                daemon
                     .tasks()
+                    .list()
                     .thenCompose(
                         tasks ->
-                            swarm
+                            daemon
                                 .nodes()
+                                .list()
                                 .thenApply(nodes -> new Found(wanted(services, tasks), nodes))));
   }
 

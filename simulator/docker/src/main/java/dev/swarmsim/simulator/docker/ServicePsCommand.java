@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class ServicePsCommand extends TasksCommand {
     }
     if (!found.isEmpty()) {
       List<Task> wanted =
-          swarm.tasks().stream().filter(task -> found.contains(task.getServiceId())).toList();
+          matching(session, swarm).filter(task -> found.contains(task.getServiceId())).toList();
       table(swarm).print(session, wanted);
     }
     if (!missing.isEmpty()) {

@@ -16,13 +16,9 @@ final class ServiceRmCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
     return Futures.forEach(
         arguments(),
         reference ->
-            swarm
-                .service(reference)
-                .thenCompose(swarm::removeService)
-                .thenAccept(ignored -> session.print(reference)));
+            session.daemon().services().remove(reference).thenRun(() -> session.print(reference)));
   }
 }

@@ -24,10 +24,11 @@ final class ServiceRollbackCommand extends DockerCommand {
 
   /** What {@code service update --rollback} does as well. */
   static CompletableFuture<Void> rollBack(Session session, String reference, WaitOptions wait) {
-    var swarm = session.swarm();
-    return swarm
-        .service(reference)
-        .thenCompose(swarm::rollback)
+    var daemon = session.daemon();
+    return daemon
+        .services()
+        .find(reference)
+        .thenCompose(daemon.services()::rollback)
         .thenCompose(
             ignored -> {
               session.print(reference);

@@ -90,10 +90,11 @@ final class ServiceScaleCommand extends DockerCommand {
 
   private static CompletableFuture<Void> scale(Session session, Wish wish, List<String> scaled) {
     return session
-        .swarm()
-        .service(wish.service())
+        .daemon()
+        .services()
+        .find(wish.service())
         .thenCompose(
-            service -> session.swarm().updateService(service, scaled(service, replicas(wish))))
+            service -> session.daemon().services().update(service, scaled(service, replicas(wish))))
         .thenAccept(
             ignored -> {
               session.print(wish.service() + " scaled to " + wish.replicas());

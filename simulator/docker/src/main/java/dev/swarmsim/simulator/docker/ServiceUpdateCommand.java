@@ -104,13 +104,14 @@ final class ServiceUpdateCommand extends DockerCommand {
     if (rollBack) {
       return ServiceRollbackCommand.rollBack(session, reference, wait);
     }
-    var swarm = session.swarm();
-    return swarm
-        .service(reference)
+    var daemon = session.daemon();
+    return daemon
+        .services()
+        .find(reference)
         .thenCompose(
             service ->
                 resolved(session, edited(service))
-                    .thenCompose(spec -> swarm.updateService(service, spec)))
+                    .thenCompose(spec -> daemon.services().update(service, spec)))
         .thenCompose(
             ignored -> {
               session.print(reference);
@@ -123,7 +124,9 @@ final class ServiceUpdateCommand extends DockerCommand {
   private CompletableFuture<ServiceSpec> resolved(Session session, ServiceSpec spec) {
     return references
         .applyTo(session, spec.getTask())
-        .thenCompose(task -> References.resolve(session, spec.toBuilder().setTask(task).build()));
+        .thenCompose(
+            task -> session.daemon().networks().resolve(spec.toBuilder().setTask(task).build()))
+        .thenCompose(resolved -> References.resolve(session, resolved));
   }
 
   private ServiceSpec edited(Service service) {

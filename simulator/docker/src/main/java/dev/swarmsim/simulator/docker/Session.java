@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Optional;
@@ -7,7 +8,7 @@ import java.util.Optional;
 /** One running command: whom it asks, what time it is, and what it has printed. */
 final class Session {
   private final Engine engine;
-  private final SwarmClient swarm;
+  private final Dockerd daemon;
   private final VirtualClock clock;
   private final Workspace files;
   private final StringBuilder out = new StringBuilder();
@@ -25,7 +26,7 @@ final class Session {
   Session(Engine engine, VirtualClock clock, Workspace files, Optional<String> stdin) {
     this.stdin = stdin;
     this.engine = engine;
-    this.swarm = new SwarmClient(engine);
+    this.daemon = new Dockerd(engine, clock);
     this.clock = clock;
     this.files = files;
   }
@@ -34,8 +35,8 @@ final class Session {
     return engine;
   }
 
-  SwarmClient swarm() {
-    return swarm;
+  Dockerd daemon() {
+    return daemon;
   }
 
   /** The files that the user has. */

@@ -2,12 +2,15 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigSpec;
-import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.EngineNetworks;
+import dev.swarmsim.simulator.engine.Lookup;
+import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.stack.Compose;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.Namespace;
@@ -28,14 +31,14 @@ import java.util.function.Function;
  */
 final class StackDeployment {
   private final Session session;
-  private final SwarmClient client;
+  private final Dockerd daemon;
   private final Compose compose;
   private final Namespace namespace;
   private final StackConverter converter;
 
   StackDeployment(Session session, Compose compose, String name) {
     this.session = session;
-    this.client = session.swarm();
+    this.daemon = session.daemon();
     this.compose = compose;
     this.namespace = new Namespace(name);
     this.converter = new StackConverter(compose, namespace, session.files()::read);
@@ -61,7 +64,7 @@ final class StackDeployment {
                     services.stream().filter(service -> !kept.contains(name(service))).toList(),
                     service -> {
                       session.print("Removing service " + name(service));
-                      return done(session.swarm().removeService(service));
+                      return done(session.daemon().services().remove(service));
                     }));
   }
 
@@ -70,29 +73,21 @@ final class StackDeployment {
     if (wanted.isEmpty()) {
       return Futures.done();
     }
-    return knownNetworks()
-        .thenAccept(
-            networks -> {
-              List<String> there =
-                  networks.stream()
-                      .map(known -> known.getSpec().getAnnotations().getName())
-                      .toList();
-              for (String name : wanted) {
-                if (!there.contains(name) && !List.of("bridge", "host", "none").contains(name)) {
-                  throw DockerException.refusal(
-                      "network \"%s\" is declared as external, but could not be found. You need to create a swarm-scoped network before the stack is deployed"
-                          .formatted(name));
-                }
-              }
-            });
+    return session
+        .engine()
+        .networks()
+        .list()
+        .thenAccept(networks -> wanted.forEach(name -> checkExternal(networks, name)));
   }
 
   private CompletableFuture<Void> createNetworks() {
-    return knownNetworks()
+    return session
+        .engine()
+        .networks()
+        .list()
         .thenCompose(
             networks -> {
-              SortedMap<String, Network> there =
-                  byName(networks, known -> known.getSpec().getAnnotations().getName());
+              SortedMap<String, NetworkInfo> there = byName(networks, NetworkInfo::name);
               return inTurn(
                   converter.networks().stream()
                       .filter(spec -> !there.containsKey(spec.getAnnotations().getName()))
@@ -101,23 +96,37 @@ final class StackDeployment {
             });
   }
 
-  /** The swarm's networks as an Engine lists them: none if the swarm cannot be asked. */
-  private CompletableFuture<List<Network>> knownNetworks() {
-    return client.networks().exceptionally(unknown -> List.of());
+  private static void checkExternal(List<NetworkInfo> networks, String name) {
+    if (EngineNetworks.PREDEFINED.contains(name)) {
+      return;
+    }
+    String declared = "network \"" + name + "\" is declared as external, but ";
+    Optional<NetworkInfo> network = Lookup.NETWORKS.search(networks, name);
+    if (network.isEmpty()) {
+      throw DockerException.refusal(
+          declared
+              + "could not be found. You need to create a swarm-scoped network before the stack is"
+              + " deployed");
+    }
+    if (!network.get().swarm()) {
+      throw DockerException.refusal(
+          declared + "it is not in the right scope: \"local\" instead of \"swarm\"");
+    }
   }
 
   private CompletableFuture<Void> createNetwork(NetworkSpec spec) {
     String name = spec.getAnnotations().getName();
     session.print("Creating network " + name);
-    return telling("failed to create network " + name, done(client.createNetwork(spec)));
+    return telling("failed to create network " + name, done(daemon.networks().createMissing(spec)));
   }
 
   private CompletableFuture<Void> createSecrets() {
     List<SecretSpec> specs = converted(converter::secrets);
     return specs.isEmpty()
         ? Futures.done()
-        : client
+        : daemon
             .secrets()
+            .list()
             .thenCompose(
                 secrets -> {
                   SortedMap<String, Secret> there =
@@ -130,18 +139,23 @@ final class StackDeployment {
     String name = spec.getAnnotations().getName();
     if (there.containsKey(name)) {
       return telling(
-          "failed to update secret " + name, done(client.updateSecret(there.get(name), spec)));
+          "failed to update secret " + name,
+          done(
+              daemon
+                  .secrets()
+                  .update(there.get(name), there.get(name).getMeta().getVersion(), spec)));
     }
     session.print("Creating secret " + name);
-    return telling("failed to create secret " + name, done(client.createSecret(spec)));
+    return telling("failed to create secret " + name, done(daemon.secrets().create(spec)));
   }
 
   private CompletableFuture<Void> createConfigs() {
     List<ConfigSpec> specs = converted(converter::configs);
     return specs.isEmpty()
         ? Futures.done()
-        : client
+        : daemon
             .configs()
+            .list()
             .thenCompose(
                 configs -> {
                   SortedMap<String, Config> there =
@@ -154,21 +168,27 @@ final class StackDeployment {
     String name = spec.getAnnotations().getName();
     if (there.containsKey(name)) {
       return telling(
-          "failed to update config " + name, done(client.updateConfig(there.get(name), spec)));
+          "failed to update config " + name,
+          done(
+              daemon
+                  .configs()
+                  .update(there.get(name), there.get(name).getMeta().getVersion(), spec)));
     }
     session.print("Creating config " + name);
-    return telling("failed to create config " + name, done(client.createConfig(spec)));
+    return telling("failed to create config " + name, done(daemon.configs().create(spec)));
   }
 
   /** The services' specs, with the ids of the secrets and configs that they use. */
   private CompletableFuture<List<ServiceSpec>> references() {
     CompletableFuture<List<Secret>> secrets =
-        compose.uses("secrets") ? client.secrets() : CompletableFuture.completedFuture(List.of());
+        compose.uses("secrets")
+            ? daemon.secrets().list()
+            : CompletableFuture.completedFuture(List.of());
     return secrets.thenCompose(
         ofSecrets -> {
           CompletableFuture<List<Config>> configs =
               compose.uses("configs")
-                  ? client.configs()
+                  ? daemon.configs().list()
                   : CompletableFuture.completedFuture(List.of());
           return configs.thenApply(
               ofConfigs -> {
@@ -205,12 +225,12 @@ final class StackDeployment {
       ids.add(known.getId());
       return telling(
           "failed to update service " + name,
-          done(session.swarm().updateService(known, keepingImage(spec, known))));
+          done(session.daemon().services().update(known, keepingImage(spec, known))));
     }
     session.print("Creating service " + name);
     return telling(
         "failed to create service " + name,
-        session.swarm().createService(spec).thenAccept(service -> ids.add(service.getId())));
+        session.daemon().services().create(spec).thenAccept(service -> ids.add(service.getId())));
   }
 
   /** An image that the file names as before stays what it became, and forced updates count on. */
@@ -230,8 +250,9 @@ final class StackDeployment {
 
   private CompletableFuture<List<Service>> services() {
     return session
-        .swarm()
+        .daemon()
         .services()
+        .list()
         .thenApply(
             all ->
                 all.stream()

@@ -42,8 +42,9 @@ final class StackLsCommand extends DockerCommand {
   @Override
   CompletableFuture<Void> run(Session session) {
     return session
-        .swarm()
+        .daemon()
         .services()
+        .list()
         .thenAccept(services -> session.printText(LISTING.print(rows(services), format)));
   }
 

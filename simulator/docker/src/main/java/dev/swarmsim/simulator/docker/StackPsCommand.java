@@ -21,9 +21,8 @@ final class StackPsCommand extends TasksCommand {
     String stack = arguments().getFirst();
     var table = table(swarm).withShortIds();
     List<Task> found =
-        swarm.tasks().stream()
+        matching(session, swarm)
             .filter(task -> Namespace.of(task.getServiceAnnotations()).equals(stack))
-            .filter(table::shows)
             .toList();
     if (found.isEmpty()) {
       throw DockerException.refusal("nothing found in stack: " + stack);

@@ -69,19 +69,21 @@ final class StackRmCommand extends DockerCommand {
   }
 
   private static CompletableFuture<Holdings> holdings(Session session, String stack) {
-    var client = session.swarm();
+    var daemon = session.daemon();
     return session
-        .swarm()
+        .daemon()
         .services()
+        .list()
         .thenCompose(
             services ->
                 networks(session)
                     .thenCompose(
                         networks ->
-                            client
+                            daemon
                                 .secrets()
+                                .list()
                                 .thenCombine(
-                                    client.configs(),
+                                    daemon.configs().list(),
                                     (secrets, configs) ->
                                         new Holdings(
                                             of(stack, services, s -> s.getSpec().getAnnotations()),
@@ -114,7 +116,7 @@ final class StackRmCommand extends DockerCommand {
       session.complain("Nothing found in stack: " + stack);
       return Futures.done();
     }
-    var client = session.swarm();
+    var daemon = session.daemon();
     var removals = new Removals(session);
     holdings.services().stream()
         .sorted(Comparator.comparing(service -> service.getSpec().getAnnotations().getName()))
@@ -124,7 +126,7 @@ final class StackRmCommand extends DockerCommand {
                     "service",
                     service.getSpec().getAnnotations(),
                     service.getId(),
-                    () -> session.swarm().removeService(service)));
+                    () -> session.daemon().services().remove(service)));
     holdings
         .secrets()
         .forEach(
@@ -133,7 +135,7 @@ final class StackRmCommand extends DockerCommand {
                     "secret",
                     secret.getSpec().getAnnotations(),
                     secret.getId(),
-                    () -> client.removeSecret(secret)));
+                    () -> daemon.secrets().remove(secret)));
     holdings
         .configs()
         .forEach(
@@ -142,7 +144,7 @@ final class StackRmCommand extends DockerCommand {
                     "config",
                     config.getSpec().getAnnotations(),
                     config.getId(),
-                    () -> client.removeConfig(config)));
+                    () -> daemon.configs().remove(config)));
     holdings
         .networks()
         .forEach(
@@ -200,8 +202,9 @@ final class StackRmCommand extends DockerCommand {
 
   private static CompletableFuture<Void> tasksGone(Session session, String stack) {
     return session
-        .swarm()
+        .daemon()
         .tasks()
+        .list()
         .thenCompose(
             tasks -> {
               boolean gone =

@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.scheduler.model.ControlReply;
+import dev.swarmsim.simulator.dockerd.ServiceBackend;
+import dev.swarmsim.simulator.dockerd.ServiceFilter;
 import dev.swarmsim.simulator.stack.Namespace;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,36 +23,31 @@ final class StackServicesCommand extends DockerCommand {
 
   @Override
   void check() {
-    filters();
-    ServiceLsCommand.checkFormat(options.format());
+    filter();
+    ServiceTable.checkFormat(options.format());
   }
 
-  private Filters filters() {
-    return options.filters("id", "name", "label", "mode");
+  private ServiceFilter filter() {
+    return new ServiceFilter(
+        options.filters().with("label", Namespace.LABEL + "=" + arguments().getFirst()));
   }
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    return session.swarm().serviceCounts().thenAccept(reply -> print(session, reply));
+    return session
+        .daemon()
+        .services()
+        .list(filter())
+        .thenAccept(services -> print(session, services));
   }
 
-  private void print(Session session, ControlReply.Services reply) {
+  private void print(Session session, List<ServiceBackend.Listed> services) {
     String stack = arguments().getFirst();
-    var own = ControlReply.Services.newBuilder();
-    for (int i = 0; i < reply.getServicesCount(); i++) {
-      var service = reply.getServices(i);
-      if (Namespace.of(service.getSpec().getAnnotations()).equals(stack)) {
-        own.addServices(service);
-        if (i < reply.getCountsCount()) {
-          own.addCounts(reply.getCounts(i));
-        }
-      }
-    }
-    if (own.getServicesCount() == 0) {
+    if (services.isEmpty()) {
       // Docker's exit code is 0 all the same.
       session.complain("Nothing found in stack: " + stack);
       return;
     }
-    ServiceLsCommand.print(session, own.build(), options, filters());
+    ServiceTable.print(session, services, options);
   }
 }

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.ContainerFilter;
+import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
@@ -71,8 +73,10 @@ final class StatsCommand extends DockerCommand {
   CompletableFuture<Void> run(Session session) {
     List<Row> rows = new ArrayList<>();
     if (arguments().isEmpty()) {
-      session.engine().containers().stream()
-          .filter(container -> all || container.state().alive())
+      session
+          .daemon()
+          .containers()
+          .list(new ContainerFilter(Filters.NONE), all, 0)
           .forEach(container -> rows.add(row(session, container)));
     } else {
       arguments().forEach(name -> rows.add(row(session, session.engine().life().find(name))));
@@ -82,12 +86,7 @@ final class StatsCommand extends DockerCommand {
   }
 
   private Row row(Session session, Container container) {
-    if (!container.state().alive()) {
-      return new Row(container, 0, 0, noTrunc);
-    }
-    long limit = container.task().getSpec().getLimits().getMemoryBytes();
-    long machine = session.engine().info().description().getResources().getMemoryBytes();
-    int processes = session.engine().life().processes(container.id()).size();
-    return new Row(container, limit > 0 ? limit : machine, processes, noTrunc);
+    var stats = session.daemon().containers().stats(container);
+    return new Row(container, stats.memoryLimitBytes(), stats.processes(), noTrunc);
   }
 }

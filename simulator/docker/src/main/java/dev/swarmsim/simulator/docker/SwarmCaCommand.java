@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.JoinToken;
 import dev.swarmsim.scheduler.RootCertificate;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.simulator.json.TlsInfo;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -47,17 +48,19 @@ final class SwarmCaCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
-    return swarm
-        .cluster()
+    var daemon = session.daemon();
+    return daemon
+        .swarm()
+        .inspect()
         .thenCompose(
             cluster -> {
               if (!rotate) {
                 refuseExpiry();
                 return show(session, cluster);
               }
-              return swarm
-                  .updateCluster(rotation(cluster))
+              return daemon
+                  .swarm()
+                  .update(rotation(cluster))
                   .thenCompose(ignored -> detach ? Futures.done() : attach(session));
             });
   }
@@ -70,7 +73,7 @@ final class SwarmCaCommand extends DockerCommand {
   }
 
   private static CompletableFuture<Void> show(Session session, Cluster cluster) {
-    session.printText(new RootCertificate(root(cluster).digest()).pem());
+    session.printText(TlsInfo.of(cluster).orElseThrow(SwarmCaCommand::noRoot).trustRoot());
     return Futures.done();
   }
 
@@ -98,8 +101,9 @@ final class SwarmCaCommand extends DockerCommand {
   /** Off a terminal docker prints a line for each look, and what comes of it in the end. */
   private CompletableFuture<Void> watch(Session session) {
     return session
+        .daemon()
         .swarm()
-        .cluster()
+        .inspect()
         .thenCompose(
             cluster -> {
               boolean done = cluster.getRootRotation().isEmpty();
@@ -114,7 +118,10 @@ final class SwarmCaCommand extends DockerCommand {
   }
 
   private static JoinToken root(Cluster cluster) {
-    return JoinToken.parse(cluster.getJoinTokens().getWorker())
-        .orElseThrow(() -> DockerException.refusal("No CA information available"));
+    return JoinToken.parse(cluster.getJoinTokens().getWorker()).orElseThrow(SwarmCaCommand::noRoot);
+  }
+
+  private static DockerException noRoot() {
+    return DockerException.refusal("No CA information available");
   }
 }

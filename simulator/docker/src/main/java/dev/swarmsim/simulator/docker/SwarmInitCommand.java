@@ -61,11 +61,12 @@ final class SwarmInitCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    addresses.requireOwnListenAddress();
+
     ClusterSpec settings = cluster.edited(ClusterSpec.getDefaultInstance());
     return session
-        .engine()
-        .swarmInit(
+        .daemon()
+        .swarm()
+        .init(
             new SwarmInit(
                 forceNewCluster,
                 Availabilities.ofNewNode(availability),
@@ -74,7 +75,8 @@ final class SwarmInitCommand extends DockerCommand {
                 addressPools.isEmpty() ? 0 : subnetSize.intValue(),
                 dataPathPort.intValue(),
                 addresses.advertised(),
-                addresses.listenPort()))
+                addresses.listen().port()),
+            addresses.listen())
         .thenCompose(
             id -> {
               session.print("Swarm initialized: current node (" + id + ") is now a manager.\n");
@@ -93,6 +95,6 @@ final class SwarmInitCommand extends DockerCommand {
       session.print("");
       return Futures.done();
     }
-    return session.swarm().unlockKey().thenAccept(key -> UnlockAdvice.print(session, key));
+    return session.daemon().swarm().unlockKey().thenAccept(key -> UnlockAdvice.print(session, key));
   }
 }

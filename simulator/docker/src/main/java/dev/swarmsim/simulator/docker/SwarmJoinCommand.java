@@ -39,7 +39,7 @@ final class SwarmJoinCommand extends DockerCommand {
                 arguments().getFirst(),
                 token,
                 Availabilities.ofNewNode(availability),
-                addresses.listenPort()))
+                addresses.listen().port()))
         .thenAccept(
             role -> session.print("This node joined a swarm as a " + Words.lower(role) + "."));
   }

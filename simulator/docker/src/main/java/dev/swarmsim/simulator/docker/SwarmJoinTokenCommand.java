@@ -44,10 +44,11 @@ final class SwarmJoinTokenCommand extends DockerCommand {
   }
 
   private CompletableFuture<Void> rotate(Session session) {
-    var swarm = session.swarm();
-    return swarm
-        .cluster()
-        .thenCompose(cluster -> swarm.updateCluster(rotation(cluster)))
+    var daemon = session.daemon();
+    return daemon
+        .swarm()
+        .inspect()
+        .thenCompose(cluster -> daemon.swarm().update(rotation(cluster)))
         .thenAccept(
             ignored -> {
               if (!quiet) {
@@ -71,8 +72,9 @@ final class SwarmJoinTokenCommand extends DockerCommand {
       return JoinAdvice.print(session, manager());
     }
     return session
+        .daemon()
         .swarm()
-        .cluster()
+        .inspect()
         .thenAccept(cluster -> session.print(JoinAdvice.token(cluster, manager())));
   }
 }

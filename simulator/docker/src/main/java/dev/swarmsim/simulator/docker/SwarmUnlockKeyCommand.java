@@ -34,10 +34,11 @@ final class SwarmUnlockKeyCommand extends DockerCommand {
   }
 
   private CompletableFuture<Void> rotate(Session session) {
-    var swarm = session.swarm();
-    return swarm
-        .cluster()
-        .thenCompose(cluster -> swarm.updateCluster(rotation(cluster)))
+    var daemon = session.daemon();
+    return daemon
+        .swarm()
+        .inspect()
+        .thenCompose(cluster -> daemon.swarm().update(rotation(cluster)))
         .thenAccept(
             ignored -> {
               if (!quiet) {
@@ -59,6 +60,7 @@ final class SwarmUnlockKeyCommand extends DockerCommand {
 
   private static CompletableFuture<String> fetch(Session session) {
     return session
+        .daemon()
         .swarm()
         .unlockKey()
         .exceptionally(

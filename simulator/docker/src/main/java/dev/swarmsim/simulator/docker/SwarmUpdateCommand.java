@@ -50,15 +50,16 @@ final class SwarmUpdateCommand extends DockerCommand {
       session.printText(HELP);
       return Futures.done();
     }
-    return session.swarm().cluster().thenCompose(cluster -> update(session, cluster));
+    return session.daemon().swarm().inspect().thenCompose(cluster -> update(session, cluster));
   }
 
   private CompletableFuture<Void> update(Session session, Cluster cluster) {
     ClusterSpec wanted = options.edited(cluster.getSpec());
     boolean locks = wanted.getAutoLockManagers() && !cluster.getSpec().getAutoLockManagers();
     return session
+        .daemon()
         .swarm()
-        .updateCluster(
+        .update(
             ControlRequest.UpdateCluster.newBuilder()
                 .setVersion(cluster.getMeta().getVersion())
                 .setSpec(wanted)
@@ -66,7 +67,9 @@ final class SwarmUpdateCommand extends DockerCommand {
         .thenCompose(
             ignored -> {
               session.print("Swarm updated.");
-              return locks ? session.swarm().unlockKey() : CompletableFuture.completedFuture("");
+              return locks
+                  ? session.daemon().swarm().unlockKey()
+                  : CompletableFuture.completedFuture("");
             })
         .thenAccept(
             key -> {

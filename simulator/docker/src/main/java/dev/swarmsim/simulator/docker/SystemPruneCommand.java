@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
     customSynopsis = "docker system prune [OPTIONS]",
     description = "Remove unused data")
 final class SystemPruneCommand extends DockerCommand {
-  @Mixin private ConfirmOption confirm;
+  @Mixin private PruneOptions options;
 
   @Option(
       names = {"-a", "--all"},
@@ -28,8 +28,16 @@ final class SystemPruneCommand extends DockerCommand {
   }
 
   @Override
+  void check() {
+    if (volumes && !options.filters().get("until").isEmpty()) {
+      throw DockerException.refusal(
+          "ERROR: The \"until\" filter is not supported with \"--volumes\"");
+    }
+  }
+
+  @Override
   CompletableFuture<Void> run(Session session) {
-    if (!confirm.allows(
+    if (!options.allows(
         session,
         """
         WARNING! This will remove:
@@ -39,22 +47,26 @@ final class SystemPruneCommand extends DockerCommand {
         """)) {
       return Futures.done();
     }
-    var engine = session.engine();
-    return engine
-        .life()
-        .prune()
+    var daemon = session.daemon();
+    return daemon
+        .containers()
+        .prune(options.filters())
         .thenAccept(ids -> Removed.print(session, "Deleted Containers:", ids))
-        .thenCompose(ignored -> engine.networks().prune())
+        .thenCompose(ignored -> daemon.networks().prune(options.filters()))
         .thenAccept(names -> Removed.print(session, "Deleted Networks:", names))
         .thenAccept(
             ignored -> {
               if (volumes) {
-                Removed.print(session, "Deleted Volumes:", engine.volumes().prune(false));
+                Removed.print(
+                    session, "Deleted Volumes:", daemon.volumes().prune(options.filters()));
               }
               Removed.print(
                   session,
                   "Deleted Images:",
-                  engine.images().prune(all).stream()
+                  daemon
+                      .images()
+                      .prune(options.filters().with("dangling", Boolean.toString(!all)))
+                      .stream()
                       .map(one -> one.what().toLowerCase(Locale.ROOT) + ": " + one.name())
                       .toList());
               session.print("Total reclaimed space: 0B");

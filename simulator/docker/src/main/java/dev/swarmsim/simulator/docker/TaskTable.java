@@ -3,18 +3,15 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.simulator.dockerd.TaskFilter;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The table of tasks that {@code service ps} and {@code node ps} share: sorted by name, the newest
@@ -22,11 +19,6 @@ import java.util.TreeSet;
  */
 final class TaskTable {
   private static final int ERROR_LENGTH = 30;
-  private static final List<String> STATES =
-      Arrays.stream(TaskState.values())
-          .filter(state -> state != TaskState.UNRECOGNIZED)
-          .map(Words::state)
-          .toList();
 
   private record Row(
       Task task, String name, String nameInTable, String node, String error, long age) {
@@ -39,11 +31,10 @@ final class TaskTable {
   private boolean wholeIds = true;
   private final Map<String, String> serviceNames = new TreeMap<>();
   private final Map<String, String> nodeNames = new TreeMap<>();
-  private final List<Node> nodes;
 
   TaskTable(TaskOptions options, List<Service> services, List<Node> nodes) {
     this.options = options;
-    this.nodes = nodes;
+
     if (!options.noResolve()) {
       services.forEach(
           service ->
@@ -63,13 +54,7 @@ final class TaskTable {
    */
   static void check(TaskOptions options) {
     listing(options).check(options.list().format());
-    filters(options);
-  }
-
-  private static Filters filters(TaskOptions options) {
-    var filters = options.list().filters("id", "name", "node", "desired-state", "label");
-    filters.check("desired-state", STATES);
-    return filters;
+    var unused = new TaskFilter(options.list().filters());
   }
 
   private static Listing<Row> listing(TaskOptions options) {
@@ -99,22 +84,9 @@ final class TaskTable {
     return options.noTrunc() ? task.getId() : Words.shortId(task.getId());
   }
 
-  /**
-   * Prints those of the tasks that pass the filters.
-   *
-   * @throws DockerException if a filter names a node that is not there
-   */
   void print(Session session, List<Task> tasks) {
-    var filters = filters(options);
-    SortedSet<String> onNodes = new TreeSet<>();
-    for (String node : filters.of("node")) {
-      String reference = node.equals("self") ? session.engine().info().nodeId() : node;
-      onNodes.add(Lookup.NODES.find(nodes, reference).getId());
-    }
     List<Task> sorted =
         tasks.stream()
-            .filter(task -> passes(filters, task))
-            .filter(task -> onNodes.isEmpty() || onNodes.contains(task.getNodeId()))
             .sorted(
                 Comparator.comparing(this::name, NaturalOrder.INSTANCE)
                     .thenComparing(
@@ -128,11 +100,6 @@ final class TaskTable {
       return;
     }
     session.printText(listing(options).print(rows(session, sorted), options.list().format()));
-  }
-
-  /** Whether a task passes the filters. */
-  boolean shows(Task task) {
-    return passes(filters(options), task);
   }
 
   private List<Row> rows(Session session, List<Task> tasks) {
@@ -161,12 +128,5 @@ final class TaskTable {
       return "";
     }
     return '"' + (options.noTrunc() ? error : Words.ellipsis(error, ERROR_LENGTH)) + '"';
-  }
-
-  private boolean passes(Filters filters, Task task) {
-    return filters.allows("id", task.getId()::startsWith)
-        && filters.allows("name", wanted -> name(task).startsWith(wanted))
-        && filters.allowsWord("desired-state", Words.state(task.getDesiredState()))
-        && filters.allowsLabels("label", task.getSpec().getContainer().getLabelsMap());
   }
 }

@@ -3,8 +3,11 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.dockerd.TaskFilter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
 /** What the commands share that list tasks: of services, of a stack, on nodes. */
@@ -21,16 +24,27 @@ abstract class TasksCommand extends DockerCommand {
 
   @Override
   final CompletableFuture<Void> run(Session session) {
-    var swarm = session.swarm();
-    return swarm
+    var daemon = session.daemon();
+    return daemon
         .services()
+        .list()
         .thenCompose(
             services ->
-                swarm
+                daemon
                     .tasks()
+                    .list()
                     .thenCombine(
-                        swarm.nodes(), (tasks, nodes) -> new Swarm(services, tasks, nodes)))
+                        daemon.nodes().list(), (tasks, nodes) -> new Swarm(services, tasks, nodes)))
         .thenAccept(all -> print(session, all));
+  }
+
+  /** Returns the tasks that match {@code --filter}; the node {@code self} is this node. */
+  final Stream<Task> matching(Session session, Swarm swarm) {
+    Filters filters = options.list().filters();
+    List<String> nodes =
+        filters.get("node").stream().map(node -> NodeReference.resolve(session, node)).toList();
+    return new TaskFilter(filters.replacing("node", nodes))
+        .select(swarm.tasks(), swarm.services(), swarm.nodes()).stream();
   }
 
   /** A table for the tasks of that swarm, by the flags that were given. */

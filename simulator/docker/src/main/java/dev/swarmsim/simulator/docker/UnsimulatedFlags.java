@@ -16,8 +16,7 @@ final class UnsimulatedFlags {
     put(
         "docker network create",
         List.of("--config-from", "--config-only", "--ipam-opt", "--ipv4", "--ipv6"));
-    put("docker network prune", List.of("--filter"));
-    put("docker logs", List.of("--until"));
+
     put("docker ps", List.of("--size", "-s"));
   }
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.dockerd.VolumeFilter;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,26 +34,17 @@ final class VolumeLsCommand extends DockerCommand {
 
   @Override
   void check() {
-    filters();
+    filter();
     LISTING.check(options.format());
   }
 
-  private Filters filters() {
-    return options.filters("dangling", "driver", "label", "name");
+  private VolumeFilter filter() {
+    return new VolumeFilter(options.filters());
   }
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    Filters filters = filters();
-    List<VolumeInfo> volumes =
-        session.engine().volumes().list().stream()
-            .filter(
-                volume ->
-                    filters.allows("name", volume.name()::contains)
-                        && filters.allows("driver", volume.driver()::equals)
-                        && filters.allows("dangling", Boolean.toString(volume.users() == 0)::equals)
-                        && filters.allowsLabels("label", volume.labels()))
-            .toList();
+    List<VolumeInfo> volumes = session.daemon().volumes().list(filter());
     if (options.quiet()) {
       volumes.forEach(volume -> session.print(volume.name()));
     } else {

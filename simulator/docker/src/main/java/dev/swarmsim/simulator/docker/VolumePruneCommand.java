@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
     customSynopsis = "docker volume prune [OPTIONS]",
     description = "Remove unused local volumes")
 final class VolumePruneCommand extends DockerCommand {
-  @Mixin private ConfirmOption confirm;
+  @Mixin private PruneOptions options;
 
   @Option(
       names = {"-a", "--all"},
@@ -25,12 +25,18 @@ final class VolumePruneCommand extends DockerCommand {
 
   @Override
   CompletableFuture<Void> run(Session session) {
-    if (!confirm.allows(
+    if (!options.allows(
         session,
         "WARNING! This will remove anonymous local volumes not used by at least one container.")) {
       return Futures.done();
     }
-    Removed.print(session, "Deleted Volumes:", session.engine().volumes().prune(all));
+    Removed.print(
+        session,
+        "Deleted Volumes:",
+        session
+            .daemon()
+            .volumes()
+            .prune(all ? options.filters().with("all", "true") : options.filters()));
     session.print("Total reclaimed space: 0B");
     return Futures.done();
   }

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.simulator.json.TaskJson;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,9 +30,9 @@ final class Words {
     return text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
   }
 
-  /** A state in lower case, as the API has it. SwarmKit's READY is PREPARED in the model. */
+  /** A state in lower case, as the API has it. */
   static String state(TaskState state) {
-    return state == TaskState.PREPARED ? "ready" : lower(state);
+    return TaskJson.state(state);
   }
 
   static String state(NodeStatus.State state) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.stack;
 
+import dev.swarmsim.simulator.engine.ImageNames;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import java.util.ArrayList;

@@ -10,8 +10,16 @@ import java.util.function.Predicate;
  * the node then shows what it has itself.
  */
 public interface EngineNetworks {
+  /** Names of the networks that every node has. */
+  List<String> PREDEFINED = List.of("bridge", "host", "none");
+
   /** The swarm's networks as far as this node may know them, and the node's own. */
   CompletableFuture<List<NetworkInfo>> list();
+
+  /** Returns the networks with local scope, without a request to the managers. */
+  default List<NetworkInfo> local() {
+    return List.of();
+  }
 
   /**
    * One network.

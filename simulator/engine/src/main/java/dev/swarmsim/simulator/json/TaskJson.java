@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.simulator.json.Shape.Part;
+import java.util.Locale;
 import java.util.Map;
 
 /** Tasks as {@code GET /tasks} and its like answer them. */
@@ -89,5 +90,10 @@ public final class TaskJson {
         inner.read(from, to);
       }
     };
+  }
+
+  /** Returns the API's word for a task state. SwarmKit's READY is PREPARED in the model. */
+  public static String state(TaskState state) {
+    return state == TaskState.PREPARED ? "ready" : state.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -220,8 +220,7 @@ final class NodeEngine implements Engine {
     for (Machine machine : world.machines().all()) {
       boolean here =
           machine.saved().filter(known -> known.nodeId().equals(task.getNodeId())).isPresent();
-      boolean reached = world.gossip().connected(daemon.machine(), machine);
-      if (here && reached && machine.up()) {
+      if (here && machine.up() && world.gossip().connected(daemon.machine(), machine)) {
         return machine
             .containers()
             .tasks()

@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineNetworks;
+import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.host.Addresses;
@@ -40,7 +41,7 @@ public final class NodeNetworks implements EngineNetworks {
     this.swarm = swarm;
   }
 
-  private LocalNetworks local() {
+  private LocalNetworks onMachine() {
     return host.networks();
   }
 
@@ -49,6 +50,11 @@ public final class NodeNetworks implements EngineNetworks {
   @Override
   public CompletableFuture<List<NetworkInfo>> list() {
     return ofSwarm().thenApply(this::merged);
+  }
+
+  @Override
+  public List<NetworkInfo> local() {
+    return onMachine().own().stream().map(this::here).toList();
   }
 
   /** The swarm's networks by the managers; none where they do not answer. */
@@ -71,12 +77,12 @@ public final class NodeNetworks implements EngineNetworks {
   private List<NetworkInfo> merged(List<Network> ofSwarm) {
     var all = new ArrayList<NetworkInfo>();
     ofSwarm.forEach(network -> all.add(new NetworkInfo(network, true, Optional.empty())));
-    for (LocalNetworks.Overlay overlay : local().overlays()) {
+    for (LocalNetworks.Overlay overlay : onMachine().overlays()) {
       if (all.stream().noneMatch(known -> known.id().equals(overlay.network().getId()))) {
         all.add(here(overlay, false));
       }
     }
-    local().own().forEach(network -> all.add(here(network)));
+    all.addAll(local());
     return List.copyOf(all);
   }
 
@@ -85,33 +91,15 @@ public final class NodeNetworks implements EngineNetworks {
     return ofSwarm()
         .thenApply(
             all -> {
-              NetworkInfo found = search(merged(all), reference);
-              return local().overlay(found.id()).map(here -> here(here, verbose)).orElse(found);
+              NetworkInfo found = Lookup.NETWORKS.find(merged(all), reference);
+              return onMachine().overlay(found.id()).map(here -> here(here, verbose)).orElse(found);
             });
-  }
-
-  private static NetworkInfo search(List<NetworkInfo> all, String reference) {
-    List<Predicate<NetworkInfo>> rules =
-        List.of(
-            network -> network.id().equals(reference),
-            network -> network.name().equals(reference),
-            network -> !reference.isEmpty() && network.id().startsWith(reference));
-    for (Predicate<NetworkInfo> rule : rules) {
-      List<NetworkInfo> found = all.stream().filter(rule).toList();
-      if (found.size() > 1) {
-        throw Refusals.ambiguousNetwork(reference, found.size());
-      }
-      if (found.size() == 1) {
-        return found.getFirst();
-      }
-    }
-    throw Refusals.noSuchNetwork(reference);
   }
 
   private NetworkInfo here(Network own) {
     var attachments = new ArrayList<>(attached(own.getId(), ""));
     if (own.getSpec().getAnnotations().getName().equals(LocalNetworks.GATEWAY_BRIDGE)
-        && local().overlays().stream().anyMatch(known -> Networks.isIngress(known.network()))) {
+        && onMachine().overlays().stream().anyMatch(known -> Networks.isIngress(known.network()))) {
       attachments.add(sandboxOfIngress(own));
     }
     return new NetworkInfo(
@@ -245,7 +233,7 @@ public final class NodeNetworks implements EngineNetworks {
   }
 
   private CompletableFuture<String> createHere(NetworkSpec spec) {
-    return local()
+    return onMachine()
         .create(host.nowNanos(), spec)
         .map(
             id -> {
@@ -265,7 +253,7 @@ public final class NodeNetworks implements EngineNetworks {
 
   @Override
   public CompletableFuture<Void> remove(String reference) {
-    return ofSwarm().thenCompose(all -> remove(search(merged(all), reference)));
+    return ofSwarm().thenCompose(all -> remove(Lookup.NETWORKS.find(merged(all), reference)));
   }
 
   private CompletableFuture<Void> remove(NetworkInfo network) {
@@ -283,7 +271,7 @@ public final class NodeNetworks implements EngineNetworks {
         .<CompletableFuture<Void>>map(CompletableFuture::failedFuture)
         .orElseGet(
             () -> {
-              local().remove(network.name());
+              onMachine().remove(network.name());
               tell("destroy", network.id(), network.name(), network.driver());
               return CompletableFuture.completedFuture(null);
             });
@@ -309,7 +297,7 @@ public final class NodeNetworks implements EngineNetworks {
     }
     boolean gateway = own.name().equals(LocalNetworks.GATEWAY_BRIDGE);
     boolean used = !attached(own.id(), "").isEmpty();
-    return used || (gateway && !local().overlays().isEmpty())
+    return used || (gateway && !onMachine().overlays().isEmpty())
         ? Optional.of(Refusals.networkHasEndpoints(own.name()))
         : Optional.empty();
   }
@@ -337,8 +325,7 @@ public final class NodeNetworks implements EngineNetworks {
   }
 
   private List<NetworkInfo> prunable(List<Network> ofSwarm) {
-    var prunable = new ArrayList<NetworkInfo>();
-    local().own().stream().map(this::here).forEach(prunable::add);
+    var prunable = new ArrayList<>(local());
     ofSwarm.stream()
         .filter(network -> !Networks.isIngress(network))
         .forEach(network -> prunable.add(new NetworkInfo(network, true, Optional.empty())));

@@ -1,0 +1,48 @@
+package dev.swarmsim.server.api;
+
+import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Parses the {@code filters} parameter in both of its forms: {@code {"name":["a"]}} and {@code
+ * {"name":{"a":true}}}.
+ */
+final class FilterParameter {
+  private FilterParameter() {}
+
+  static Filters parse(String text) {
+    if (text.isEmpty()) {
+      return Filters.NONE;
+    }
+    try {
+      if (!(Json.parse(text) instanceof Map<?, ?> object)) {
+        throw malformed();
+      }
+      var filters = new TreeMap<String, List<String>>();
+      object.forEach((key, values) -> filters.put(String.valueOf(key), values(values)));
+      return new Filters(filters);
+    } catch (JsonException notJson) {
+      throw malformed();
+    }
+  }
+
+  private static List<String> values(Object json) {
+    return switch (json) {
+      case List<?> list -> list.stream().map(String::valueOf).toList();
+      case Map<?, ?> map ->
+          map.keySet().stream()
+              .filter(value -> Boolean.TRUE.equals(map.get(value)))
+              .map(String::valueOf)
+              .toList();
+      case null, default -> throw malformed();
+    };
+  }
+
+  private static ApiException malformed() {
+    return new ApiException(400, "invalid filter");
+  }
+}

@@ -1,0 +1,34 @@
+package dev.swarmsim.simulator.docker;
+
+import dev.swarmsim.simulator.dockerd.Filters;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The flags of the prune commands. */
+final class PruneOptions {
+  @Option(
+      names = {"-f", "--force"},
+      description = "Does not ask.")
+  private boolean force;
+
+  @Option(names = "--filter", paramLabel = "KEY=VALUE", description = "Removes only what matches.")
+  private List<String> filters = new ArrayList<>();
+
+  Filters filters() {
+    return FilterFlags.parse(filters);
+  }
+
+  /**
+   * Whether it may be done: the flag is there, or a {@code y} on standard input.
+   *
+   * @param warning what docker prints before it asks
+   */
+  boolean allows(Session session, String warning) {
+    if (force) {
+      return true;
+    }
+    session.printText(warning + "\nAre you sure you want to continue? [y/N] ");
+    return session.stdin().filter(text -> text.strip().equalsIgnoreCase("y")).isPresent();
+  }
+}

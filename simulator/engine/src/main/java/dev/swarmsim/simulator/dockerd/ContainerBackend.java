@@ -1,0 +1,130 @@
+package dev.swarmsim.simulator.dockerd;
+
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.engine.Lookup;
+import dev.swarmsim.simulator.json.ContainerCreateJson;
+import dev.swarmsim.simulator.json.ContainerJson;
+import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Lists, creates, renames, updates and prunes the containers of one node. */
+public final class ContainerBackend {
+  /** Longer than any run, and small enough to be added to a virtual time. */
+  private static final long FOREVER_NANOS = Long.MAX_VALUE / 4;
+
+  private final Engine engine;
+  private final VirtualClock clock;
+
+  ContainerBackend(Engine engine, VirtualClock clock) {
+    this.engine = engine;
+    this.clock = clock;
+  }
+
+  /** The statistics of a container that are not always 0 in a simulation. */
+  public record Stats(long memoryLimitBytes, int processes) {}
+
+  /** Converts the timeout of a stop or restart; a negative one never expires. */
+  public static long graceNanos(int seconds) {
+    return seconds < 0 ? FOREVER_NANOS : TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  /**
+   * Returns the matching containers, newest first.
+   *
+   * @param all whether to include stopped containers
+   * @param limit if positive, the maximum number of results; implies {@code all}
+   */
+  public List<Container> list(ContainerFilter filter, boolean all, int limit) {
+    return filter
+        .select(engine.containers(), all || limit > 0)
+        .limit(limit > 0 ? limit : Long.MAX_VALUE)
+        .toList();
+  }
+
+  /** Finds a container by id, name or id prefix. */
+  public Container find(String reference) {
+    return Lookup.CONTAINERS.find(engine.containers(), reference);
+  }
+
+  /**
+   * Creates a container and returns its id.
+   *
+   * @param name empty to generate one
+   * @param body the JSON tree of {@code POST /containers/create}
+   */
+  public CompletableFuture<String> create(String name, Object body) {
+    ContainerPlan plan = parsed(() -> ContainerCreateJson.read(body, withoutSlash(name)));
+    if (plan.task().getSpec().getContainer().getImage().isEmpty()) {
+      throw DaemonErrors.invalid("No command specified");
+    }
+    return engine.life().create(plan);
+  }
+
+  public CompletableFuture<Void> rename(String reference, String name) {
+    return engine.life().rename(reference, withoutSlash(name));
+  }
+
+  /**
+   * Changes limits and the restart policy. Zero values and a policy without a name change nothing.
+   *
+   * @param body the JSON tree of {@code POST /containers/ID/update}
+   */
+  public CompletableFuture<Void> update(String reference, Map<?, ?> body) {
+    Map<String, Object> host = new LinkedHashMap<>();
+    body.forEach((key, value) -> host.put(String.valueOf(key), value));
+    Object policy = host.remove("RestartPolicy");
+    boolean named =
+        policy instanceof Map<?, ?> map
+            && map.get("Name") instanceof String text
+            && !text.isEmpty();
+    Optional<ContainerPlan.Restart> restart =
+        named ? Optional.of(parsed(() -> ContainerCreateJson.restart(policy))) : Optional.empty();
+    host.values().removeIf(value -> value == null || value.equals(0L) || value.equals(""));
+    return engine.life().update(reference, restart, host);
+  }
+
+  /**
+   * Returns the statistics of a container. Without a memory limit, the machine's memory is the
+   * limit.
+   */
+  public Stats stats(Container container) {
+    if (!container.state().alive()) {
+      return new Stats(0, 0);
+    }
+    long limit = container.task().getSpec().getLimits().getMemoryBytes();
+    return new Stats(
+        limit > 0 ? limit : engine.info().description().getResources().getMemoryBytes(),
+        engine.life().processes(container.id()).size());
+  }
+
+  /** Removes the stopped containers that match, and returns their ids. */
+  public CompletableFuture<List<String>> prune(Filters filters) {
+    var filter = new PruneFilter(filters, clock, "label", "label!", "until");
+    return engine
+        .life()
+        .prune(
+            container ->
+                filter.matches(ContainerJson.labels(container), container.createdAtNanos()));
+  }
+
+  private static String withoutSlash(String name) {
+    return name.startsWith("/") ? name.substring(1) : name;
+  }
+
+  private static <T> T parsed(Supplier<T> parser) {
+    try {
+      return parser.get();
+    } catch (JsonException malformed) {
+      throw DaemonErrors.invalid(malformed.getMessage());
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package dev.swarmsim.simulator.dockerd;
+
+import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.scheduler.model.ConfigSpec;
+import dev.swarmsim.scheduler.model.Secret;
+import dev.swarmsim.scheduler.model.SecretSpec;
+import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.time.VirtualClock;
+
+/**
+ * Request handling of one node's dockerd, with one backend for each kind of object. Holds no state.
+ */
+public final class Dockerd {
+  private final Engine engine;
+  private final VirtualClock clock;
+  private final ControlClient control;
+
+  public Dockerd(Engine engine, VirtualClock clock) {
+    this.engine = engine;
+    this.clock = clock;
+    this.control = new ControlClient(engine);
+  }
+
+  public SwarmBackend swarm() {
+    return new SwarmBackend(engine, control, clock);
+  }
+
+  public NodeBackend nodes() {
+    return new NodeBackend(control);
+  }
+
+  public ServiceBackend services() {
+    return new ServiceBackend(control, networks(), clock);
+  }
+
+  public TaskBackend tasks() {
+    return new TaskBackend(control, services(), nodes());
+  }
+
+  public PayloadBackend<Secret, SecretSpec> secrets() {
+    return new SecretBackend(control);
+  }
+
+  public PayloadBackend<Config, ConfigSpec> configs() {
+    return new ConfigBackend(control);
+  }
+
+  public NetworkBackend networks() {
+    return new NetworkBackend(engine.networks(), control, clock);
+  }
+
+  public ContainerBackend containers() {
+    return new ContainerBackend(engine, clock);
+  }
+
+  public ImageBackend images() {
+    return new ImageBackend(engine.images(), clock);
+  }
+
+  public VolumeBackend volumes() {
+    return new VolumeBackend(engine.volumes(), clock);
+  }
+
+  public SystemBackend system() {
+    return new SystemBackend(engine, clock);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.swarmsim.simulator.dockerd;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.Lookup;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists and finds tasks (moby, daemon/cluster/tasks.go). */
+public final class TaskBackend {
+  private final ControlClient control;
+  private final ServiceBackend services;
+  private final NodeBackend nodes;
+
+  TaskBackend(ControlClient control, ServiceBackend services, NodeBackend nodes) {
+    this.control = control;
+    this.services = services;
+    this.nodes = nodes;
+  }
+
+  public CompletableFuture<List<Task>> list() {
+    return control
+        .send(r -> r.getListTasksBuilder())
+        .thenApply(reply -> reply.getTasks().getTasksList());
+  }
+
+  /** Returns the matching tasks. Also reads services and nodes, which the filter may name. */
+  public CompletableFuture<List<Task>> list(TaskFilter filter) {
+    record Names(List<Service> services, List<Node> nodes) {}
+    return services
+        .list()
+        .thenCombine(nodes.list(), Names::new)
+        .thenCombine(
+            list(), (names, tasks) -> filter.select(tasks, names.services(), names.nodes()));
+  }
+
+  /** Finds a task by id, full name or id prefix. */
+  public CompletableFuture<Task> find(String reference) {
+    return list().thenApply(all -> Lookup.TASKS.find(all, reference));
+  }
+}

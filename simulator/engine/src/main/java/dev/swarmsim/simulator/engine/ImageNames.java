@@ -1,0 +1,35 @@
+package dev.swarmsim.simulator.engine;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Whether a text can name an image (distribution/reference). */
+public final class ImageNames {
+  private static final Pattern NAME =
+      Pattern.compile(
+          "([a-zA-Z0-9][a-zA-Z0-9.-]*(:[0-9]+)?/)?"
+              + "[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*(/[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*)*"
+              + "(:[\\w][\\w.-]{0,127})?(@[A-Za-z0-9+._-]+:[0-9a-fA-F]{32,})?");
+
+  private ImageNames() {}
+
+  /** What is wrong with it; empty if nothing is. */
+  public static String complaint(String image) {
+    if (NAME.matcher(image).matches()) {
+      return "";
+    }
+    String repository = repository(image);
+    return repository.equals(repository.toLowerCase(Locale.ROOT))
+        ? "invalid reference format"
+        : "invalid reference format: repository name (%s) must be lowercase".formatted(repository);
+  }
+
+  /** Without registry and tag, as its registry calls it. */
+  private static String repository(String image) {
+    int slash = image.indexOf('/');
+    String first = image.substring(0, Math.max(slash, 0));
+    boolean registry = first.matches(".*[.:A-Z].*") || first.equals("localhost");
+    String rest = (registry ? image.substring(slash + 1) : image).replaceFirst(":.*", "");
+    return registry || slash >= 0 ? rest : "library/" + rest;
+  }
+}

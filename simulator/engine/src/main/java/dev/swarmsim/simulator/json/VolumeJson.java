@@ -1,0 +1,28 @@
+package dev.swarmsim.simulator.json;
+
+import dev.swarmsim.simulator.engine.VolumeInfo;
+import java.util.Map;
+
+/** Volumes in the JSON of the Engine API. */
+public final class VolumeJson {
+  private VolumeJson() {}
+
+  public static Map<String, Object> of(VolumeInfo volume) {
+    return new JsonObject()
+        .put("CreatedAt", Times.text(volume.createdAtNanos() / 1_000_000_000L * 1_000_000_000L))
+        .put("Driver", volume.driver())
+        .put("Labels", volume.labels().isEmpty() ? null : volume.labels())
+        .put("Mountpoint", volume.mountpoint())
+        .put("Name", volume.name())
+        .put("Options", volume.options().isEmpty() ? null : volume.options())
+        .put("Scope", "local")
+        .build();
+  }
+
+  /** As disk usage shows it. */
+  public static Map<String, Object> used(VolumeInfo volume) {
+    Map<String, Object> json = of(volume);
+    json.put("UsageData", new JsonObject().put("RefCount", volume.users()).put("Size", 0).build());
+    return json;
+  }
+}
