@@ -71,7 +71,16 @@ class FiltersApiTest {
     refused("/containers/prune", "{\"name\":[\"web\"]}", "Invalid filter 'name'");
     refused("/containers/prune", "{\"until\":[\"soon\"]}", "failed to parse value as time or");
     refused("/networks/prune", "{\"until\":[\"1h\",\"2h\"]}", "more than one until filter");
-    assertEquals(400, get("/containers/json", "{\"publish\":[\"80\"]}").statusCode());
+    assertEquals(400, get("/containers/json", "{\"port\":[\"80\"]}").statusCode());
+  }
+
+  @Test
+  void misspeltValuesAreRejectedWithDockersStatus() {
+    assertEquals(500, get("/nodes", "{\"role\":[\"boss\"]}").statusCode());
+    assertEquals(500, get("/networks", "{\"type\":[\"foo\"]}").statusCode());
+    assertEquals(400, get("/containers/json", "{\"status\":[\"bogus\"]}").statusCode());
+    assertEquals(400, get("/volumes", "{\"name\":null}").statusCode());
+    assertEquals(200, get("/tasks", "{\"desired-state\":[\"ready\"]}").statusCode());
   }
 
   @Test

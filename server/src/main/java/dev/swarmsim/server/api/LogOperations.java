@@ -2,12 +2,13 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.run.WorldStage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -57,7 +58,7 @@ final class LogOperations {
   private static List<LogStream.Source> sources(
       EngineCall call, WorldStage stage, Predicate<Task> wanted) {
     Optional<Engine> manager = stage.engine(call.node().node());
-    var sources = new ArrayList<LogStream.Source>();
+    var sources = new TreeMap<Task, LogStream.Source>(TaskBackend.LOG_ORDER);
     for (String node : stage.names()) {
       for (Container container :
           stage.engine(node).map(Engine::containers).orElse(List.of()).reversed()) {
@@ -65,11 +66,11 @@ final class LogOperations {
         if (!container.isOwn()
             && wanted.test(task)
             && manager.filter(engine -> !engine.taskLogs(task).isEmpty()).isPresent()) {
-          sources.add(new LogStream.Source(node, container.id(), details(task)));
+          sources.put(task, new LogStream.Source(node, container.id(), details(task)));
         }
       }
     }
-    return sources;
+    return List.copyOf(sources.values());
   }
 
   private static String details(Task task) {

@@ -3,8 +3,10 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.simulator.dockerd.NodeCertificates;
 import dev.swarmsim.simulator.dockerd.NodeFilter;
 import dev.swarmsim.simulator.json.NodeJson;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /nodes}. */
@@ -22,17 +24,17 @@ final class NodeOperations {
 
   private static CompletableFuture<HttpAnswer> list(EngineCall call) {
     var filter = new NodeFilter(call.filters());
-    return call.await(daemon -> daemon.nodes().list(filter))
-        .thenApply(
-            nodes ->
-                Answers.ok(
-                    nodes.stream()
-                        .map(node -> call.renderings().of(node, NodeJson::withRoot))
-                        .toList()));
+    return call.await(
+        daemon ->
+            daemon
+                .nodes()
+                .list(filter)
+                .thenApply(nodes -> Answers.ok(json(call, daemon.certificates(), nodes))));
   }
 
   private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
-    return find(call).thenApply(node -> Answers.ok(NodeJson.withRoot(node)));
+    return find(call)
+        .thenCompose(node -> call.ask(daemon -> Answers.ok(daemon.certificates().json(node))));
   }
 
   private static CompletableFuture<HttpAnswer> update(EngineCall call) {
@@ -51,5 +53,12 @@ final class NodeOperations {
 
   private static CompletableFuture<Node> find(EngineCall call) {
     return call.await(daemon -> daemon.nodes().find(call.argument()));
+  }
+
+  /** During a rotation the JSON depends on more than the node, so it cannot be cached. */
+  private static List<?> json(EngineCall call, NodeCertificates certificates, List<Node> nodes) {
+    return certificates.rotating()
+        ? nodes.stream().map(certificates::json).toList()
+        : nodes.stream().map(node -> call.renderings().of(node, certificates::json)).toList();
   }
 }

@@ -67,7 +67,9 @@ final class SwarmOperations {
     var update =
         ControlRequest.UpdateCluster.newBuilder()
             .setVersion(version)
-            .setSpec(wanted)
+
+            // Clients omit a heartbeat period of 0, and an update replaces the whole spec.
+            .setSpec(wanted.toBuilder().setHeartbeatPeriod(wanted.getHeartbeatPeriod()))
             .setRotateWorkerToken(call.request().flag("rotateWorkerToken"))
             .setRotateManagerToken(call.request().flag("rotateManagerToken"))
             .setRotateUnlockKey(call.request().flag("rotateManagerUnlockKey"));

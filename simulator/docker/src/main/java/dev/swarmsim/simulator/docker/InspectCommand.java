@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.json.ConfigJson;
 import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.ImageJson;
-import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.json.NodeNetworkJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
@@ -118,7 +117,8 @@ final class InspectCommand extends InspectingCommand {
               VolumeJson.of(session.engine().volumes().find(reference)));
       case "service" -> daemon.services().find(reference).thenApply(ServiceJson::withDefaults);
       case "task" -> daemon.tasks().find(reference).thenApply(TaskJson::of);
-      case "node" -> daemon.nodes().find(reference).thenApply(NodeJson::withRoot);
+      case "node" ->
+          daemon.nodes().find(reference).thenApply(node -> daemon.certificates().json(node));
       case "secret" -> daemon.secrets().find(reference).thenApply(SecretJson::of);
       case CONFIG -> daemon.configs().find(reference).thenApply(ConfigJson::of);
       default -> throw new IllegalArgumentException("unknown type " + kind);

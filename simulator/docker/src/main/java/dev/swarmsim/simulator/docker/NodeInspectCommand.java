@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.engine.Lookup;
-import dev.swarmsim.simulator.json.NodeJson;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
@@ -28,7 +27,7 @@ final class NodeInspectCommand extends InspectingCommand {
     if (pretty) {
       for (String reference : arguments()) {
         Node node = Lookup.NODES.find(nodes, NodeReference.resolve(session, reference));
-        session.print(NodePretty.of(node));
+        session.print(NodePretty.of(node, session.daemon().certificates().of(node)));
       }
       return;
     }
@@ -37,7 +36,7 @@ final class NodeInspectCommand extends InspectingCommand {
         reference ->
             Lookup.NODES
                 .search(nodes, NodeReference.resolve(session, reference))
-                .map(NodeJson::withRoot),
+                .map(session.daemon().certificates()::json),
         reference -> Futures.refusal(Lookup.NODES.notFound().apply(reference)));
   }
 }

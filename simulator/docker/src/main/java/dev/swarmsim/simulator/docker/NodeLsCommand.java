@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.dockerd.NodeCertificates;
 import dev.swarmsim.simulator.dockerd.NodeFilter;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.Comparator;
@@ -16,7 +17,14 @@ import picocli.CommandLine.Mixin;
     customSynopsis = "docker node ls [OPTIONS]",
     description = "List nodes in the swarm")
 final class NodeLsCommand extends DockerCommand {
-  private record Row(Node node, boolean self) {
+  private record Row(Node node, boolean self, NodeCertificates certificates) {
+    String tlsStatus() {
+      if (certificates.desired().isEmpty() || certificates.of(node).isEmpty()) {
+        return "Unknown";
+      }
+      return certificates.of(node).equals(certificates.desired()) ? "Ready" : "Needs Rotation";
+    }
+
     String hostname() {
       return node.getDescription().getHostname();
     }
@@ -56,7 +64,7 @@ final class NodeLsCommand extends DockerCommand {
                   row -> row.node().getDescription().getEngineVersion())),
           List.of(
               Listing.Column.of("SELF", "Self", row -> Boolean.toString(row.self())),
-              Listing.Column.of("TLS STATUS", "TLSStatus", row -> "Ready")));
+              Listing.Column.of("TLS STATUS", "TLSStatus", Row::tlsStatus)));
 
   @Mixin private ListOptions options;
 
@@ -83,9 +91,10 @@ final class NodeLsCommand extends DockerCommand {
   private void print(Session session, List<Node> nodes) {
 
     String self = session.engine().info().nodeId();
+    NodeCertificates certificates = session.daemon().certificates();
     List<Row> rows =
         nodes.stream()
-            .map(node -> new Row(node, node.getId().equals(self)))
+            .map(node -> new Row(node, node.getId().equals(self), certificates))
             .sorted(
                 Comparator.comparing(Row::hostname, NaturalOrder.INSTANCE)
                     .thenComparing(row -> row.node().getId()))

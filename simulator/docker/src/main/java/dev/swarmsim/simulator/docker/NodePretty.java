@@ -6,17 +6,19 @@ import dev.swarmsim.simulator.json.Times;
 import dev.swarmsim.simulator.json.TlsInfo;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A node as {@code docker node inspect --pretty} tells it, without certificates. */
 record NodePretty(StringBuilder text, Node node) {
-  static String of(Node node) {
+  static String of(Node node, Optional<TlsInfo> tls) {
     var pretty = new NodePretty(new StringBuilder(), node);
     pretty.head();
     pretty.managerStatus();
     pretty.description();
+    tls.ifPresent(pretty::trusted);
     return pretty.text.toString();
   }
 
@@ -84,7 +86,6 @@ record NodePretty(StringBuilder text, Node node) {
     }
     line("Engine Version:\t\t" + description.getEngineVersion());
     labels("Engine Labels:", description.getEngineLabelsMap());
-    TlsInfo.ofRoot(description.getRootDigest()).ifPresent(this::trusted);
   }
 
   private void trusted(TlsInfo root) {

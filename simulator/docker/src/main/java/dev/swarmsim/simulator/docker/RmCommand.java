@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.engine.EngineException;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -9,7 +10,9 @@ import picocli.CommandLine.Option;
     name = "docker rm",
     customSynopsis = "docker rm [OPTIONS] CONTAINER [CONTAINER...]",
     description = "Remove one or more containers")
-final class RmCommand extends EachContainerCommand {
+final class RmCommand extends DockerCommand {
+  private static final int NOT_FOUND = 404;
+
   @Option(
       names = {"-f", "--force"},
       description = "Also those that run.")
@@ -21,7 +24,31 @@ final class RmCommand extends EachContainerCommand {
   private boolean volumes;
 
   @Override
-  CompletableFuture<?> act(Session session, String reference) {
-    return session.engine().life().remove(reference, force, volumes);
+  ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(1);
+  }
+
+  @Override
+  CompletableFuture<Void> run(Session session) {
+    return Futures.forEach(arguments(), reference -> remove(session, reference));
+  }
+
+  /** With {@code --force}, a missing container is reported but does not change the exit code. */
+  private CompletableFuture<Void> remove(Session session, String reference) {
+    return session
+        .engine()
+        .life()
+        .remove(reference, force, volumes)
+        .thenRun(() -> session.print(reference))
+        .exceptionallyCompose(
+            failure -> {
+              if (force
+                  && Futures.cause(failure) instanceof EngineException error
+                  && error.status() == NOT_FOUND) {
+                session.complain(Futures.refusal(failure));
+                return Futures.done();
+              }
+              return CompletableFuture.failedFuture(failure);
+            });
   }
 }

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Lookup;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -113,7 +113,7 @@ final class ServiceLogsCommand extends DockerCommand {
     if (service.isPresent()) {
       return tasks.stream()
           .filter(one -> one.getServiceId().equals(service.get().getId()))
-          .sorted(Comparator.comparingLong(Task::getSlot).thenComparing(Task::getId))
+          .sorted(TaskBackend.LOG_ORDER)
           .toList();
     }
     return Lookup.TASKS

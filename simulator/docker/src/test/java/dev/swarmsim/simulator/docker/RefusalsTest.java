@@ -173,7 +173,7 @@ class RefusalsTest {
         "service crate nginx | docker: unknown command: docker service crate; did you mean docker"
             + " service create?",
         "network create --config-only x | swarmsim does not simulate --config-only",
-        "network connect a b | swarmsim does not simulate docker network connect",
+        "plugin install a | swarmsim does not simulate docker plugin",
         "service ls --format '{{uper .Name}}' | template parsing error: template: :1: function"
             + " \"uper\" not defined",
       })

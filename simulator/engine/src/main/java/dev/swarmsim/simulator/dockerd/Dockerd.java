@@ -29,6 +29,10 @@ public final class Dockerd {
     return new NodeBackend(control);
   }
 
+  public NodeCertificates certificates() {
+    return new NodeCertificates(engine.info().cluster());
+  }
+
   public ServiceBackend services() {
     return new ServiceBackend(control, networks(), clock);
   }

@@ -4,11 +4,16 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.Lookup;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Lists and finds tasks (moby, daemon/cluster/tasks.go). */
 public final class TaskBackend {
+  /** The order of tasks in the log of a service. dockerd interleaves them in no defined order. */
+  public static final Comparator<Task> LOG_ORDER =
+      Comparator.comparingLong(Task::getSlot).thenComparing(Task::getId);
+
   private final ControlClient control;
   private final ServiceBackend services;
   private final NodeBackend nodes;

@@ -23,7 +23,7 @@ public final class ClusterJson {
     CommonShapes.META.write(cluster.getMeta()).forEach(json::put);
     return json.put("Spec", spec(cluster.getSpec()))
         .put("TLSInfo", trusted.map(TlsInfo::json).orElse(Map.of()))
-        .put("RootRotationInProgress", false)
+        .put("RootRotationInProgress", !cluster.getRootRotation().isEmpty())
         .put("DefaultAddrPool", pools.isEmpty() ? null : List.copyOf(pools))
         .put("SubnetSize", cluster.getSubnetSize() == 0 ? SUBNET_SIZE : cluster.getSubnetSize())
         .put(

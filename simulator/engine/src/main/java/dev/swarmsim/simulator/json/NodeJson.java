@@ -73,13 +73,6 @@ public final class NodeJson {
     return NODE.write(node);
   }
 
-  /** A node as the Engine shows it: with the root certificate that it trusts, if it has told it. */
-  public static Map<String, Object> withRoot(Node node) {
-    return TlsInfo.ofRoot(node.getDescription().getRootDigest())
-        .map(root -> of(node, root))
-        .orElseGet(() -> of(node));
-  }
-
   /** A node that has certificates: {@code Description.TLSInfo} is there. */
   public static Map<String, Object> of(Node node, TlsInfo trusted) {
     Map<String, Object> json = of(node);

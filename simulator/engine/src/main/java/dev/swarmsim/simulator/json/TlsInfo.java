@@ -27,10 +27,19 @@ public record TlsInfo(String trustRoot, String issuerSubject, String issuerPubli
     return Optional.of(new TlsInfo(root.pem(), RootCertificate.ISSUER_SUBJECT, root.publicKey()));
   }
 
-  /** The root certificate of a swarm, whose digest is in its join tokens. */
+  /**
+   * The root certificate of a swarm, whose digest is in its join tokens. During a rotation the
+   * issuer is the new root.
+   */
   public static Optional<TlsInfo> of(Cluster cluster) {
     return JoinToken.parse(cluster.getJoinTokens().getWorker())
-        .flatMap(token -> ofRoot(token.digest()));
+        .flatMap(token -> ofRoot(token.digest()))
+        .map(root -> ofRoot(cluster.getRootRotation()).map(root::issuedBy).orElse(root));
+  }
+
+  /** Returns this trust root with the issuer of another certificate. */
+  public TlsInfo issuedBy(TlsInfo other) {
+    return new TlsInfo(trustRoot, other.issuerSubject, other.issuerPublicKey);
   }
 
   /** In the shape of the API. */
