@@ -51,7 +51,12 @@ final class ServiceOperations {
   private static CompletableFuture<HttpAnswer> create(EngineCall call) {
     ServiceSpec spec = wanted(call);
     return call.await(
-            daemon -> daemon.services().prepare(spec).thenCompose(daemon.services()::create))
+            daemon ->
+                daemon
+                    .services()
+                    .named(spec)
+                    .thenCompose(daemon.networks()::resolve)
+                    .thenCompose(daemon.services()::create))
         .thenApply(service -> Answers.created(service.getId()));
   }
 

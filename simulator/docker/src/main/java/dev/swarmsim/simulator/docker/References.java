@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Looks up the ids of what a service's spec names: secrets and configs. The docker command does it
- * before it sends the spec.
+ * Looks up the ids of what a service's spec names: networks, secrets, configs. The docker command
+ * does it before it sends the spec.
  */
 final class References {
 
@@ -19,7 +19,12 @@ final class References {
 
   /** The spec with ids; refused if there is no such thing. */
   static CompletableFuture<ServiceSpec> resolve(Session session, ServiceSpec spec) {
-    return secrets(session, spec).thenCompose(resolved -> configs(session, resolved));
+    return session
+        .daemon()
+        .networks()
+        .resolveInSwarm(spec)
+        .thenCompose(resolved -> secrets(session, resolved))
+        .thenCompose(resolved -> configs(session, resolved));
   }
 
   private static CompletableFuture<ServiceSpec> secrets(Session session, ServiceSpec spec) {

@@ -121,8 +121,8 @@ final class ServiceCreateCommand extends DockerCommand {
     return session
         .daemon()
         .services()
-        .prepare(spec.build())
-        .thenCompose(prepared -> References.resolve(session, prepared))
+        .named(spec.build())
+        .thenCompose(named -> References.resolve(session, named))
         .thenCompose(session.daemon().services()::create)
         .thenCompose(service -> created(session, service));
   }

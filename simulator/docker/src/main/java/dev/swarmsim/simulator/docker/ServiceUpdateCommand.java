@@ -124,9 +124,7 @@ final class ServiceUpdateCommand extends DockerCommand {
   private CompletableFuture<ServiceSpec> resolved(Session session, ServiceSpec spec) {
     return references
         .applyTo(session, spec.getTask())
-        .thenCompose(
-            task -> session.daemon().networks().resolve(spec.toBuilder().setTask(task).build()))
-        .thenCompose(resolved -> References.resolve(session, resolved));
+        .thenCompose(task -> References.resolve(session, spec.toBuilder().setTask(task).build()));
   }
 
   private ServiceSpec edited(Service service) {

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Lists, finds and prunes networks, and resolves the networks of a service. */
@@ -83,6 +84,19 @@ public final class NetworkBackend {
    * are rejected.
    */
   public CompletableFuture<ServiceSpec> resolve(ServiceSpec spec) {
+    return resolveWith(spec, networks::local);
+  }
+
+  /**
+   * Like {@link #resolve}, but searches the swarm scope only, as {@code docker service create}
+   * does.
+   */
+  public CompletableFuture<ServiceSpec> resolveInSwarm(ServiceSpec spec) {
+    return resolveWith(spec, List::of);
+  }
+
+  private CompletableFuture<ServiceSpec> resolveWith(
+      ServiceSpec spec, Supplier<List<NetworkInfo>> local) {
     if (customTargets(spec).findAny().isEmpty()) {
       return CompletableFuture.completedFuture(spec);
     }
@@ -91,7 +105,7 @@ public final class NetworkBackend {
             inSwarm -> {
               var resolved = spec.toBuilder();
               for (var attachment : resolved.getTaskBuilder().getNetworksBuilderList()) {
-                attachment.setTarget(target(inSwarm, attachment.getTarget()));
+                attachment.setTarget(target(inSwarm, local, attachment.getTarget()));
               }
               return resolved.build();
             });
@@ -112,18 +126,19 @@ public final class NetworkBackend {
         .filter(target -> !EngineNetworks.PREDEFINED.contains(target));
   }
 
-  private String target(List<Network> inSwarm, String reference) {
+  private static String target(
+      List<Network> inSwarm, Supplier<List<NetworkInfo>> local, String reference) {
     if (EngineNetworks.PREDEFINED.contains(reference)) {
       return reference;
     }
     return Lookup.SWARM_NETWORKS
         .search(inSwarm, reference)
         .map(Network::getId)
-        .orElseGet(() -> localTarget(reference));
+        .orElseGet(() -> localTarget(local.get(), reference));
   }
 
-  private String localTarget(String reference) {
-    String name = Lookup.NETWORKS.find(networks.local(), reference).name();
+  private static String localTarget(List<NetworkInfo> local, String reference) {
+    String name = Lookup.NETWORKS.find(local, reference).name();
     if (!EngineNetworks.PREDEFINED.contains(name)) {
       throw DaemonErrors.forbidden(
           "The network "

@@ -54,15 +54,8 @@ public final class ServiceBackend {
     return list().thenApply(all -> Lookup.SERVICES.find(all, reference));
   }
 
-  /**
-   * Completes the spec of a new service: generates a name if it has none, and resolves its
-   * networks.
-   */
-  public CompletableFuture<ServiceSpec> prepare(ServiceSpec spec) {
-    return named(spec).thenCompose(networks::resolve);
-  }
-
-  private CompletableFuture<ServiceSpec> named(ServiceSpec spec) {
+  /** Returns the spec with a generated name if it has none. */
+  public CompletableFuture<ServiceSpec> named(ServiceSpec spec) {
     if (!spec.getAnnotations().getName().isEmpty()) {
       return CompletableFuture.completedFuture(spec);
     }
@@ -77,7 +70,7 @@ public final class ServiceBackend {
 
   /**
    * Creates a service. The spec needs a name, and the full name or id of each network; see {@link
-   * #prepare}.
+   * #named} and {@link NetworkBackend#resolve}.
    */
   public CompletableFuture<Service> create(ServiceSpec spec) {
     return networks

@@ -14,29 +14,29 @@ class DaemonRulesTest {
 
   @Test
   void namesAreRegularExpressions() {
-    docker("network create x");
-    docker("network create xy");
-    docker("volume create x");
-    docker("volume create xy");
-    docker("run -d --name x nginx");
-    docker("run -d --name xy nginx");
-    assertEquals("x", docker("network ls -f 'name=^x$' --format {{.Name}}"));
-    assertEquals("x", docker("volume ls -q -f 'name=^x$'"));
-    assertEquals("x", docker("ps -f 'name=^/x$' --format {{.Names}}"));
+    docker("network create web");
+    docker("network create web2");
+    docker("volume create web");
+    docker("volume create web2");
+    docker("run -d --name web nginx");
+    docker("run -d --name web2 nginx");
+    assertEquals("web", docker("network ls -f 'name=^web$' --format {{.Name}}"));
+    assertEquals("web", docker("volume ls -q -f 'name=^web$'"));
+    assertEquals("web", docker("ps -f 'name=^/web$' --format {{.Names}}"));
     assertEquals("", docker("ps -q -f 'name=('"));
   }
 
   @Test
   void containersAreFilteredByPortAndPosition() {
-    docker("run -d --name a -p 8080:80 -v data:/data nginx");
-    docker("run -d --name b nginx");
-    assertEquals("a", docker("ps -f publish=8000-9000 --format {{.Names}}"));
-    assertEquals("a", docker("ps -f expose=80/tcp --format {{.Names}}"));
+    docker("run -d --name old -p 8080:80 -v data:/data nginx");
+    docker("run -d --name new nginx");
+    assertEquals("old", docker("ps -f publish=8000-9000 --format {{.Names}}"));
+    assertEquals("old", docker("ps -f expose=80/tcp --format {{.Names}}"));
     assertEquals("", docker("ps -q -f expose=80/udp -f publish=80"));
-    assertEquals("a", docker("ps -f before=b --format {{.Names}}"));
-    assertEquals("b", docker("ps -f since=a -f isolation=default --format {{.Names}}"));
-    assertEquals("a", docker("ps -f volume=/data --format {{.Names}}"));
-    assertEquals("0.0.0.0:8080 [::]:8080", docker("port a 80"));
+    assertEquals("old", docker("ps -f before=new --format {{.Names}}"));
+    assertEquals("new", docker("ps -f since=old -f isolation=default --format {{.Names}}"));
+    assertEquals("old", docker("ps -f volume=/data --format {{.Names}}"));
+    assertEquals("0.0.0.0:8080 [::]:8080", docker("port old 80"));
     swarm.refuses("m1", "ps -f since=nosuch", "No such container: nosuch");
   }
 
@@ -89,7 +89,7 @@ class DaemonRulesTest {
   @Test
   void servicesCannotUseLocalNetworks() {
     docker("network create back");
-    swarm.refuses("m1", "service create -d --network back nginx", "cannot be used with services");
+    swarm.refuses("m1", "service create -d --network back nginx", "network back not found");
     swarm.refuses("m1", "service create -d --network nosuch nginx", "network nosuch not found");
     swarm.refuses(
         "m1", deploy("{driver: bridge}"), "The network s_back cannot be used with services");
