@@ -89,7 +89,7 @@ final class FaultCommand extends Command {
     if (!known.contains(fault)) {
       String hint =
           Suggestions.nearest(fault, known).map(meant -> "\n  did you mean: " + meant).orElse("");
-      throw mistake("unknown fault \"" + fault + "\"" + hint);
+      throw error("unknown fault \"" + fault + "\"" + hint);
     }
 
     print(control.post("/step", step()));
@@ -116,7 +116,7 @@ final class FaultCommand extends Command {
       return kind.flatMap(row -> row.subject().defaultText())
           .orElseThrow(
               () ->
-                  mistake(
+                  error(
                       fault + ": missing target, such as m2, leader, workers or worker-of web.1"));
     }
     if (kind.filter(row -> row.has(Trait.SPLITS)).isPresent()) {
@@ -125,7 +125,7 @@ final class FaultCommand extends Command {
     return targets.size() == 1 ? list(targets.getFirst()) : targets.toString();
   }
 
-  private static MistakeException mistake(String message) {
+  private static MistakeException error(String message) {
     return new MistakeException(ExitCode.USAGE, message);
   }
 

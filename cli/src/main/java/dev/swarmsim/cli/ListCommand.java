@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code swarmsim list}: lists scenarios and the vocabulary of scenario files. */
 @picocli.CommandLine.Command(
     name = "list",
-    header = "Says what there is, one line each.",
+    header = "Lists scenarios, faults, targets, checks, marks or facts.",
     footer = {
       "  swarmsim list",
       "  swarmsim list faults",
@@ -22,15 +22,15 @@ final class ListCommand extends Command {
   @Parameters(
       arity = "0..1",
       paramLabel = "WHAT",
-      description = "scenarios, faults, targets, checks, marks or facts; without it all of them.")
+      description = "scenarios, faults, targets, checks, marks or facts (default: all).")
   private Optional<Topic> topic = Optional.empty();
 
   @Option(
       names = "--in",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "scenarios",
-      description = "Where scenarios are looked for (default: scenarios).")
-  private Path folder;
+      description = "Directory of the scenarios (default: scenarios).")
+  private Path directory;
 
   private final Simulator simulator;
   private final Surroundings surroundings;
@@ -70,7 +70,7 @@ final class ListCommand extends Command {
   private List<Entry> entries(Topic topic) {
     return switch (topic) {
       case SCENARIOS ->
-          new ScenarioShelf(simulator.reader()).entries(folder, surroundings.command());
+          new ScenarioShelf(simulator.reader()).entries(directory, surroundings.command());
       case FAULTS ->
           ScenarioCatalogue.actions().stream()
               .map(action -> new Entry(action.name(), action.description()))

@@ -14,22 +14,22 @@ import net.jqwik.api.Combinators;
 
 /** jqwik arbitraries for clusters, faults and docker commands. */
 public final class SwarmArbitraries {
-  private static final int MOST_FAULTS = 6;
-  private static final int LONGEST_PAUSE_SECONDS = 20;
-  private static final int LONGEST_FAULT_SECONDS = 40;
+  private static final int MAX_FAULTS = 6;
+  private static final int MAX_PAUSE_SECONDS = 20;
+  private static final int MAX_FAULT_SECONDS = 40;
 
   private SwarmArbitraries() {}
 
   /**
    * Generates clusters with at least one manager, up to the given sizes; shrinks to fewer nodes.
    *
-   * @param mostManagers 1 or more
-   * @param mostWorkers 0 or more
+   * @param maxManagers 1 or more
+   * @param maxWorkers 0 or more
    */
-  public static Arbitrary<ClusterPlan> clusters(int mostManagers, int mostWorkers) {
+  public static Arbitrary<ClusterPlan> clusters(int maxManagers, int maxWorkers) {
     return Combinators.combine(
-            Arbitraries.integers().between(1, mostManagers),
-            Arbitraries.integers().between(0, mostWorkers))
+            Arbitraries.integers().between(1, maxManagers),
+            Arbitraries.integers().between(0, maxWorkers))
         .as(
             (managers, workers) ->
                 new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)));
@@ -54,14 +54,14 @@ public final class SwarmArbitraries {
     return faults(Arbitraries.of(targets))
         .list()
         .ofMinSize(0)
-        .ofMaxSize(MOST_FAULTS)
+        .ofMaxSize(MAX_FAULTS)
         .map(FaultSchedule::new);
   }
 
   /** Generates one fault with a duration. */
   public static Arbitrary<FaultSchedule.Fault> faults(Arbitrary<? extends Target> targets) {
     return Combinators.combine(
-            seconds(0, LONGEST_PAUSE_SECONDS), actions(targets), seconds(1, LONGEST_FAULT_SECONDS))
+            seconds(0, MAX_PAUSE_SECONDS), actions(targets), seconds(1, MAX_FAULT_SECONDS))
         .as(FaultSchedule.Fault::new);
   }
 

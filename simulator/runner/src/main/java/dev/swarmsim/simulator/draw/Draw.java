@@ -85,32 +85,32 @@ public final class Draw {
     long count = plan.operations().drawWhole(streams.stream("swarm", "operations"));
     for (long i = 1; i <= count; i++) {
       String id = "o" + i;
-      RandomGenerator dice = streams.stream("swarm", id);
-      long at = moment(dice);
-      Template command = plan.commands().get(dice.nextInt(plan.commands().size())).template();
-      drawn.add(read("{on: a-live-manager, docker: " + command.draw(dice) + "}", id, at));
+      RandomGenerator random = streams.stream("swarm", id);
+      long at = drawTime(random);
+      Template command = plan.commands().get(random.nextInt(plan.commands().size())).template();
+      drawn.add(read("{on: a-live-manager, docker: " + command.draw(random) + "}", id, at));
     }
     return drawn;
   }
 
   private List<Step> faults(List<Step> commands) {
-    var budget = new Budget(plan.budget(), scenario.cluster(), commands);
+    var budget = new FaultBudget(plan.budget(), scenario.cluster(), commands);
     List<SwarmPlan.Kind> kinds = enabled();
     boolean onStreams = scenario.network().datagrams().isEmpty();
     long count = plan.pick().drawWhole(streams.stream("swarm", "pick"));
     var drawn = new ArrayList<Step>();
     for (long i = 1; i <= count && !kinds.isEmpty(); i++) {
       String id = "f" + i;
-      RandomGenerator dice = streams.stream("swarm", id);
-      SwarmPlan.Kind kind = kinds.get(dice.nextInt(kinds.size()));
-      Step fault = fault(kind, id, moment(dice), dice);
+      RandomGenerator random = streams.stream("swarm", id);
+      SwarmPlan.Kind kind = kinds.get(random.nextInt(kinds.size()));
+      Step fault = fault(kind, id, drawTime(random), random);
       for (int tries = 1; !budget.allows(fault) && tries < TRIES; tries++) {
-        kind = kinds.get(dice.nextInt(kinds.size()));
-        fault = fault(kind, id, moment(dice), dice);
+        kind = kinds.get(random.nextInt(kinds.size()));
+        fault = fault(kind, id, drawTime(random), random);
       }
       var series = new ArrayList<>(List.of(fault));
       if (kind.again().isPresent()) {
-        series.addAll(followers(kind, kind.again().get(), fault, dice));
+        series.addAll(restOfSeries(kind, kind.again().get(), fault, random));
       }
       for (Step one : series) {
         // The seed's network may have no datagrams.
@@ -125,30 +125,31 @@ public final class Draw {
   }
 
   /** Draws the rest of a series, each fault with its own values. */
-  private List<Step> followers(
-      SwarmPlan.Kind kind, SwarmPlan.Again again, Step first, RandomGenerator dice) {
+  private List<Step> restOfSeries(
+      SwarmPlan.Kind kind, SwarmPlan.Again again, Step first, RandomGenerator random) {
     var drawn = new ArrayList<Step>();
-    long times = again.times().drawWhole(dice);
+    long times = again.times().drawWhole(random);
     long at = first.atNanos();
     for (long i = 2; i <= times; i++) {
-      at += Math.max(GRAIN_NANOS, grain(again.every().drawWhole(dice)));
+      at += Math.max(GRAIN_NANOS, grain(again.every().drawWhole(random)));
       if (at >= plan.toNanos()) {
         break;
       }
-      drawn.add(fault(kind, first.id().orElseThrow() + "-" + i, at, dice));
+      drawn.add(fault(kind, first.id().orElseThrow() + "-" + i, at, random));
     }
     return drawn;
   }
 
   private List<SwarmPlan.Kind> enabled() {
-    RandomGenerator dice = streams.stream("swarm", "kinds");
-    List<SwarmPlan.Kind> enabled = plan.from().stream().filter(kind -> dice.nextBoolean()).toList();
+    RandomGenerator random = streams.stream("swarm", "kinds");
+    List<SwarmPlan.Kind> enabled =
+        plan.from().stream().filter(kind -> random.nextBoolean()).toList();
     return enabled.isEmpty() ? plan.from() : enabled;
   }
 
-  private Step fault(SwarmPlan.Kind kind, String id, long at, RandomGenerator dice) {
-    long lasts = Math.max(GRAIN_NANOS, grain(plan.lasts().drawWhole(dice)));
-    Step read = read(kind.template().draw(dice), id, at);
+  private Step fault(SwarmPlan.Kind kind, String id, long at, RandomGenerator random) {
+    long lasts = Math.max(GRAIN_NANOS, grain(plan.lasts().drawWhole(random)));
+    Step read = read(kind.template().draw(random), id, at);
     long left = plan.toNanos() - at;
     Optional<Long> length =
         read.action().endsByItself()
@@ -176,9 +177,9 @@ public final class Draw {
         || scenario.cluster().names().contains(node.name());
   }
 
-  private long moment(RandomGenerator dice) {
+  private long drawTime(RandomGenerator random) {
     return Math.min(
-        grain(dice.nextLong(plan.fromNanos(), plan.toNanos())), plan.toNanos() - GRAIN_NANOS);
+        grain(random.nextLong(plan.fromNanos(), plan.toNanos())), plan.toNanos() - GRAIN_NANOS);
   }
 
   private static long grain(long nanos) {

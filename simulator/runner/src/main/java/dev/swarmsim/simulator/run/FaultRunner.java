@@ -163,8 +163,8 @@ final class FaultRunner {
   }
 
   /** Holds machines for a fault without parameters. */
-  private Runnable hold(Fault fault, List<String> names, Consumer<List<String>> whole) {
-    return overlaps.hold(fault.getClass(), names, FaultRunner::stay, whole);
+  private Runnable hold(Fault fault, List<String> names, Consumer<List<String>> restored) {
+    return overlaps.hold(fault.getClass(), names, FaultRunner::stay, restored);
   }
 
   /** Holds machines for a fault with a value, such as a factor. */
@@ -172,7 +172,7 @@ final class FaultRunner {
       Fault fault,
       List<String> names,
       T measure,
-      T whole,
+      T restored,
       BiFunction<List<String>, T, Supplier<String>> set) {
     return overlaps.hold(
         fault.getClass(),
@@ -181,7 +181,7 @@ final class FaultRunner {
           var unused = set.apply(machines, measure);
         },
         machines -> {
-          var unused = set.apply(machines, whole);
+          var unused = set.apply(machines, restored);
         });
   }
 
@@ -213,10 +213,10 @@ final class FaultRunner {
           begun(
               faults.links().swizzle(id, target.names(), forNanos.orElseThrow()),
               () -> faults.links().endSwizzle(id, target.names()));
-      case LinkFault.Garble(var how, var target, var to, var chance) ->
+      case LinkFault.Garble(var how, var target, var to, var probability) ->
           begun(
-              faults.datagrams().garble(how, target.names(), names(to), chance),
-              () -> faults.datagrams().spare(how, target.names(), names(to), chance));
+              faults.datagrams().garble(how, target.names(), names(to), probability),
+              () -> faults.datagrams().spare(how, target.names(), names(to), probability));
       case LinkFault.Reset(var target, var to) ->
           begun(faults.links().reset(target.names(), names(to)), FaultRunner::nothing);
       case LinkFault.Heal(var step) -> {

@@ -48,9 +48,9 @@ final class StepRunner {
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
       String fault = step.id().orElse("step " + (i + 1));
-      RandomGenerator dice = world.streams().stream("targets", fault);
+      RandomGenerator random = world.streams().stream("targets", fault);
       int number = ledger.enter(name(step), step.line(), step.mayFail());
-      Runnable begin = () -> run(step, fault, number, dice);
+      Runnable begin = () -> run(step, fault, number, random);
       Runnable first =
           step.when()
               .map(trigger -> watch(trigger, fault, number, begin))
@@ -99,14 +99,18 @@ final class StepRunner {
     world.faults().ongoing().freeze();
   }
 
-  private void run(Step step, String fault, int number, RandomGenerator dice) {
+  private void run(Step step, String fault, int number, RandomGenerator random) {
     if (frozen) {
-      ledger.decide(number, CheckResult.Outcome.HELD, world.nowNanos(), "frozen before it came");
+      ledger.decide(
+          number,
+          CheckResult.Outcome.HELD,
+          world.nowNanos(),
+          "skipped: the liveness phase had started");
       return;
     }
     Action action;
     try {
-      action = ActionTargets.mapped(step.action(), target -> Target.named(meant(target, dice)));
+      action = ActionTargets.mapped(step.action(), target -> Target.named(resolve(target, random)));
     } catch (UnresolvedTargetException e) {
       ledger.decide(number, CheckResult.Outcome.BROKEN, world.nowNanos(), e.getMessage());
       return;
@@ -130,12 +134,12 @@ final class StepRunner {
     return Optional.empty();
   }
 
-  private void decide(int number, Optional<String> wrong) {
+  private void decide(int number, Optional<String> error) {
     ledger.decide(
         number,
-        wrong.isEmpty() ? CheckResult.Outcome.HELD : CheckResult.Outcome.BROKEN,
+        error.isEmpty() ? CheckResult.Outcome.HELD : CheckResult.Outcome.BROKEN,
         world.nowNanos(),
-        wrong.orElse(""));
+        error.orElse(""));
   }
 
   /** Logs an explanation; returns an error if the subject or an expected text is missing. */
@@ -150,16 +154,16 @@ final class StepRunner {
     for (String line : lines) {
       observers.tell(StoryLine.Kind.OUTPUT, "", line);
     }
-    String told = String.join("\n", lines);
+    String output = String.join("\n", lines);
     return question.shows().stream()
-        .filter(text -> !FirstWording.contains(told, text))
+        .filter(text -> !FirstWording.contains(output, text))
         .findFirst()
-        .map(text -> "it does not show \"%s\": %s".formatted(text, told));
+        .map(text -> "it does not show \"%s\": %s".formatted(text, output));
   }
 
   /** Returns the nodes that a target matches now. */
-  private List<String> meant(Target target, RandomGenerator dice) {
-    return TargetResolver.resolve(target, world.targets(), dice);
+  private List<String> resolve(Target target, RandomGenerator random) {
+    return TargetResolver.resolve(target, world.targets(), random);
   }
 
   /** Returns the node of a resolved target. */

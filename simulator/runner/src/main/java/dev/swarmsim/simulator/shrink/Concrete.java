@@ -64,19 +64,19 @@ public final class Concrete {
   }
 
   private static Scenario made(
-      Scenario scenario, Map<String, FaultBegan> begun, boolean keepsOthers, boolean waits) {
+      Scenario scenario, Map<String, FaultBegan> begun, boolean keepsUnresolved, boolean waits) {
     var steps = new ArrayList<Step>();
     for (int i = 0; i < scenario.steps().size(); i++) {
       Step step = scenario.steps().get(i);
       FaultBegan fault = begun.get(step.id().orElse("step " + (i + 1)));
       if (fault != null && step.when().isPresent() && !waits) {
-        steps.add(Parts.happening(step, fault.timeNanos(), fault.action()));
+        steps.add(ScenarioEdits.happening(step, fault.timeNanos(), fault.action()));
       } else if (fault != null) {
-        steps.add(Parts.doing(step, fault.action()));
-      } else if (keepsOthers) {
+        steps.add(ScenarioEdits.doing(step, fault.action()));
+      } else if (keepsUnresolved) {
         steps.add(step);
       }
     }
-    return Parts.withSteps(scenario, steps);
+    return ScenarioEdits.withSteps(scenario, steps);
   }
 }

@@ -16,14 +16,14 @@ final class CutTheEnd implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    long failure = bench.shown().ran().failure().orElseThrow().timeNanos();
-    Scenario best = bench.best();
+  public void improve(CandidateTester tester) {
+    long failure = tester.reproduction().ran().failure().orElseThrow().timeNanos();
+    Scenario best = tester.best();
     var steps = new ArrayList<Step>();
     for (Step step : best.steps()) {
       if (step.atNanos() <= failure) {
         // A fault that lasts beyond the failure needs no duration.
-        steps.add(step.endNanos() > failure ? Parts.lasting(step, Optional.empty()) : step);
+        steps.add(step.endNanos() > failure ? ScenarioEdits.lasting(step, Optional.empty()) : step);
       }
     }
     Scenario early =
@@ -32,11 +32,11 @@ final class CutTheEnd implements Pass {
             .workload(until(best.workload(), failure))
             .expect(until(best.expect(), failure))
             .build();
-    bench.improve(
+    tester.improve(
         List.of(
-            Parts.endingAfter(early, failure),
-            Parts.endingAfter(Parts.withSteps(best, steps), failure),
-            Parts.endingAfter(best, failure)));
+            ScenarioEdits.endingAfter(early, failure),
+            ScenarioEdits.endingAfter(ScenarioEdits.withSteps(best, steps), failure),
+            ScenarioEdits.endingAfter(best, failure)));
   }
 
   private static List<ClientsPlan> until(List<ClientsPlan> workload, long nanos) {
@@ -58,7 +58,7 @@ final class CutTheEnd implements Pass {
         expect.checks(),
         expect.always().stream().filter(during -> during.fromNanos() <= nanos).toList(),
         expect.never().stream().filter(during -> during.fromNanos() <= nanos).toList(),
-        expect.at().stream().filter(moment -> moment.timeNanos() <= nanos).toList(),
+        expect.at().stream().filter(expected -> expected.timeNanos() <= nanos).toList(),
         expect.eventually().stream()
             .filter(when -> when.afterNanos() + when.withinNanos() <= nanos)
             .toList(),

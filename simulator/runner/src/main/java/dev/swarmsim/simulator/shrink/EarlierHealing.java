@@ -21,8 +21,8 @@ final class EarlierHealing implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    Scenario best = bench.best();
+  public void improve(CandidateTester tester) {
+    Scenario best = tester.best();
     if (best.liveness().isEmpty()) {
       return;
     }
@@ -34,12 +34,12 @@ final class EarlierHealing implements Pass {
         candidates.add(healing(best, plan, last + gap));
       }
     }
-    bench.improve(candidates);
+    tester.improve(candidates);
   }
 
   private static Scenario healing(Scenario from, LivenessPlan plan, long healNanos) {
     var earlier = new LivenessPlan(healNanos, plan.core(), plan.withinNanos(), plan.line());
     Scenario healed = from.but().liveness(Optional.of(earlier)).build();
-    return Parts.endingAfter(healed, earlier.endNanos());
+    return ScenarioEdits.endingAfter(healed, earlier.endNanos());
   }
 }

@@ -22,9 +22,9 @@ final class EarlierSteps implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    for (int i = 0; i < bench.best().steps().size() && !bench.over(); i++) {
-      Scenario from = bench.best();
+  public void improve(CandidateTester tester) {
+    for (int i = 0; i < tester.best().steps().size() && !tester.timedOut(); i++) {
+      Scenario from = tester.best();
       long begin = i == 0 ? 0 : from.steps().get(i - 1).atNanos();
       long at = from.steps().get(i).atNanos();
       var candidates = new ArrayList<Scenario>();
@@ -33,7 +33,7 @@ final class EarlierSteps implements Pass {
           candidates.add(earlier(from, at, at - begin - gap));
         }
       }
-      bench.improve(candidates);
+      tester.improve(candidates);
     }
   }
 
@@ -42,7 +42,9 @@ final class EarlierSteps implements Pass {
     Expectations old = from.expect();
     var shift = new Shift(sinceNanos, byNanos);
     List<Step> steps =
-        from.steps().stream().map(step -> Parts.at(step, shift.of(step.atNanos()))).toList();
+        from.steps().stream()
+            .map(step -> ScenarioEdits.at(step, shift.of(step.atNanos())))
+            .toList();
     var expect =
         new Expectations(
             old.checks(),
@@ -50,9 +52,9 @@ final class EarlierSteps implements Pass {
             old.never().stream().map(shift::during).toList(),
             old.at().stream()
                 .map(
-                    moment ->
+                    expected ->
                         new Expectations.Moment(
-                            shift.of(moment.timeNanos()), moment.that(), moment.line()))
+                            shift.of(expected.timeNanos()), expected.that(), expected.line()))
                 .toList(),
             old.eventually().stream()
                 .map(

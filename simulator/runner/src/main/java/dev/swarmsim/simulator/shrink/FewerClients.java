@@ -17,13 +17,13 @@ final class FewerClients implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    Scenario from = bench.best();
-    bench.cutDown(from.workload(), kept -> with(from, new ArrayList<>(kept)));
-    for (int i = 0; i < bench.best().workload().size(); i++) {
+  public void improve(CandidateTester tester) {
+    Scenario from = tester.best();
+    tester.minimize(from.workload(), kept -> with(from, new ArrayList<>(kept)));
+    for (int i = 0; i < tester.best().workload().size(); i++) {
       boolean helped = true;
-      while (helped && !bench.over()) {
-        helped = bench.improve(smaller(bench.best(), i)).isPresent();
+      while (helped && !tester.timedOut()) {
+        helped = tester.improve(smaller(tester.best(), i)).isPresent();
       }
     }
   }

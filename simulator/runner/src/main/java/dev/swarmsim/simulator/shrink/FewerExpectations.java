@@ -17,43 +17,52 @@ final class FewerExpectations implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    onlyTheBrokenCheck(bench);
+  public void improve(CandidateTester tester) {
+    onlyTheBrokenCheck(tester);
     each(
-        bench, Expectations::always, (e, kept) -> with(e, kept, e.never(), e.at(), e.eventually()));
+        tester,
+        Expectations::always,
+        (e, kept) -> with(e, kept, e.never(), e.at(), e.eventually()));
     each(
-        bench, Expectations::never, (e, kept) -> with(e, e.always(), kept, e.at(), e.eventually()));
+        tester,
+        Expectations::never,
+        (e, kept) -> with(e, e.always(), kept, e.at(), e.eventually()));
     each(
-        bench, Expectations::at, (e, kept) -> with(e, e.always(), e.never(), kept, e.eventually()));
+        tester,
+        Expectations::at,
+        (e, kept) -> with(e, e.always(), e.never(), kept, e.eventually()));
     each(
-        bench, Expectations::eventually, (e, kept) -> with(e, e.always(), e.never(), e.at(), kept));
-    Expectations expect = bench.best().expect();
+        tester,
+        Expectations::eventually,
+        (e, kept) -> with(e, e.always(), e.never(), e.at(), kept));
+    Expectations expect = tester.best().expect();
     if (!expect.sometimes().isEmpty() || expect.history().isPresent()) {
-      bench.improve(
+      tester.improve(
           List.of(
-              expecting(bench.best(), without(expect, true)),
-              expecting(bench.best(), without(expect, false))));
+              expecting(tester.best(), without(expect, true)),
+              expecting(tester.best(), without(expect, false))));
     }
   }
 
   /** Names only the failing check, because all checks run if none is named. */
-  private static void onlyTheBrokenCheck(Bench bench) {
-    Scenario best = bench.best();
-    String line = bench.shown().ran().failure().orElseThrow().check();
+  private static void onlyTheBrokenCheck(CandidateTester tester) {
+    Scenario best = tester.best();
+    String line = tester.reproduction().ran().failure().orElseThrow().check();
     Optional<String> broken = RunResult.invariant(line);
     var candidates = new ArrayList<Scenario>();
     if (broken.isPresent()) {
       var only = List.of(new Expectations.NamedCheck(broken.get(), 0));
-      candidates.add(expecting(best, Parts.checking(Expectations.none(), only)));
-      candidates.add(expecting(best, Parts.checking(best.expect(), only)));
+      candidates.add(expecting(best, ScenarioEdits.checking(Expectations.none(), only)));
+      candidates.add(expecting(best, ScenarioEdits.checking(best.expect(), only)));
     }
-    candidates.add(expecting(best, Parts.checking(best.expect(), List.of())));
-    bench.improve(candidates);
+    candidates.add(expecting(best, ScenarioEdits.checking(best.expect(), List.of())));
+    tester.improve(candidates);
   }
 
-  private static <T> void each(Bench bench, Function<Expectations, List<T>> items, Maker<T> maker) {
-    Scenario from = bench.best();
-    bench.cutDown(
+  private static <T> void each(
+      CandidateTester tester, Function<Expectations, List<T>> items, Maker<T> maker) {
+    Scenario from = tester.best();
+    tester.minimize(
         items.apply(from.expect()), kept -> expecting(from, maker.with(from.expect(), kept)));
   }
 

@@ -28,9 +28,9 @@ final class FewerNodes implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    while (!bench.over()) {
-      if (bench.improve(smaller(bench.best())).isEmpty()) {
+  public void improve(CandidateTester tester) {
+    while (!tester.timedOut()) {
+      if (tester.improve(smaller(tester.best())).isEmpty()) {
         return;
       }
     }
@@ -38,8 +38,8 @@ final class FewerNodes implements Pass {
 
   private List<Scenario> smaller(Scenario from) {
     var candidates = new ArrayList<Scenario>();
-    for (Set<String> gone : goners(from)) {
-      Scenario less = Renaming.without(from, gone);
+    for (Set<String> gone : removals(from)) {
+      Scenario less = NodeRemoval.without(from, gone);
       candidates.add(less);
       LongStream.rangeClosed(1, seeds)
           .filter(seed -> seed != from.seed())
@@ -48,30 +48,30 @@ final class FewerNodes implements Pass {
     return candidates;
   }
 
-  private static List<Set<String>> goners(Scenario from) {
+  private static List<Set<String>> removals(Scenario from) {
     List<String> managers = named(from, NodePlan.Part.MANAGER);
     List<String> workers = named(from, NodePlan.Part.WORKER);
     List<String> spares = named(from, NodePlan.Part.SPARE);
-    var goners = new ArrayList<Set<String>>();
+    var removals = new ArrayList<Set<String>>();
     for (List<String> part : List.of(workers, spares)) {
       if (part.size() > 1) {
-        goners.add(new TreeSet<>(part));
-        goners.add(new TreeSet<>(part.subList((part.size() + 1) / 2, part.size())));
+        removals.add(new TreeSet<>(part));
+        removals.add(new TreeSet<>(part.subList((part.size() + 1) / 2, part.size())));
       }
       for (String node : part.reversed()) {
-        goners.add(new TreeSet<>(List.of(node)));
+        removals.add(new TreeSet<>(List.of(node)));
       }
     }
     // Try pairs first, so that an odd number of managers stays odd.
     for (int i = managers.size() - 1; i > 0 && managers.size() > 2; i--) {
       for (int j = i - 1; j >= 0; j--) {
-        goners.add(new TreeSet<>(List.of(managers.get(i), managers.get(j))));
+        removals.add(new TreeSet<>(List.of(managers.get(i), managers.get(j))));
       }
     }
     if (managers.size() > 1) {
-      managers.reversed().forEach(node -> goners.add(new TreeSet<>(List.of(node))));
+      managers.reversed().forEach(node -> removals.add(new TreeSet<>(List.of(node))));
     }
-    return goners;
+    return removals;
   }
 
   private static List<String> named(Scenario scenario, NodePlan.Part part) {

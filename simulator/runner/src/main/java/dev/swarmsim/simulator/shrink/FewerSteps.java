@@ -29,20 +29,21 @@ final class FewerSteps implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    Scenario from = bench.best();
-    List<Step> others =
+  public void improve(CandidateTester tester) {
+    Scenario from = tester.best();
+    List<Step> untouched =
         from.steps().stream().filter(step -> Size.isCommand(step) != commands).toList();
     List<Step> mine =
         from.steps().stream().filter(step -> Size.isCommand(step) == commands).toList();
-    bench.cutDown(mine, kept -> Parts.withSteps(from, merged(from.steps(), kept, others)));
+    tester.minimize(
+        mine, kept -> ScenarioEdits.withSteps(from, merged(from.steps(), kept, untouched)));
   }
 
   /** Merges steps in file order, which breaks ties between equal times. */
-  private static List<Step> merged(List<Step> order, List<Step> kept, List<Step> others) {
+  private static List<Step> merged(List<Step> order, List<Step> kept, List<Step> untouched) {
     var merged = new ArrayList<Step>();
     for (Step step : order) {
-      if (holds(kept, step) || holds(others, step)) {
+      if (contains(kept, step) || contains(untouched, step)) {
         merged.add(step);
       }
     }
@@ -50,7 +51,7 @@ final class FewerSteps implements Pass {
   }
 
   @SuppressWarnings("ReferenceEquality") // Distinct steps may be equal.
-  private static boolean holds(List<Step> steps, Step wanted) {
-    return steps.stream().anyMatch(step -> step == wanted);
+  private static boolean contains(List<Step> steps, Step sought) {
+    return steps.stream().anyMatch(step -> step == sought);
   }
 }

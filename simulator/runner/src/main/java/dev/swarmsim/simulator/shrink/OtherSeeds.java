@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 
 /** Shrink pass that tries other seeds and keeps the one that fails earliest. */
 final class OtherSeeds implements Pass {
-  private static final long WORTH_NANOS = 500_000_000L;
+  private static final long MIN_GAIN_NANOS = 500_000_000L;
 
   private final int seeds;
 
@@ -24,22 +24,22 @@ final class OtherSeeds implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    Scenario from = bench.best();
+  public void improve(CandidateTester tester) {
+    Scenario from = tester.best();
     List<Scenario> candidates =
         LongStream.rangeClosed(1, seeds)
             .filter(seed -> seed != from.seed())
             .mapToObj(seed -> from.but().seed(seed).build())
             .toList();
-    long present = failureNanos(bench.shown());
-    bench.all(candidates).stream()
+    long present = failureNanos(tester.reproduction());
+    tester.all(candidates).stream()
         .flatMap(shown -> shown.stream())
         .min(Comparator.comparingLong(OtherSeeds::failureNanos))
-        .filter(shown -> failureNanos(shown) + WORTH_NANOS <= present)
-        .ifPresent(bench::keep);
+        .filter(shown -> failureNanos(shown) + MIN_GAIN_NANOS <= present)
+        .ifPresent(tester::keep);
   }
 
-  private static long failureNanos(Bench.Shown shown) {
+  private static long failureNanos(CandidateTester.Reproduction shown) {
     return shown.ran().failure().orElseThrow().timeNanos();
   }
 }

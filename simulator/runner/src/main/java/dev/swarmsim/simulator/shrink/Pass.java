@@ -6,5 +6,5 @@ interface Pass {
   String name();
 
   /** Tries smaller variants of the best scenario for as long as that helps. */
-  void improve(Bench bench);
+  void improve(CandidateTester tester);
 }

@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 public final class Shrinker {
   /** The number of identical reruns that make a failure count as stable. */
-  private static final int PROOFS = 3;
+  private static final int RERUNS = 3;
 
   private static final int SEEDS_FOR_FEWER_NODES = 5;
   private static final int OTHER_SEEDS = 100;
@@ -63,14 +63,15 @@ public final class Shrinker {
    * @return the result; empty if the scenario does not fail
    */
   public Optional<Shrunk> shrink(Scenario scenario) {
-    Trial.Ran ran = trial.run(scenario);
-    return ran.failure().map(failure -> shrink(new Bench.Shown(scenario, ran), failure));
+    Trial.Result ran = trial.run(scenario);
+    return ran.failure()
+        .map(failure -> shrink(new CandidateTester.Reproduction(scenario, ran), failure));
   }
 
-  private Shrunk shrink(Bench.Shown first, Failure failure) {
+  private Shrunk shrink(CandidateTester.Reproduction first, Failure failure) {
     var round = new Round();
-    var bench =
-        new Bench(
+    var tester =
+        new CandidateTester(
             trial,
             reader,
             workers,
@@ -82,37 +83,37 @@ public final class Shrinker {
                         round.pass,
                         before.size(),
                         after.size(),
-                        round.bench.runs(),
-                        KeptScenario.of(after))));
-    round.bench = bench;
+                        round.tester.runs(),
+                        RegressionScenario.of(after))));
+    round.tester = tester;
     round.pass = "made concrete";
-    bench.improve(concrete.apply(first.scenario()));
-    round.pass(Wires.quick());
+    tester.improve(concrete.apply(first.scenario()));
+    round.pass(SwitchWire.quick());
     boolean finished = round.passes(round.small());
     if (finished) {
-      String before = text(bench);
+      String before = text(tester);
       round.pass(new OtherSeeds(OTHER_SEEDS));
-      finished = !bench.over() && (text(bench).equals(before) || round.passes(round.small()));
+      finished = !tester.timedOut() && (text(tester).equals(before) || round.passes(round.small()));
     }
-    round.pass(Wires.standard());
-    Bench.Shown best = bench.shown();
+    round.pass(SwitchWire.standard());
+    CandidateTester.Reproduction best = tester.reproduction();
     return new Shrunk(
-        KeptScenario.of(best),
+        RegressionScenario.of(best),
         best.ran().failure().orElseThrow(),
         first.size(),
         best.size(),
-        bench.runs(),
-        bench.repeats(),
+        tester.runs(),
+        tester.repeats(),
         finished,
         steady(best));
   }
 
-  private static String text(Bench bench) {
-    return ScenarioWriter.write(bench.best());
+  private static String text(CandidateTester tester) {
+    return ScenarioWriter.write(tester.best());
   }
 
-  private boolean steady(Bench.Shown best) {
-    for (int i = 0; i < PROOFS; i++) {
+  private boolean steady(CandidateTester.Reproduction best) {
+    for (int i = 0; i < RERUNS; i++) {
       if (!trial.run(best.scenario()).equals(best.ran())) {
         return false;
       }
@@ -122,7 +123,7 @@ public final class Shrinker {
 
   /** Runs the passes and tracks the current one. */
   private static final class Round {
-    private Bench bench;
+    private CandidateTester tester;
     private String pass = "";
 
     private List<Pass> small() {
@@ -133,7 +134,7 @@ public final class Shrinker {
           new FewerClients(),
           new FewerExpectations(),
           new FewerNodes(SEEDS_FOR_FEWER_NODES),
-          new StandardParts(),
+          new DefaultSettings(),
           new EarlierSteps(),
           new EarlierHealing(),
           new SimplerSteps(),
@@ -142,22 +143,22 @@ public final class Shrinker {
 
     private void pass(Pass next) {
       pass = next.name();
-      next.improve(bench);
+      next.improve(tester);
     }
 
     /** Repeats the passes until none helps; returns false if time ran out first. */
     private boolean passes(List<Pass> passes) {
       String before;
       do {
-        before = text(bench);
+        before = text(tester);
         for (Pass next : passes) {
-          if (bench.over()) {
+          if (tester.timedOut()) {
             return false;
           }
           pass(next);
         }
-      } while (!before.equals(text(bench)));
-      return !bench.over();
+      } while (!before.equals(text(tester)));
+      return !tester.timedOut();
     }
   }
 }

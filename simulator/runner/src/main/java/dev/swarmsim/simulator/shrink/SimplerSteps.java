@@ -27,24 +27,24 @@ final class SimplerSteps implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    for (int i = bench.best().steps().size() - 1; i >= 0 && !bench.over(); i--) {
-      improve(bench, i);
+  public void improve(CandidateTester tester) {
+    for (int i = tester.best().steps().size() - 1; i >= 0 && !tester.timedOut(); i--) {
+      improve(tester, i);
     }
   }
 
   /** Simplifies one step until no change helps; the number of steps stays the same. */
-  private static void improve(Bench bench, int number) {
+  private static void improve(CandidateTester tester, int number) {
     boolean helped = true;
-    while (helped && !bench.over() && number < bench.best().steps().size()) {
-      Scenario from = bench.best();
+    while (helped && !tester.timedOut() && number < tester.best().steps().size()) {
+      Scenario from = tester.best();
       Step step = from.steps().get(number);
       List<Scenario> candidates =
           simpler(step).stream()
               .filter(other -> length(other) < length(step))
-              .map(other -> Parts.replaced(from, step, other))
+              .map(other -> ScenarioEdits.replaced(from, step, other))
               .toList();
-      helped = bench.improve(candidates).isPresent();
+      helped = tester.improve(candidates).isPresent();
     }
   }
 
@@ -54,21 +54,21 @@ final class SimplerSteps implements Pass {
 
   private static List<Step> simpler(Step step) {
     var simpler = new ArrayList<Step>();
-    fewerTargets(step.action()).forEach(action -> simpler.add(Parts.doing(step, action)));
-    plainer(step.action()).forEach(action -> simpler.add(Parts.doing(step, action)));
+    fewerTargets(step.action()).forEach(action -> simpler.add(ScenarioEdits.doing(step, action)));
+    plainer(step.action()).forEach(action -> simpler.add(ScenarioEdits.doing(step, action)));
     step.forNanos()
         .ifPresent(
             length -> {
-              simpler.add(Parts.lasting(step, Optional.empty()));
+              simpler.add(ScenarioEdits.lasting(step, Optional.empty()));
               Durations.roundings(length)
                   .filter(nanos -> nanos > 0)
-                  .forEach(nanos -> simpler.add(Parts.lasting(step, Optional.of(nanos))));
+                  .forEach(nanos -> simpler.add(ScenarioEdits.lasting(step, Optional.of(nanos))));
             });
     Durations.roundings(step.atNanos())
         .filter(nanos -> nanos >= Math.min(step.atNanos(), FORMED_NANOS))
-        .forEach(nanos -> simpler.add(Parts.at(step, nanos)));
+        .forEach(nanos -> simpler.add(ScenarioEdits.at(step, nanos)));
     if (step.id().isPresent()) {
-      simpler.add(Parts.nameless(step));
+      simpler.add(ScenarioEdits.nameless(step));
     }
     return simpler;
   }

@@ -14,7 +14,7 @@ public record Symptom(String signature) {
   }
 
   /** Returns whether a run reproduces this symptom. */
-  public boolean shownBy(Trial.Ran ran) {
+  public boolean shownBy(Trial.Result ran) {
     return ran.failure().filter(failure -> failure.signature().equals(signature)).isPresent();
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Trial {
   /** Runs the scenario. */
-  Ran run(Scenario scenario);
+  Result run(Scenario scenario);
 
   /**
    * The result of a run.
@@ -18,5 +18,5 @@ public interface Trial {
    * @param traceHash equal for equal runs
    * @param endNanos when it ended, in virtual nanoseconds
    */
-  record Ran(Optional<Failure> failure, boolean alone, String traceHash, long endNanos) {}
+  record Result(Optional<Failure> failure, boolean alone, String traceHash, long endNanos) {}
 }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * not depend on thread count or timing.
  */
 public final class Workers {
-  private static final long GLANCE_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
 
   private final ExecutorService pool;
   private final int jobs;
@@ -45,7 +45,7 @@ public final class Workers {
    *
    * @return the results in order, up to the first match or the last that finished in time
    */
-  public <T> List<T> until(List<Callable<T>> tasks, Predicate<T> wanted) {
+  public <T> List<T> until(List<Callable<T>> tasks, Predicate<T> matches) {
     var results = new ArrayList<T>();
     var running = new ArrayDeque<Future<T>>();
     Iterator<Callable<T>> next = tasks.iterator();
@@ -58,7 +58,7 @@ public final class Workers {
         break;
       }
       results.add(result.get());
-      if (wanted.test(result.get())) {
+      if (matches.test(result.get())) {
         break;
       }
     }
@@ -70,7 +70,7 @@ public final class Workers {
   private <T> Optional<T> result(Future<T> running) {
     while (true) {
       try {
-        return Optional.of(running.get(GLANCE_MILLIS, TimeUnit.MILLISECONDS));
+        return Optional.of(running.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
       } catch (TimeoutException notYet) {
         if (over()) {
           running.cancel(false);
@@ -79,11 +79,11 @@ public final class Workers {
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
         return Optional.empty();
-      } catch (ExecutionException mistake) {
-        if (mistake.getCause() instanceof RuntimeException ours) {
+      } catch (ExecutionException error) {
+        if (error.getCause() instanceof RuntimeException ours) {
           throw ours;
         }
-        throw new IllegalStateException(mistake.getCause());
+        throw new IllegalStateException(error.getCause());
       }
     }
   }

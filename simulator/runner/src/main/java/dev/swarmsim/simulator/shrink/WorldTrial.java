@@ -21,7 +21,7 @@ public final class WorldTrial implements Trial {
   @FunctionalInterface
   public interface Runs {
     /** Runs a scenario to its verdict. */
-    RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story);
+    RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log);
   }
 
   /**
@@ -33,7 +33,7 @@ public final class WorldTrial implements Trial {
   }
 
   @Override
-  public Ran run(Scenario scenario) {
+  public Result run(Scenario scenario) {
     RunOptions seeded = options.withSeed(scenario.seed());
     try {
       RunResult result = runs.run(scenario, seeded, line -> {});
@@ -41,10 +41,10 @@ public final class WorldTrial implements Trial {
           result.checks().stream()
               .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
               .count();
-      return new Ran(result.failure(), broken == 1, result.traceHash(), result.virtualNanos());
+      return new Result(result.failure(), broken == 1, result.traceHash(), result.virtualNanos());
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException ours) {
       Failure failure = Failure.of("the simulator itself fails", 0, ours.toString());
-      return new Ran(Optional.of(failure), true, "", scenario.endsNanos());
+      return new Result(Optional.of(failure), true, "", scenario.endsNanos());
     }
   }
 }

@@ -172,10 +172,11 @@ class DrawTest {
     assertEquals("unknown kind of fault \"crsh\"", mistake("{from: [crsh], during: 1s..2s}"));
     assertEquals("swarm has no \"during\"", mistake("{from: [crash]}"));
     assertEquals(
-        "\"9..1\": a range runs from the lower to the higher value",
+        "\"9..1\": a range must start with the lower value",
         mistake("{from: [crash], during: 1s..2s, pick: 9..1}"));
     assertEquals(
-        "during is a range of durations, as in 30s..3m", mistake("{from: [crash], during: 1..2}"));
+        "during must be a range of durations, as in 30s..3m",
+        mistake("{from: [crash], during: 1..2}"));
     assertEquals(
         "during must end later than it begins, as in 30s..3m",
         mistake("{from: [crash], during: 30s..30s}"));

@@ -31,13 +31,13 @@ final class FakeTrial implements Trial {
   }
 
   @Override
-  public Ran run(Scenario scenario) {
+  public Result run(Scenario scenario) {
     tried.add(ScenarioWriter.write(scenario));
     if (!fails.test(scenario)) {
-      return new Ran(Optional.empty(), true, "well", scenario.endsNanos());
+      return new Result(Optional.empty(), true, "well", scenario.endsNanos());
     }
     long last = scenario.steps().stream().mapToLong(Step::atNanos).max().orElse(0) + SECOND;
-    return new Ran(
+    return new Result(
         Optional.of(Failure.of("always log-matching", last, "m1 and m2 differ at 3")),
         true,
         "fails",

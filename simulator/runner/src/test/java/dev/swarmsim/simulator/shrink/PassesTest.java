@@ -20,7 +20,7 @@ class PassesTest {
   }
 
   private static String text(Pass pass, Scenario story, Predicate<Scenario> fails) {
-    Bench bench = Stories.bench(story, new FakeTrial(fails));
+    CandidateTester bench = Stories.bench(story, new FakeTrial(fails));
     pass.improve(bench);
     return ScenarioWriter.write(bench.best());
   }
@@ -79,7 +79,7 @@ class PassesTest {
 
   @Test
   void aHealGoesWithWhatItHeals() {
-    Scenario left = Parts.without(STORY, STORY.steps().get(1));
+    Scenario left = ScenarioEdits.without(STORY, STORY.steps().get(1));
 
     assertEquals(4, left.steps().size());
   }
@@ -144,13 +144,13 @@ class PassesTest {
             "expect:",
             "  at: [{time: 5s, that: leader exists}, {time: 2m, that: leader exists}]");
     var trial = new FakeTrial(s -> true);
-    Trial.Ran ran = trial.run(Parts.without(story, story.steps().get(2)));
+    Trial.Result ran = trial.run(ScenarioEdits.without(story, story.steps().get(2)));
     var bench =
-        new Bench(
+        new CandidateTester(
             trial,
             ScenarioRunner.reader(),
             Inline.workers(),
-            new Bench.Shown(story, ran),
+            new CandidateTester.Reproduction(story, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
 
@@ -212,7 +212,10 @@ class PassesTest {
   @Test
   void whatAFileNeedNotSayIsLeftOut() {
     String left =
-        text(new StandardParts(), STORY, story -> story.containers().images().containsKey("ghost"));
+        text(
+            new DefaultSettings(),
+            STORY,
+            story -> story.containers().images().containsKey("ghost"));
 
     assertTrue(
         left.contains(
@@ -270,16 +273,16 @@ class PassesTest {
     Trial trial =
         scenario -> {
           long nanos = Math.abs(scenario.seed() - 17) * 1_000_000_000L;
-          return new Trial.Ran(
+          return new Trial.Result(
               Optional.of(Failure.of("always log-matching", nanos, "")), true, "x", nanos);
         };
-    Trial.Ran ran = trial.run(story);
+    Trial.Result ran = trial.run(story);
     var bench =
-        new Bench(
+        new CandidateTester(
             trial,
             ScenarioRunner.reader(),
             Inline.workers(),
-            new Bench.Shown(story, ran),
+            new CandidateTester.Reproduction(story, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
 

@@ -120,7 +120,7 @@ class ShrinkerTest {
     var runs = new AtomicLong();
     Trial moody =
         scenario ->
-            new Trial.Ran(
+            new Trial.Result(
                 Optional.of(Failure.of("always log-matching", 1, "")),
                 true,
                 "trace " + runs.incrementAndGet(),
@@ -133,7 +133,7 @@ class ShrinkerTest {
   void aFailureThatIsNoNamedCheckIsExpectedByItsSignature() {
     Trial trial =
         scenario ->
-            new Trial.Ran(
+            new Trial.Result(
                 Optional.of(Failure.of("at 1m30s: leader exists", 90, "leader is m3")),
                 true,
                 "x",

@@ -32,13 +32,13 @@ final class Stories {
   }
 
   /** A bench on which a scenario lies that fails. */
-  static Bench bench(Scenario scenario, FakeTrial trial) {
-    Trial.Ran ran = trial.run(scenario);
-    return new Bench(
+  static CandidateTester bench(Scenario scenario, FakeTrial trial) {
+    Trial.Result ran = trial.run(scenario);
+    return new CandidateTester(
         trial,
         ScenarioRunner.reader(),
         Inline.workers(),
-        new Bench.Shown(scenario, ran),
+        new CandidateTester.Reproduction(scenario, ran),
         Symptom.of(ran.failure().orElseThrow()),
         (before, after) -> {});
   }

@@ -28,25 +28,28 @@ public enum Phrase {
   ENGINE_ENDED("error during connect: the Engine on %s ended before it answered: EOF"),
 
   // ---- The shell in containers
-  SHELL_ARGUMENTS("%s: swarmsim's shell does not know it with these words"),
-  SHELL_SYNTAX("not understood from character %s on: %s"),
-  SHELL_SUBSTITUTION("not understood: what stands in $(…)"),
+  SHELL_ARGUMENTS(
+      "%s: swarmsim's shell does not support these arguments",
+      "%s: swarmsim's shell does not know it with these words"),
+  SHELL_SYNTAX(
+      "unsupported shell syntax at character %s: %s", "not understood from character %s on: %s"),
+  SHELL_SUBSTITUTION("unsupported command in $(…)", "not understood: what stands in $(…)"),
   SHELL_TEST("not understood: test %s"),
   SHELL_ARITHMETIC("not understood: %s"),
-  SHELL_PARENTHESIS("a parenthesis is open: %s"),
+  SHELL_PARENTHESIS("unclosed parenthesis in arithmetic: %s", "a parenthesis is open: %s"),
   SHELL_DIVISION("divided by zero"),
   SHELL_NUMBER("For input string: \"%s\""),
   SHELL_END("unexpected end of file: %s"),
 
   // ---- Clients of a run
-  NO_REPLY("no answer from %s within %s ms"),
+  NO_REPLY("no response from %s within %s ms", "no answer from %s within %s ms"),
   ENGINE_DOWN("the Engine on %s does not answer"),
   NOTHING_TO_REPLACE("there is nothing to replace"),
   NOTHING_TO_REMOVE("there is nothing to remove"),
 
   // ---- Targets of steps and clients
-  NO_TARGET("\"%s\" stands for no node now: %s"),
-  TASK_NOT_RUNNING("%s runs nowhere"),
+  NO_TARGET("\"%s\" currently matches no node: %s", "\"%s\" stands for no node now: %s"),
+  TASK_NOT_RUNNING("%s is not running on any node", "%s runs nowhere"),
   UNKNOWN_NODE("the cluster has %s"),
   NO_LABELLED_NODE("no node has this label"),
   NO_LEADER("the swarm has no leader"),
@@ -57,7 +60,9 @@ public enum Phrase {
   NO_MANAGERS("the swarm has no managers"),
   NO_WORKERS("the swarm has no workers"),
   NO_NODES("the cluster has no nodes"),
-  NO_MINORITY("a swarm with %s managers may lose none"),
+  NO_MINORITY(
+      "a swarm with %s managers tolerates no manager failure",
+      "a swarm with %s managers may lose none"),
   TOO_FEW_MANAGERS_UP("not enough managers are up"),
   TOO_FEW_BESIDE("%s beside %s"),
   TOO_FEW("%s (%s of %s needed)");

@@ -31,7 +31,7 @@ final class Wording {
         || (begins && !inTrace.startsWith(ARGUMENT))
         || (ends && !inTrace.endsWith(ARGUMENT))) {
       throw new IllegalArgumentException(
-          "\"%s\" must have the arguments of \"%s\", and none at its ends that is not at theirs"
+          "\"%s\" must have the arguments of \"%s\", and start or end with one only if that does"
               .formatted(text, inTrace));
     }
     // Leading and trailing arguments stay in place, so they need not be matched.

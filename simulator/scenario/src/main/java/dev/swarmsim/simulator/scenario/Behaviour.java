@@ -71,8 +71,8 @@ public record Behaviour(
     public static final Failure NEVER = new Failure(0, 0, Optional.empty());
 
     /** Draws whether an attempt at this time fails. */
-    public boolean happens(long nowNanos, RandomGenerator dice) {
-      return chance > 0 && nowNanos <= untilNanos && dice.nextDouble() < chance;
+    public boolean happens(long nowNanos, RandomGenerator random) {
+      return chance > 0 && nowNanos <= untilNanos && random.nextDouble() < chance;
     }
   }
 

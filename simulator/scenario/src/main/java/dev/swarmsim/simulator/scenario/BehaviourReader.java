@@ -101,7 +101,8 @@ final class BehaviourReader {
     }
     double total = exits.stream().mapToDouble(Behaviour.Exit::chance).sum();
     if (total > 1.000_000_001) {
-      problems.add(node, "the chances of all ways to exit add up to more than 1; say chance: 0.5");
+      problems.add(
+          node, "the exit probabilities add up to more than 1; lower them, as in chance: 0.5");
     }
     return exits;
   }
@@ -158,7 +159,8 @@ final class BehaviourReader {
         section.get("every").flatMap(n -> scalars.distribution(n, "every"));
     if (every.isPresent() && every.get().minNanos() < 1_000_000) {
       problems.add(
-          section.get("every").orElseThrow(), "every must be at least 1ms, so that logs end");
+          section.get("every").orElseThrow(),
+          "every must be at least 1ms, to limit the size of the logs");
       return Optional.empty();
     }
     return section

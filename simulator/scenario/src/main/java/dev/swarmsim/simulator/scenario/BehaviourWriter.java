@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.Sizes;
+import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** Writes {@code images:} and {@code services:}, as {@link BehaviourReader} reads them. */
 final class BehaviourWriter {
-  private static final Distribution AT_ONCE = new Distribution.Fixed(0);
+  private static final Distribution ZERO = new Distribution.Fixed(0);
   private static final Distribution A_SECOND = new Distribution.Fixed(1_000_000_000L);
 
   private BehaviourWriter() {}
@@ -21,7 +21,7 @@ final class BehaviourWriter {
     var text = new StringBuilder(key).append(":\n");
     behaviours.forEach(
         (name, behaviour) -> {
-          String start = "  " + YamlWords.key(name) + ": ";
+          String start = "  " + YamlScalars.key(name) + ": ";
           text.append(start).append(behaviour(behaviour).wrapped(start.length())).append('\n');
         });
     return text.toString();
@@ -50,7 +50,7 @@ final class BehaviourWriter {
     if (!failure.equals(Behaviour.Failure.NEVER)) {
       FlowMap written =
           new FlowMap()
-              .put("chance", YamlWords.decimal(failure.chance()))
+              .put("chance", YamlScalars.decimal(failure.chance()))
               .duration("until", failure.untilNanos(), Long.MAX_VALUE)
               .text("error", failure.error());
       map.put(key, written.toString());
@@ -74,22 +74,22 @@ final class BehaviourWriter {
     return new FlowMap()
         .put("after", exit.after().toString())
         .unless(exit.code() == 0, "code", Integer.toString(exit.code()))
-        .unless(exit.chance() == 1, "chance", YamlWords.decimal(exit.chance()))
+        .unless(exit.chance() == 1, "chance", YamlScalars.decimal(exit.chance()))
         .duration("until", exit.untilNanos(), Long.MAX_VALUE);
   }
 
   private static FlowMap memory(Behaviour.Memory memory) {
     return new FlowMap()
-        .unless(memory.startsBytes() == 0, "starts", Sizes.format(memory.startsBytes()))
-        .put("grows", Sizes.format(memory.growsBytes()))
+        .unless(memory.startsBytes() == 0, "starts", ByteSizes.format(memory.startsBytes()))
+        .put("grows", ByteSizes.format(memory.growsBytes()))
         .distribution("every", memory.every(), A_SECOND);
   }
 
   private static FlowMap health(Behaviour.Health health) {
-    FlowMap map = new FlowMap().distribution("healthy-after", health.healthyAfter(), AT_ONCE);
+    FlowMap map = new FlowMap().distribution("healthy-after", health.healthyAfter(), ZERO);
     health.unhealthyAfter().ifPresent(after -> map.put("unhealthy-after", after.toString()));
-    map.unless(health.fails() == 0, "fails", YamlWords.decimal(health.fails()))
-        .distribution("takes", health.takes(), AT_ONCE);
+    map.unless(health.fails() == 0, "fails", YamlScalars.decimal(health.fails()))
+        .distribution("takes", health.takes(), ZERO);
     return map.isEmpty() ? map.put("fails", "0") : map;
   }
 

@@ -34,17 +34,17 @@ public record Behaviours(
     if (byService != null) {
       return byService;
     }
-    String wanted = familiar(image);
-    Behaviour best = byImage(wanted);
+    String name = familiar(image);
+    Behaviour best = byImage(name);
     if (best == null) {
-      best = byImage(withoutTag(wanted));
+      best = byImage(withoutTag(name));
     }
     return best == null ? Behaviour.standard() : best;
   }
 
-  private Behaviour byImage(String wanted) {
+  private Behaviour byImage(String name) {
     for (var entry : images.entrySet()) {
-      if (familiar(entry.getKey()).equals(wanted)) {
+      if (familiar(entry.getKey()).equals(name)) {
         return entry.getValue();
       }
     }

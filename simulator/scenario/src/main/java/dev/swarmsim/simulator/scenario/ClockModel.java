@@ -13,7 +13,7 @@ public record ClockModel(long minDriftPpm, long maxDriftPpm) {
   public static final ClockModel EXACT = new ClockModel(0, 0);
 
   /** Draws one machine's drift, in parts per million. */
-  public long drift(RandomGenerator dice) {
-    return minDriftPpm == maxDriftPpm ? minDriftPpm : dice.nextLong(minDriftPpm, maxDriftPpm + 1);
+  public long drift(RandomGenerator random) {
+    return minDriftPpm == maxDriftPpm ? minDriftPpm : random.nextLong(minDriftPpm, maxDriftPpm + 1);
   }
 }

@@ -11,7 +11,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /** Reads {@code clocks:} and the values of clock faults. */
 final class ClockReader {
   /** The maximum drift, 10%; no test needs more. */
-  static final long MOST_PPM = 100_000;
+  static final long MAX_PPM = 100_000;
 
   private static final Pattern PPM = Pattern.compile("(-?[0-9]{1,6})ppm");
   private static final Pattern RANGE =
@@ -46,11 +46,10 @@ final class ClockReader {
   }
 
   private Optional<ClockModel> within(Node node, long min, long max) {
-    if (min > max || min < -MOST_PPM || max > MOST_PPM) {
+    if (min > max || min < -MAX_PPM || max > MAX_PPM) {
       problems.add(
           node,
-          "a drift runs from the lower to the higher number of millionths, within %d and %dppm"
-              .formatted(-MOST_PPM, MOST_PPM));
+          "a drift range must be ascending and between %d and %dppm".formatted(-MAX_PPM, MAX_PPM));
       return Optional.empty();
     }
     return Optional.of(new ClockModel(min, max));
@@ -60,15 +59,15 @@ final class ClockReader {
   Optional<Long> ppm(Node node) {
     Optional<String> text = scalars.text(node, "drift");
     Matcher ppm = PPM.matcher(text.orElse(""));
-    if (ppm.matches() && Math.abs(Long.parseLong(ppm.group(1))) <= MOST_PPM) {
+    if (ppm.matches() && Math.abs(Long.parseLong(ppm.group(1))) <= MAX_PPM) {
       return Optional.of(Long.parseLong(ppm.group(1)));
     }
     text.ifPresent(
         wrong ->
             problems.add(
                 node,
-                "drift is a number of millionths up to %dppm, as in 200ppm or -50ppm, not \"%s\""
-                    .formatted(MOST_PPM, wrong)));
+                "drift must be at most %dppm, as in 200ppm or -50ppm, not \"%s\""
+                    .formatted(MAX_PPM, wrong)));
     return Optional.empty();
   }
 

@@ -14,8 +14,8 @@ final class ClusterReader {
   private static final List<String> KEYS = List.of("managers", "workers", "spare", "quorum-rule");
   private static final List<String> GROUP_KEYS =
       List.of("count", "cpu", "memory", "zones", "labels", "engine-labels");
-  private static final int MOST_MANAGERS = 99;
-  private static final int MOST_WORKERS = 10_000;
+  private static final int MAX_MANAGERS = 99;
+  private static final int MAX_WORKERS = 10_000;
 
   private final Problems problems;
   private final Scalars scalars;
@@ -50,7 +50,7 @@ final class ClusterReader {
     Optional<NodeGroup> managers =
         section
             .need("managers", "cluster", problems)
-            .flatMap(n -> group(n, "managers", least, MOST_MANAGERS));
+            .flatMap(n -> group(n, "managers", least, MAX_MANAGERS));
     Optional<NodeGroup> workers = optionalGroup(section, "workers");
     Optional<NodeGroup> spares = optionalGroup(section, "spare");
     return managers.isPresent() && workers.isPresent() && spares.isPresent()
@@ -60,7 +60,7 @@ final class ClusterReader {
 
   private Optional<NodeGroup> optionalGroup(Section section, String key) {
     return section.has(key)
-        ? group(section.get(key).orElseThrow(), key, 0, MOST_WORKERS)
+        ? group(section.get(key).orElseThrow(), key, 0, MAX_WORKERS)
         : Optional.of(NodeGroup.of(0));
   }
 

@@ -11,7 +11,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Reads conditions and {@code when:} triggers. */
 final class ConditionReader {
-  private static final int MOST_TIMES = 1_000_000;
+  private static final int MAX_TIMES = 1_000_000;
 
   private final Optional<Vocabulary> vocabulary;
   private final Problems problems;
@@ -50,7 +50,7 @@ final class ConditionReader {
             section -> {
               long after = Scalars.or(section, "after", 0L, n -> scalars.duration(n, "after"));
               int times =
-                  Scalars.or(section, "times", 1, n -> scalars.integer(n, "times", 1, MOST_TIMES));
+                  Scalars.or(section, "times", 1, n -> scalars.integer(n, "times", 1, MAX_TIMES));
               return section
                   .need("that", "when", problems)
                   .flatMap(n -> condition(n, "that"))
@@ -59,19 +59,15 @@ final class ConditionReader {
   }
 
   /** Reports the exact column if the text appears verbatim on one line, otherwise its start. */
-  private void report(ScalarNode node, String text, ExpressionException mistake) {
+  private void report(ScalarNode node, String text, ExpressionException error) {
     int line = node.getStartMark().orElseThrow().getLine() + 1;
     int column = node.getStartMark().orElseThrow().getColumn();
     int begin = node.isPlain() ? column : column + 1;
     if (problems.line(line).startsWith(text, begin)) {
       problems.add(
-          line,
-          begin + mistake.offset() + 1,
-          mistake.length(),
-          mistake.getMessage(),
-          mistake.suggestion());
+          line, begin + error.offset() + 1, error.length(), error.getMessage(), error.suggestion());
     } else {
-      problems.add(node, mistake.getMessage(), mistake.suggestion());
+      problems.add(node, error.getMessage(), error.suggestion());
     }
   }
 }

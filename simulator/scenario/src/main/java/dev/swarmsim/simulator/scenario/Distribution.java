@@ -19,7 +19,7 @@ public sealed interface Distribution {
   /** A constant: {@code 5ms}. */
   record Fixed(long nanos) implements Distribution {
     public Fixed {
-      require(nanos >= 0, "a duration is 0 or more, not " + nanos);
+      require(nanos >= 0, "a duration must be 0 or more, not " + nanos);
     }
 
     @Override
@@ -41,8 +41,8 @@ public sealed interface Distribution {
   /** A uniform distribution, both ends included: {@code 1ms..5ms}. */
   record Uniform(long minNanos, long maxNanos) implements Distribution {
     public Uniform {
-      require(minNanos >= 0, "a duration is 0 or more, not " + minNanos);
-      require(minNanos <= maxNanos, "a range runs from the shorter to the longer duration");
+      require(minNanos >= 0, "a duration must be 0 or more, not " + minNanos);
+      require(minNanos <= maxNanos, "a range must start with the shorter duration");
     }
 
     @Override
@@ -61,15 +61,15 @@ public sealed interface Distribution {
    * are capped at 50 times the mean.
    */
   record Exponential(long minNanos, long meanNanos) implements Distribution {
-    private static final double LONGEST = 50;
+    private static final double MAX_MEANS = 50;
 
     public Exponential {
-      require(minNanos >= 0 && meanNanos >= 0, "a duration is 0 or more");
+      require(minNanos >= 0 && meanNanos >= 0, "a duration must be 0 or more");
     }
 
     @Override
     public long draw(RandomGenerator random) {
-      double means = Math.min(LONGEST, -StrictMath.log1p(-random.nextDouble()));
+      double means = Math.min(MAX_MEANS, -StrictMath.log1p(-random.nextDouble()));
       return minNanos + Math.round(means * meanNanos);
     }
 

@@ -25,7 +25,7 @@ final class ExpectReader {
   private final Scalars scalars;
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
-  private final Map<String, Long> moments = new TreeMap<>();
+  private final Map<String, Long> stepTimes = new TreeMap<>();
 
   /**
    * @param vocabulary the names that conditions may use; if empty, conditions are skipped
@@ -40,7 +40,7 @@ final class ExpectReader {
     this.scalars = new Scalars(problems);
     this.knownChecks = knownChecks;
     this.vocabulary = vocabulary;
-    steps.forEach(step -> step.id().ifPresent(id -> moments.put(id, step.atNanos())));
+    steps.forEach(step -> step.id().ifPresent(id -> stepTimes.put(id, step.atNanos())));
   }
 
   Expectations expectations(Node node) {
@@ -98,7 +98,7 @@ final class ExpectReader {
       if (!word.getValue().equals("holds")) {
         problems.add(
             node,
-            "verdict is holds, {breaks: CHECK} or {fails: SIGNATURE}, not \""
+            "verdict must be holds, {breaks: CHECK} or {fails: SIGNATURE}, not \""
                 + word.getValue()
                 + "\"",
             Suggestions.nearest(word.getValue(), List.of("holds")));
@@ -190,7 +190,7 @@ final class ExpectReader {
               Optional<Long> within =
                   section
                       .need("within", EXPECTATION, problems)
-                      .flatMap(n -> scalars.someDuration(n, "within"));
+                      .flatMap(n -> scalars.positiveDuration(n, "within"));
               Optional<Condition> that = that(section);
               return within.isPresent() && that.isPresent()
                   ? Optional.of(new Eventually(after, within.get(), that.get(), section.line()))
@@ -205,14 +205,14 @@ final class ExpectReader {
       return Optional.empty();
     }
     if (Character.isLetter(text.get().charAt(0))) {
-      Long nanos = moments.get(text.get());
+      Long nanos = stepTimes.get(text.get());
       if (nanos == null) {
         problems.unknown(
             node,
-            "no step has the id \"%s\"; %s is a time or the id of a step"
+            "no step has the id \"%s\"; %s must be a time or the id of a step"
                 .formatted(text.get(), what),
             text.get(),
-            moments.keySet());
+            stepTimes.keySet());
       }
       return Optional.ofNullable(nanos);
     }

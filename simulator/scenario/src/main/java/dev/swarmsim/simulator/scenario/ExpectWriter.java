@@ -12,10 +12,10 @@ final class ExpectWriter {
   private static final int ITEM_COLUMN = 6;
 
   /** The first step id at each time; an id is more readable than a time. */
-  private final Map<Long, String> moments = new TreeMap<>();
+  private final Map<Long, String> stepIds = new TreeMap<>();
 
   ExpectWriter(List<Step> steps) {
-    steps.forEach(step -> step.id().ifPresent(id -> moments.putIfAbsent(step.atNanos(), id)));
+    steps.forEach(step -> step.id().ifPresent(id -> stepIds.putIfAbsent(step.atNanos(), id)));
   }
 
   /** Formats the section; empty if there are no expectations. */
@@ -38,16 +38,21 @@ final class ExpectWriter {
       case ExpectedVerdict.Breaks(var check) ->
           "verdict: " + new FlowMap().text("breaks", check) + "\n";
       case ExpectedVerdict.Fails(var signature) ->
-          "verdict: {fails: " + YamlWords.quoted(signature) + "}\n";
+          "verdict: {fails: " + YamlScalars.quoted(signature) + "}\n";
     };
   }
 
   /** Formats checks and conditions as one list; check names alone go on one line if they fit. */
   private String always(Expectations expect) {
     List<String> names =
-        expect.checks().stream().map(Expectations.NamedCheck::name).map(YamlWords::inFlow).toList();
+        expect.checks().stream()
+            .map(Expectations.NamedCheck::name)
+            .map(YamlScalars::inFlow)
+            .toList();
     String brackets = "  always: [" + String.join(", ", names) + "]\n";
-    if (!names.isEmpty() && expect.always().isEmpty() && brackets.length() <= YamlWords.WIDEST) {
+    if (!names.isEmpty()
+        && expect.always().isEmpty()
+        && brackets.length() <= YamlScalars.MAX_WIDTH) {
       return brackets;
     }
     var items = new ArrayList<>(names);
@@ -77,7 +82,7 @@ final class ExpectWriter {
     return sometimes
         .that()
         .map(that -> that(new FlowMap(), that).toString())
-        .orElseGet(() -> YamlWords.inFlow(sometimes.mark().orElseThrow()));
+        .orElseGet(() -> YamlScalars.inFlow(sometimes.mark().orElseThrow()));
   }
 
   private String during(Expectations.During during) {
@@ -101,11 +106,11 @@ final class ExpectWriter {
   }
 
   private String time(long nanos) {
-    String id = moments.get(nanos);
+    String id = stepIds.get(nanos);
     return id == null ? Durations.format(nanos) : id;
   }
 
   private static FlowMap that(FlowMap map, Condition condition) {
-    return map.put("that", YamlWords.quoted(condition.text()));
+    return map.put("that", YamlScalars.quoted(condition.text()));
   }
 }

@@ -11,7 +11,7 @@ final class FlowMap {
 
   /** Adds a value that is already YAML. */
   FlowMap put(String key, String yaml) {
-    entries.add(YamlWords.inFlow(key) + ": " + yaml);
+    entries.add(YamlScalars.inFlow(key) + ": " + yaml);
     return this;
   }
 
@@ -21,7 +21,7 @@ final class FlowMap {
   }
 
   FlowMap text(String key, String text) {
-    return put(key, YamlWords.inFlow(text));
+    return put(key, YamlScalars.inFlow(text));
   }
 
   FlowMap text(String key, Optional<String> text) {
@@ -31,7 +31,7 @@ final class FlowMap {
 
   /** Adds one text or a list; adds nothing for an empty list. */
   FlowMap texts(String key, List<String> texts) {
-    return unless(texts.isEmpty(), key, YamlWords.oneOrList(texts));
+    return unless(texts.isEmpty(), key, YamlScalars.oneOrList(texts));
   }
 
   FlowMap duration(String key, long nanos) {
@@ -63,8 +63,8 @@ final class FlowMap {
     int at = column + 1;
     for (int i = 0; i < entries.size(); i++) {
       String entry = entries.get(i) + (i + 1 < entries.size() ? "," : "}");
-      boolean fits = at + 1 + entry.length() <= YamlWords.WIDEST;
-      boolean fitsBelow = column + 1 + entry.length() <= YamlWords.WIDEST;
+      boolean fits = at + 1 + entry.length() <= YamlScalars.MAX_WIDTH;
+      boolean fitsBelow = column + 1 + entry.length() <= YamlScalars.MAX_WIDTH;
       if (i > 0 && !fits && fitsBelow) {
         text.append('\n').append(" ".repeat(column + 1)).append(entry);
         at = column + 1 + entry.length();

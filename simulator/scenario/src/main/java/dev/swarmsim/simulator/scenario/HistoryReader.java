@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 final class HistoryReader {
   private static final List<String> WORDS =
       Arrays.stream(Linearizable.values()).map(Object::toString).toList();
-  private static final long GREATEST_BUDGET = 100_000_000_000L;
+  private static final long MAX_BUDGET = 100_000_000_000L;
 
   private final Problems problems;
   private final Scalars scalars;
@@ -39,6 +39,6 @@ final class HistoryReader {
         section,
         "budget",
         History.STANDARD.budget(),
-        n -> scalars.number(n, "budget", 1, GREATEST_BUDGET));
+        n -> scalars.number(n, "budget", 1, MAX_BUDGET));
   }
 }

@@ -9,7 +9,7 @@ import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.PERMANENT;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.RECOVERY;
 
-import dev.swarmsim.simulator.scenario.text.Sizes;
+import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -208,7 +208,7 @@ public sealed interface NodeFault extends Fault {
       return "shrink %s%s%s"
           .formatted(
               target,
-              memoryBytes.map(bytes -> " to memory " + Sizes.format(bytes)).orElse(""),
+              memoryBytes.map(bytes -> " to memory " + ByteSizes.format(bytes)).orElse(""),
               nanoCpus.map(cpus -> " to cpus " + decimal(cpus)).orElse(""));
     }
 

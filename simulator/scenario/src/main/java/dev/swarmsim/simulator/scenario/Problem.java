@@ -22,7 +22,7 @@ public record Problem(
     String message,
     Optional<String> suggestion) {
   private static final int PLACE_COLUMN = 56;
-  private static final int WIDEST = 100;
+  private static final int MAX_WIDTH = 100;
   private static final int LEFT_OF_CARET = 40;
 
   /** Returns the position: {@code quorum-loss.yml:14:9}. */
@@ -47,9 +47,9 @@ public record Problem(
   private void appendSource(StringBuilder text) {
     String source = printable(sourceLine);
     int caret = Math.min(column - 1, source.length());
-    if (source.length() > WIDEST) {
-      int from = Math.max(0, Math.min(caret - LEFT_OF_CARET, source.length() - WIDEST));
-      source = source.substring(from, Math.min(source.length(), from + WIDEST));
+    if (source.length() > MAX_WIDTH) {
+      int from = Math.max(0, Math.min(caret - LEFT_OF_CARET, source.length() - MAX_WIDTH));
+      source = source.substring(from, Math.min(source.length(), from + MAX_WIDTH));
       caret -= from;
     }
     int carets = Math.max(1, Math.min(length, source.length() - caret));

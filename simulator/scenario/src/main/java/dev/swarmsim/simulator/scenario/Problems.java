@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /** Collects the errors of one file, so that they are reported together. */
 final class Problems {
   /** The maximum number of problems reported. */
-  static final int MOST = 50;
+  static final int MAX_PROBLEMS = 50;
 
   private final String file;
   private final List<String> lines;
@@ -38,8 +38,8 @@ final class Problems {
     add(start.getLine() + 1, start.getColumn() + 1, length, message, suggestion);
   }
 
-  void add(Node at, TextException mistake) {
-    add(at, mistake.getMessage(), mistake.suggestion());
+  void add(Node at, TextException error) {
+    add(at, error.getMessage(), error.suggestion());
   }
 
   /** Reports an unknown word and suggests the nearest known one. */
@@ -50,12 +50,12 @@ final class Problems {
   /** Reports an unknown word; suggests a near match, or else lists the known words. */
   void unknownOf(Node at, String message, String word, Collection<String> known) {
     Optional<String> nearest = Suggestions.nearest(word, known);
-    String list = nearest.isPresent() ? "" : "; there are " + String.join(", ", known);
+    String list = nearest.isPresent() ? "" : "; expected one of " + String.join(", ", known);
     add(at, message + list, nearest);
   }
 
   void add(int line, int column, int length, String message, Optional<String> suggestion) {
-    if (found.size() < MOST) {
+    if (found.size() < MAX_PROBLEMS) {
       found.add(
           new Problem(file, line, column, Math.max(1, length), line(line), message, suggestion));
     }

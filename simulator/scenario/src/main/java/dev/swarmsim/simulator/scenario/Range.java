@@ -32,10 +32,10 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
 
   public Range {
     if (low.compareTo(high) > 0) {
-      throw new IllegalArgumentException("a range runs from the lower to the higher value");
+      throw new IllegalArgumentException("a range must start with the lower value");
     }
     if (logarithmic && low.signum() <= 0) {
-      throw new IllegalArgumentException("a logarithmic range begins above 0");
+      throw new IllegalArgumentException("a logarithmic range must start above 0");
     }
   }
 
@@ -67,7 +67,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
     String ends = logarithmic ? text.substring(LOGARITHMIC.length()) : text;
     int dots = ends.indexOf("..");
     if (dots < 0) {
-      throw mistake(text);
+      throw error(text);
     }
     String low = ends.substring(0, dots).strip();
     String high = ends.substring(dots + 2).strip();
@@ -88,7 +88,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
       return Unit.DECIMAL;
     }
     if (low.matches(decimal) || high.matches(decimal)) {
-      throw mistake(text);
+      throw error(text);
     }
     return Unit.DURATION;
   }
@@ -100,39 +100,39 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
     };
   }
 
-  private static TextException mistake(String text) {
+  private static TextException error(String text) {
     return new TextException(
         "\"" + text + "\" is not a range, as in 1..6, 0.01..0.1, log:0.001..0.1 or 30s..3m", "");
   }
 
   /** Draws a whole number, or a duration in virtual nanoseconds. */
-  public long drawWhole(RandomGenerator dice) {
+  public long drawWhole(RandomGenerator random) {
     long from = low.longValue();
     long to = high.longValue();
     if (!logarithmic) {
-      return dice.nextLong(from, to + 1);
+      return random.nextLong(from, to + 1);
     }
-    double drawn = exponential((double) from, unit == Unit.WHOLE ? to + 1.0 : (double) to, dice);
+    double drawn = exponential((double) from, unit == Unit.WHOLE ? to + 1.0 : (double) to, random);
     return Math.clamp((long) Math.floor(drawn), from, to);
   }
 
   /** Draws a value in scenario syntax, with at most three significant digits. */
-  public String draw(RandomGenerator dice) {
+  public String draw(RandomGenerator random) {
     return switch (unit) {
-      case WHOLE -> Long.toString(drawWhole(dice));
-      case DURATION -> Durations.format(rounded(BigDecimal.valueOf(drawWhole(dice))).longValue());
+      case WHOLE -> Long.toString(drawWhole(random));
+      case DURATION -> Durations.format(rounded(BigDecimal.valueOf(drawWhole(random))).longValue());
       case DECIMAL -> {
         double from = low.doubleValue();
         double to = high.doubleValue();
         double drawn =
-            logarithmic ? exponential(from, to, dice) : from + dice.nextDouble() * (to - from);
+            logarithmic ? exponential(from, to, random) : from + random.nextDouble() * (to - from);
         yield plain(rounded(BigDecimal.valueOf(drawn)));
       }
     };
   }
 
-  private static double exponential(double from, double to, RandomGenerator dice) {
-    return from * StrictMath.exp(dice.nextDouble() * StrictMath.log(to / from));
+  private static double exponential(double from, double to, RandomGenerator random) {
+    return from * StrictMath.exp(random.nextDouble() * StrictMath.log(to / from));
   }
 
   /** Rounds a value without leaving the range. */

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.Sizes;
 import dev.swarmsim.simulator.scenario.text.TextException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class Scalars {
   /** Reads a non-blank text. */
   Optional<String> text(Node node, String what) {
     if (!(node instanceof ScalarNode scalar)) {
-      problems.add(node, what + " wants one value, not a list or keys");
+      problems.add(node, what + " must be a single value, not a list or mapping");
       return Optional.empty();
     }
     if (scalar.getTag().equals(Tag.NULL) || scalar.getValue().isBlank()) {
@@ -39,10 +39,10 @@ final class Scalars {
   }
 
   /** Reads a text that matches a pattern. */
-  Optional<String> text(Node node, String what, Pattern shape, String shapeInWords) {
+  Optional<String> text(Node node, String what, Pattern shape, String syntax) {
     Optional<String> text = text(node, what);
     if (text.isPresent() && !shape.matcher(text.get()).matches()) {
-      problems.add(node, "%s is %s, not \"%s\"".formatted(what, shapeInWords, text.get()));
+      problems.add(node, "%s must be %s, not \"%s\"".formatted(what, syntax, text.get()));
       return Optional.empty();
     }
     return text;
@@ -67,7 +67,7 @@ final class Scalars {
     if (node instanceof SequenceNode sequence) {
       return sequence.getValue();
     }
-    problems.add(node, what + " wants a list, as in [a, b] or lines with \"- \"");
+    problems.add(node, what + " must be a list, as in [a, b] or lines with \"- \"");
     return List.of();
   }
 
@@ -77,7 +77,7 @@ final class Scalars {
     if (text.isPresent() && !words.contains(text.get())) {
       problems.unknown(
           node,
-          "%s is %s%s, not \"%s\""
+          "%s must be %s%s, not \"%s\""
               .formatted(
                   what, words.size() == 1 ? "" : "one of ", String.join(", ", words), text.get()),
           text.get(),
@@ -105,7 +105,8 @@ final class Scalars {
     }
     problems.add(
         node,
-        "%s is a whole number from %d to %d, not \"%s\"".formatted(what, min, max, text.get()));
+        "%s must be a whole number from %d to %d, not \"%s\""
+            .formatted(what, min, max, text.get()));
     return Optional.empty();
   }
 
@@ -127,7 +128,8 @@ final class Scalars {
       }
     }
     problems.add(
-        node, "%s is a number from %s to %s, not \"%s\"".formatted(what, min, max, text.get()));
+        node,
+        "%s must be a number from %s to %s, not \"%s\"".formatted(what, min, max, text.get()));
     return Optional.empty();
   }
 
@@ -137,7 +139,7 @@ final class Scalars {
   }
 
   /** Reads a positive duration, in virtual nanoseconds. */
-  Optional<Long> someDuration(Node node, String what) {
+  Optional<Long> positiveDuration(Node node, String what) {
     Optional<Long> nanos = duration(node, what);
     if (nanos.isPresent() && nanos.get() == 0) {
       problems.add(node, what + " must be longer than 0s");
@@ -147,7 +149,7 @@ final class Scalars {
   }
 
   Optional<Long> bytes(Node node, String what) {
-    return parsed(node, what, Sizes::parse);
+    return parsed(node, what, ByteSizes::parse);
   }
 
   /** Reads {@code 5ms}, {@code 1ms..5ms} or {@code {min: 1ms, exp: 5ms}}. */
@@ -175,7 +177,7 @@ final class Scalars {
     long max = Durations.parse(text.substring(dots + 2).strip());
     if (min > max) {
       throw new TextException(
-          "a range runs from the shorter to the longer duration",
+          "a range must start with the shorter duration",
           Durations.format(max) + ".." + Durations.format(min));
     }
     return new Distribution.Uniform(min, max);

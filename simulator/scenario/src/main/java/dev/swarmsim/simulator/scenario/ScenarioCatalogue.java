@@ -13,12 +13,12 @@ public final class ScenarioCatalogue {
       List.of(
           new ActionEntry(
               "docker",
-              "types a docker command on a node",
+              "runs a docker command on a node",
               "{at: 30s, on: m1, docker: service ls, shows: web}",
               List.of("on", "shows", "lacks", "refused", "exit", "as")),
           new ActionEntry(
               "explain",
-              "tells why a task or service is as it is, or how leaders were elected",
+              "explains the state of a task or service, or the elections",
               "{at: 60s, explain: web.3, shows: node w1 is down}",
               List.of("shows")),
           new ActionEntry(
@@ -28,7 +28,7 @@ public final class ScenarioCatalogue {
               List.of("on", "times", "shows", "lacks")),
           new ActionEntry(
               "resolve",
-              "looks a name up inside a running container",
+              "resolves a name inside a running container",
               "{at: 60s, on: w1, resolve: tasks.web, from: api, shows: 10.0.1.3}",
               List.of("on", "from", "shows", "lacks")));
 
@@ -40,17 +40,17 @@ public final class ScenarioCatalogue {
   private static final List<Entry> MARKS =
       List.of(
           new Entry("election", "a manager becomes leader"),
-          new Entry("split-vote", "a candidate stands again, for nobody won"),
+          new Entry("split-vote", "an election has no winner, so a candidate starts another"),
           new Entry("leader-steps-down", "a leader becomes a follower"),
-          new Entry("leadership-transferred", "a leader hands its office over"),
+          new Entry("leadership-transferred", "a leader transfers its leadership"),
           new Entry("log-truncated", "a follower drops entries that were not committed"),
-          new Entry("snapshot-installed", "a manager is sent a snapshot"),
-          new Entry("manager-returns", "a manager starts with a log it already had"),
-          new Entry("membership-changed", "the managers are other than before"),
-          new Entry("node-down", "a node is taken for dead"),
-          new Entry("node-returns", "a node that was taken for dead reports again"),
+          new Entry("snapshot-installed", "a manager receives a snapshot"),
+          new Entry("manager-returns", "a manager restarts with an existing log"),
+          new Entry("membership-changed", "the set of managers changes"),
+          new Entry("node-down", "a node is marked down"),
+          new Entry("node-returns", "a node that was marked down reports again"),
           new Entry("task-failed", "a task fails or is rejected"),
-          new Entry("task-orphaned", "a task is given up with its node"),
+          new Entry("task-orphaned", "a task is orphaned with its node"),
           new Entry("task-rescheduled", "a slot gets another task"),
           new Entry("update-paused", "an update stops because tasks fail"),
           new Entry("update-completed", "an update has reached all tasks"),
@@ -104,7 +104,8 @@ public final class ScenarioCatalogue {
         .forEach(group -> entries.add(new Entry(group.toString(), group.description())));
     entries.add(new Entry("worker-of web.1", "the node on which a task runs"));
     entries.add(new Entry("label zone=a", "all nodes with a label"));
-    entries.add(new Entry("[leader, w1]", "several of these"));
+    entries.add(
+        new Entry("[leader, w1]", "several of these; random choices never pick a node twice"));
     return List.copyOf(entries);
   }
 
@@ -113,25 +114,31 @@ public final class ScenarioCatalogue {
     return List.of(
         new Entry("leader", "the manager that leads in the highest term, or none"),
         new Entry("leader exists", "whether some manager leads"),
-        new Entry("leaders", "how many managers act as leader"),
-        new Entry("candidates", "how many managers stand for election"),
+        new Entry("leaders", "how many managers act as leader, in any term"),
+        new Entry("candidates", "how many running managers are candidates"),
         new Entry("term", "the highest term that any manager has reached"),
         new Entry("managers, workers", "how many the swarm has, dead ones included"),
         new Entry("up(managers), up(workers)", "how many of them are up"),
         new Entry("up(m1)", "whether a node is up"),
-        new Entry("reachable(managers)", "the most managers that one of them can talk with"),
-        new Entry("quorum(5)", "how many of so many managers decide"),
+        new Entry(
+            "reachable(managers)",
+            "the most running managers that one of them reaches, itself included"),
+        new Entry("quorum(5)", "the quorum of that many managers under the quorum rule"),
         new Entry("writable", "whether the swarm can commit a change"),
-        new Entry("running(web)", "running containers of a service"),
+        new Entry("running(web)", "running containers of a service, known to a manager or not"),
         new Entry("running(web on w1)", "running containers of a service on a node"),
         new Entry("running(on w1)", "running containers on a node"),
         new Entry("replicas(web)", "how many tasks a service should have"),
         new Entry("pending(web)", "how many tasks of a service wait for a node"),
-        new Entry("new(web)", "how many tasks of a service wait for addresses or ports"),
-        new Entry("answers(8080)", "how many nodes answer on a published TCP port"),
-        new Entry("answers(8080 on w1)", "1 if that node answers on the port, else 0"),
-        new Entry("node(w1)", "ready, down, unknown, disconnected or none"),
-        new Entry("role(w1)", "manager, worker or none"),
+        new Entry(
+            "new(web)",
+            "how many tasks of a service wait for addresses or ports; Docker does not report this"),
+        new Entry(
+            "answers(8080)",
+            "how many nodes respond on a published TCP port, whichever task is next"),
+        new Entry("answers(8080 on w1)", "1 if that node responds on the port, else 0"),
+        new Entry("node(w1)", "ready, down, unknown, disconnected, or none outside a swarm"),
+        new Entry("role(w1)", "manager, worker, or none outside a swarm"),
         new Entry("time", "the time since the start, as in time > 30s"));
   }
 

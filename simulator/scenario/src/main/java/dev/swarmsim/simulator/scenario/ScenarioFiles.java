@@ -20,7 +20,7 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
   /** No files at all. */
   public static final ScenarioFiles NONE = new ScenarioFiles(new TreeMap<>(), Optional.empty());
 
-  private static final long LARGEST_BYTES = 4L << 20;
+  private static final long MAX_BYTES = 4L << 20;
 
   public ScenarioFiles {
     inline = Collections.unmodifiableSortedMap(new TreeMap<>(inline));
@@ -40,7 +40,7 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
     }
     try {
       Path file = directory.get().resolve(plain);
-      return Files.isRegularFile(file) && Files.size(file) <= LARGEST_BYTES
+      return Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES
           ? Optional.of(Files.readString(file, StandardCharsets.UTF_8))
           : Optional.empty();
     } catch (IOException | InvalidPathException e) {

@@ -48,7 +48,7 @@ public final class ScenarioReader {
           "limits");
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
   private static final Pattern SEED = Pattern.compile("0x[0-9a-fA-F]{1,16}|-?[0-9]{1,18}");
-  private static final long LAST_WORD_NANOS = 10_000_000_000L;
+  private static final long END_MARGIN_NANOS = 10_000_000_000L;
 
   private final List<String> knownChecks;
   private final Function<String, Optional<String>> dockerCheck;
@@ -134,7 +134,7 @@ public final class ScenarioReader {
    */
   public Step step(ClusterPlan cluster, String text, String id, long atNanos)
       throws ScenarioException {
-    return step(cluster, text, id, atNanos, "a step by hand is taken now");
+    return step(cluster, text, id, atNanos, "an interactive step runs immediately");
   }
 
   /**
@@ -147,7 +147,8 @@ public final class ScenarioReader {
     String whole = text.isBlank() ? "{}" : text.strip();
     var problems = new Problems("this step", whole);
     var actions =
-        new ActionReader(new TargetReader(Optional.of(cluster), problems), dockerCheck, problems);
+        new StepActionReader(
+            new TargetReader(Optional.of(cluster), problems), dockerCheck, problems);
     Optional<Step> step =
         YamlTree.compose("this step", whole, problems)
             .flatMap(tree -> new StepsReader(actions, problems).untimed(tree, why));
@@ -165,7 +166,7 @@ public final class ScenarioReader {
     ClusterReader.Cluster cluster =
         new ClusterReader(problems).read(top.need("cluster", "the file", problems));
     var actions =
-        new ActionReader(new TargetReader(cluster.plan(), problems), dockerCheck, problems);
+        new StepActionReader(new TargetReader(cluster.plan(), problems), dockerCheck, problems);
     List<Step> steps =
         top.get("steps").map(new StepsReader(actions, problems)::steps).orElse(List.of());
     // An invalid step may be the one that creates a service, so accept any name then.
@@ -185,7 +186,7 @@ public final class ScenarioReader {
     List<ClientsPlan> workload = top.get("workload").map(clients::workload).orElse(List.of());
     String name =
         top.need("name", "the file", problems)
-            .flatMap(n -> scalars.text(n, "name", NAME, "small letters, digits and -"))
+            .flatMap(n -> scalars.text(n, "name", NAME, "lowercase letters, digits and -"))
             .orElse("");
     ClusterPlan plan = cluster.plan().orElse(new ClusterPlan(group(1), group(0), group(0)));
     var swarmReader = new SwarmReader(plan, this, dockerCheck, problems);
@@ -223,7 +224,7 @@ public final class ScenarioReader {
     Optional<String> text = new Scalars(problems).text(node, "seeds");
     Optional<SeedRange> seeds = text.flatMap(SeedRange::parse);
     if (text.isPresent() && seeds.isEmpty()) {
-      problems.add(node, "seeds are a range of whole numbers, as in 0..9999");
+      problems.add(node, "seeds must be a range of whole numbers, as in 0..9999");
     }
     return seeds;
   }
@@ -278,7 +279,7 @@ public final class ScenarioReader {
   private static long ends(Section top, Scenario scenario, Problems problems) {
     long last = scenario.lastMentionedNanos();
     Optional<Long> ends =
-        top.get("ends").flatMap(n -> new Scalars(problems).someDuration(n, "ends"));
+        top.get("ends").flatMap(n -> new Scalars(problems).positiveDuration(n, "ends"));
     if (ends.isPresent() && ends.get() < last) {
       problems.add(
           top.get("ends").orElseThrow(),
@@ -290,7 +291,7 @@ public final class ScenarioReader {
 
   /** Returns the end of a scenario without {@code ends:}, in virtual nanoseconds. */
   public static long standardEndNanos(Scenario scenario) {
-    return scenario.lastMentionedNanos() + LAST_WORD_NANOS;
+    return scenario.lastMentionedNanos() + END_MARGIN_NANOS;
   }
 
   /**

@@ -38,9 +38,9 @@ public final class ScenarioWriter {
   }
 
   private String write() {
-    line("name", YamlWords.inFlow(scenario.name()));
+    line("name", YamlScalars.inFlow(scenario.name()));
     if (!scenario.about().isEmpty()) {
-      line("about", YamlWords.prose(scenario.about(), "about: ".length()));
+      line("about", YamlScalars.prose(scenario.about(), "about: ".length()));
     }
     if (scenario.seed() != Scenario.DEFAULT_SEED) {
       line("seed", seed(scenario.seed()));
@@ -94,7 +94,7 @@ public final class ScenarioWriter {
       text.append("files:\n");
       inline.forEach(
           (path, content) ->
-              line("  " + YamlWords.key(path), YamlWords.literal(content, FILE_INDENT)));
+              line("  " + YamlScalars.key(path), YamlScalars.literal(content, FILE_INDENT)));
     }
   }
 
@@ -118,7 +118,7 @@ public final class ScenarioWriter {
 
   private static String trigger(Trigger when) {
     if (when.afterNanos() == 0 && when.times() == 1) {
-      return YamlWords.inFlow(when.that().text());
+      return YamlScalars.inFlow(when.that().text());
     }
     return new FlowMap()
         .text("that", when.that().text())
@@ -134,7 +134,7 @@ public final class ScenarioWriter {
   private static FlowMap rest(Step step, FlowMap map) {
     step.when().ifPresent(when -> map.put("when", trigger(when)));
     map.text("id", step.id());
-    ActionWriter.write(step.action(), map);
+    StepActionWriter.write(step.action(), map);
     return map.duration("for", step.forNanos()).unless(!step.mayFail(), "may-fail", "true");
   }
 }

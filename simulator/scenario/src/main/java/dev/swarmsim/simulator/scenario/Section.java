@@ -22,13 +22,13 @@ final class Section {
   /** Reads a mapping with any keys; reports duplicate and non-scalar keys. */
   static Optional<Section> open(Node node, String what, Problems problems) {
     if (!(node instanceof MappingNode mapping)) {
-      problems.add(node, what + " wants keys and values, as in {key: value}");
+      problems.add(node, what + " must be a mapping, as in {key: value}");
       return Optional.empty();
     }
     var section = new Section(node);
     for (NodeTuple entry : mapping.getValue()) {
       if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-        problems.add(entry.getKeyNode(), "a key is one word");
+        problems.add(entry.getKeyNode(), "a key must be a single word");
         continue;
       }
       NodeTuple first = section.entries.putIfAbsent(key.getValue(), entry);

@@ -15,7 +15,7 @@ public record SeedRange(long first, long last) {
 
   public SeedRange {
     if (last < first) {
-      throw new IllegalArgumentException("seeds run from the lower to the higher one");
+      throw new IllegalArgumentException("a seed range must start with the lower seed");
     }
   }
 

@@ -25,8 +25,8 @@ final class SettingsReader {
   private static final List<String> NETWORK_KEYS =
       List.of("delay", "wire", "model", "loss", "duplicate", "reorder");
   private static final List<String> DATAGRAM_KEYS = List.of("loss", "duplicate", "reorder");
-  private static final long SHORTEST_TICK_NANOS = 1_000_000L;
-  private static final long LONGEST_TICK_NANOS = 3_600_000_000_000L;
+  private static final long MIN_TICK_NANOS = 1_000_000L;
+  private static final long MAX_TICK_NANOS = 3_600_000_000_000L;
 
   private final Problems problems;
   private final Scalars scalars;
@@ -54,7 +54,7 @@ final class SettingsReader {
             section.get(),
             "dispatcher-heartbeat",
             docker.heartbeatNanos(),
-            n -> scalars.someDuration(n, "dispatcher-heartbeat")),
+            n -> scalars.positiveDuration(n, "dispatcher-heartbeat")),
         integer(section.get(), "task-history", docker.taskHistory(), 0, 1_000));
   }
 
@@ -96,9 +96,8 @@ final class SettingsReader {
 
   private Optional<Long> tick(Node node) {
     Optional<Long> nanos = scalars.duration(node, "tick");
-    if (nanos.isPresent()
-        && (nanos.get() < SHORTEST_TICK_NANOS || nanos.get() > LONGEST_TICK_NANOS)) {
-      problems.add(node, "a tick lasts from 1ms to 1h");
+    if (nanos.isPresent() && (nanos.get() < MIN_TICK_NANOS || nanos.get() > MAX_TICK_NANOS)) {
+      problems.add(node, "tick must be from 1ms to 1h");
       return Optional.empty();
     }
     return nanos;
@@ -128,8 +127,8 @@ final class SettingsReader {
     if (model.equals("datagram")) {
       return Optional.of(
           new NetworkModel.Datagrams(
-              chance(section, "loss"),
-              chance(section, "duplicate"),
+              probability(section, "loss"),
+              probability(section, "duplicate"),
               Scalars.or(section, "reorder", true, n -> scalars.flag(n, "reorder"))));
     }
     DATAGRAM_KEYS.stream()
@@ -138,12 +137,11 @@ final class SettingsReader {
             key ->
                 problems.add(
                     section.keyNode(key),
-                    "\"%s\" can only befall datagrams; it needs \"model: datagram\" beside it"
-                        .formatted(key)));
+                    "\"%s\" applies only to datagrams; add \"model: datagram\"".formatted(key)));
     return Optional.empty();
   }
 
-  private double chance(Section section, String key) {
+  private double probability(Section section, String key) {
     return section
         .get(key)
         .flatMap(n -> scalars.decimal(n, key, "0", "1"))

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.scenario.text.Sizes;
+import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.Locale;
 
@@ -42,8 +42,8 @@ final class SettingsWriter {
         .unless(
             group.memoryBytes() == NodeGroup.DEFAULT_MEMORY_BYTES,
             "memory",
-            Sizes.format(group.memoryBytes()))
-        .unless(group.zones().isEmpty(), "zones", YamlWords.list(group.zones()))
+            ByteSizes.format(group.memoryBytes()))
+        .unless(group.zones().isEmpty(), "zones", YamlScalars.list(group.zones()))
         .unless(labels.isEmpty(), "labels", labels.toString())
         .unless(engineLabels.isEmpty(), "engine-labels", engineLabels.toString())
         .toString();
@@ -80,8 +80,8 @@ final class SettingsWriter {
         .ifPresent(
             how ->
                 map.put("model", "datagram")
-                    .unless(how.loss() == 0, "loss", YamlWords.decimal(how.loss()))
-                    .unless(how.duplicate() == 0, "duplicate", YamlWords.decimal(how.duplicate()))
+                    .unless(how.loss() == 0, "loss", YamlScalars.decimal(how.loss()))
+                    .unless(how.duplicate() == 0, "duplicate", YamlScalars.decimal(how.duplicate()))
                     .unless(how.reorder(), "reorder", "false"));
     return map;
   }

@@ -40,7 +40,7 @@ public record Step(
 
   public Step {
     if (forNanos.isPresent() && !action.endsByItself()) {
-      throw new IllegalArgumentException("\"" + action + "\" does not last, so it has no end");
+      throw new IllegalArgumentException("\"" + action + "\" cannot have a duration");
     }
   }
 

@@ -19,13 +19,13 @@ final class StepsReader {
 
   private final Problems problems;
   private final Scalars scalars;
-  private final ActionReader actions;
+  private final StepActionReader actions;
   private final ConditionReader conditions;
   private final List<Step> steps = new ArrayList<>();
   private final Map<String, Integer> ids = new TreeMap<>();
   private long lastNanos;
 
-  StepsReader(ActionReader actions, Problems problems) {
+  StepsReader(StepActionReader actions, Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.actions = actions;
@@ -48,14 +48,14 @@ final class StepsReader {
     Section.open(node, "a step", problems)
         .ifPresent(
             step -> {
-              refuse(step, "at", why);
-              refuse(step, "when", why);
+              rejectKey(step, "at", why);
+              rejectKey(step, "when", why);
               step(step, Optional.of(0L), Optional.empty());
             });
     return steps.stream().findFirst();
   }
 
-  private void refuse(Section step, String key, String why) {
+  private void rejectKey(Section step, String key, String why) {
     if (step.has(key)) {
       problems.add(step.keyNode(key), "%s; leave out \"%s\"".formatted(why, key));
     }
@@ -73,7 +73,7 @@ final class StepsReader {
 
   private void step(Section step, Optional<Long> at, Optional<Trigger> when) {
     Optional<String> id = step.get("id").flatMap(this::id);
-    Optional<Long> lasts = step.get("for").flatMap(n -> scalars.someDuration(n, "for"));
+    Optional<Long> lasts = step.get("for").flatMap(n -> scalars.positiveDuration(n, "for"));
     Optional<String> name = actionName(step);
     if (name.isEmpty()) {
       return;
@@ -101,15 +101,14 @@ final class StepsReader {
     if (nanos < lastNanos) {
       problems.add(
           step.get("at").orElseThrow(),
-          "steps stand in the order of time, and an earlier one is at "
-              + Durations.format(lastNanos));
+          "steps must be in time order, but a previous step is at " + Durations.format(lastNanos));
     }
     lastNanos = Math.max(lastNanos, nanos);
   }
 
   private Optional<String> id(Node node) {
     Optional<String> id =
-        scalars.text(node, "id", ID, "a word of small letters, digits and -, as in first-loss");
+        scalars.text(node, "id", ID, "a name of lowercase letters, digits and -, as in first-loss");
     if (id.isPresent() && id.get().equals("all")) {
       problems.add(node, "\"all\" cannot be an id: heal uses the word");
       return Optional.empty();
@@ -131,7 +130,7 @@ final class StepsReader {
     if (found.size() > 1) {
       problems.add(
           step.keyNode(found.get(1)),
-          "one step does one thing, and this one already has \"%s\"; write a second step"
+          "a step has one action, and this one already has \"%s\"; write a second step"
               .formatted(found.get(0)));
       return Optional.empty();
     }
@@ -145,7 +144,7 @@ final class StepsReader {
     if (unknown.isEmpty()) {
       problems.add(
           step.node(),
-          "nothing happens in this step; it wants one of "
+          "this step has no action; expected one of "
               + String.join(", ", ScenarioCatalogue.actionNames()));
     }
     for (String key : unknown) {
@@ -162,20 +161,20 @@ final class StepsReader {
       if (allowed.contains(key) || key.equals(action)) {
         continue;
       }
-      if (isHalfACommand(step, key, action)) {
+      if (isSplitCommand(step, key, action)) {
         problems.add(
             step.keyNode(key),
-            "\"%s\" is not a key; a docker command with a comma or \": \" stands in quotes"
+            "\"%s\" is not a key; a docker command with a comma or \": \" must be quoted"
                 .formatted(key));
       } else {
         problems.unknownOf(
-            step.keyNode(key), "\"%s\" means nothing for %s".formatted(key, action), key, allowed);
+            step.keyNode(key), "\"%s\" is not a key of %s".formatted(key, action), key, allowed);
       }
     }
   }
 
   /** Detects an unquoted command that YAML split at a comma, leaving a key without a value. */
-  private static boolean isHalfACommand(Section step, String key, String action) {
+  private static boolean isSplitCommand(Section step, String key, String action) {
     return action.equals("docker")
         && step.node() instanceof MappingNode
         && step.get(key).orElseThrow() instanceof ScalarNode value

@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Reads {@code swarm:} and {@code liveness:}. Templates are validated with a few sample draws. */
 final class SwarmReader {
-  private static final long MOST_DRAWN = 10_000;
+  private static final long MAX_DRAWN = 10_000;
   private static final List<String> KEYS =
       List.of("pick", "from", "during", "for", "budget", "operations", "commands", "vary");
   private static final int TRIES = 12;
@@ -107,16 +107,16 @@ final class SwarmReader {
     return scalars
         .text(node, what)
         .flatMap(text -> whole(node, text, what))
-        .filter(range -> bearable(node, what, range));
+        .filter(range -> withinLimit(node, what, range));
   }
 
   /** Checks the upper limit of a count, because every drawn step is held in memory. */
-  private boolean bearable(Node node, String what, Range range) {
-    boolean bearable = range.high().longValue() <= MOST_DRAWN;
-    if (!bearable) {
-      problems.add(node, "%s is %d at the most".formatted(what, MOST_DRAWN));
+  private boolean withinLimit(Node node, String what, Range range) {
+    boolean withinLimit = range.high().longValue() <= MAX_DRAWN;
+    if (!withinLimit) {
+      problems.add(node, "%s must be at most %d".formatted(what, MAX_DRAWN));
     }
-    return bearable;
+    return withinLimit;
   }
 
   private Optional<Range> whole(Node node, String text, String what) {
@@ -136,14 +136,14 @@ final class SwarmReader {
       if (range.unit() == unit) {
         return Optional.of(range);
       }
-      problems.add(node, "%s is a range of %s".formatted(what, inWords(unit)));
-    } catch (TextException mistake) {
-      problems.add(node, mistake);
+      problems.add(node, "%s must be a range of %s".formatted(what, describe(unit)));
+    } catch (TextException error) {
+      problems.add(node, error);
     }
     return Optional.empty();
   }
 
-  private static String inWords(Range.Unit unit) {
+  private static String describe(Range.Unit unit) {
     return switch (unit) {
       case WHOLE -> "whole numbers, as in 1..6";
       case DECIMAL -> "numbers, as in 0.01..0.1";
@@ -164,7 +164,7 @@ final class SwarmReader {
         item instanceof MappingNode
             ? step(item, "a kind of fault")
             : scalars.text(item, "a kind of fault").flatMap(word -> named(item, word));
-    kind.ifPresent(found -> tryOut(item, found));
+    kind.ifPresent(found -> validate(item, found));
     return kind;
   }
 
@@ -222,12 +222,12 @@ final class SwarmReader {
   }
 
   /** Draws sample steps and reports the first invalid one. */
-  private void tryOut(Node item, SwarmPlan.Kind kind) {
+  private void validate(Node item, SwarmPlan.Kind kind) {
     for (int seed = 1; seed <= TRIES; seed++) {
-      RandomGenerator dice = new RandomStreams(seed).stream("try");
-      String drawn = kind.template().draw(dice);
+      RandomGenerator random = new RandomStreams(seed).stream("try");
+      String drawn = kind.template().draw(random);
       try {
-        steps.step(cluster, drawn, "f1", 0, "\"during\" says when this happens");
+        steps.step(cluster, drawn, "f1", 0, "\"during\" sets the time of drawn faults");
       } catch (ScenarioException e) {
         Problem first = e.problems().getFirst();
         problems.add(
@@ -251,7 +251,7 @@ final class SwarmReader {
       if (!SwarmCatalogue.commands().contains(text)) {
         problems.add(
             item,
-            "unknown kind of command \"%s\"; there are %s, or write a docker command"
+            "unknown kind of command \"%s\"; expected one of %s, or write a docker command"
                 .formatted(text, String.join(", ", SwarmCatalogue.commands())),
             Suggestions.nearest(text, SwarmCatalogue.commands()));
         return Optional.empty();
@@ -261,9 +261,9 @@ final class SwarmReader {
     var template = new Template.Text(text);
     for (int seed = 1; seed <= TRIES; seed++) {
       String drawn = template.filled(new RandomStreams(seed).stream("try"));
-      Optional<String> mistake = dockerCheck.apply(drawn);
-      if (mistake.isPresent()) {
-        problems.add(item, "docker %s: %s".formatted(drawn, mistake.get()));
+      Optional<String> error = dockerCheck.apply(drawn);
+      if (error.isPresent()) {
+        problems.add(item, "docker %s: %s".formatted(drawn, error.get()));
         break;
       }
     }
@@ -280,11 +280,11 @@ final class SwarmReader {
             .template(node, "vary")
             .filter(Template.Keys.class::isInstance)
             .map(Template.Keys.class::cast);
-    keys.ifPresent(found -> tryOut(node, found));
+    keys.ifPresent(found -> validate(node, found));
     return keys;
   }
 
-  private void tryOut(Node node, Template.Keys vary) {
+  private void validate(Node node, Template.Keys vary) {
     Scenario any = Scenario.on(cluster, "any").build();
     for (int seed = 1; seed <= TRIES; seed++) {
       var own = new Problems("vary", "");
@@ -304,11 +304,11 @@ final class SwarmReader {
               Optional<Long> heal =
                   section
                       .need("heal", "liveness", problems)
-                      .flatMap(n -> scalars.someDuration(n, "heal"));
+                      .flatMap(n -> scalars.positiveDuration(n, "heal"));
               Optional<Long> within =
                   section
                       .need("converge-within", "liveness", problems)
-                      .flatMap(n -> scalars.someDuration(n, "converge-within"));
+                      .flatMap(n -> scalars.positiveDuration(n, "converge-within"));
               boolean all =
                   section
                       .get("core")

@@ -84,19 +84,18 @@ public sealed interface Target {
 
   /** Keyword targets. */
   enum Group implements Target {
-    LEADER("leader", true, "the manager that leads now"),
+    LEADER("leader", true, "the current leader"),
     FOLLOWERS("followers", false, "all managers that are up, without the leader"),
-    ONE_FOLLOWER("one-follower", true, "one manager that is up and does not lead, by chance"),
-    ONE("one", true, "one node that is up, by chance"),
-    A_LIVE_MANAGER("a-live-manager", true, "one manager that is up, by chance"),
-    A_LIVE_WORKER("a-live-worker", true, "one worker that is up, by chance"),
-    MANAGERS("managers", false, "all managers"),
-    WORKERS("workers", false, "all workers"),
-    MINORITY("minority", false, "as many managers as may be lost, by chance: 1 of 3, 2 of 5"),
-    MINORITY_THIRD(
-        "minority-third", false, "fewer managers than a third, by chance: 1 of 4, 2 of 7"),
-    MAJORITY("majority", false, "as many managers as decide, by chance: 2 of 3, 3 of 5"),
-    ALL("all", false, "every node");
+    ONE_FOLLOWER("one-follower", true, "a random manager that is up and is not the leader"),
+    ONE("one", true, "a random node that is up"),
+    A_LIVE_MANAGER("a-live-manager", true, "a random manager that is up"),
+    A_LIVE_WORKER("a-live-worker", true, "a random worker that is up"),
+    MANAGERS("managers", false, "all managers, up or down"),
+    WORKERS("workers", false, "all workers, up or down"),
+    MINORITY("minority", false, "as many random managers as the swarm can lose: 1 of 3, 2 of 5"),
+    MINORITY_THIRD("minority-third", false, "random managers, fewer than a third: 1 of 4, 2 of 7"),
+    MAJORITY("majority", false, "a random majority of the managers: 2 of 3, 3 of 5"),
+    ALL("all", false, "all nodes, up or down");
 
     private final String word;
     private final boolean single;

@@ -36,7 +36,7 @@ final class TargetReader {
   Optional<Target> one(Node node, String what) {
     Optional<Target> target = target(node, what);
     if (target.isPresent() && !target.get().single()) {
-      problems.add(node, "\"%s\" wants one node; %s may be several".formatted(what, target.get()));
+      problems.add(node, "\"%s\" needs one node; %s may be several".formatted(what, target.get()));
       return Optional.empty();
     }
     return target;
@@ -52,7 +52,7 @@ final class TargetReader {
       scalars.text(item, what).flatMap(word -> word(item, word)).ifPresent(targets::add);
     }
     if (sequence.getValue().isEmpty()) {
-      problems.add(node, what + " names nobody");
+      problems.add(node, what + " needs at least one node");
     }
     return targets.isEmpty() ? Optional.empty() : Optional.of(new Target.Several(targets));
   }
@@ -85,7 +85,7 @@ final class TargetReader {
 
   private Optional<Target> workerOf(Node node, String task) {
     if (!TASK.matcher(task).matches()) {
-      problems.add(node, "a task is a service and a slot, as in \"worker-of web.1\"");
+      problems.add(node, "expected a service and a slot, as in \"worker-of web.1\"");
       return Optional.empty();
     }
     return Optional.of(new Target.WorkerOf(task));
@@ -94,7 +94,7 @@ final class TargetReader {
   private Optional<Target> labelled(Node node, String label) {
     int equals = label.indexOf('=');
     if (equals <= 0) {
-      problems.add(node, "a label has a key and a value, as in \"label zone=a\"");
+      problems.add(node, "a label needs a key and a value, as in \"label zone=a\"");
       return Optional.empty();
     }
     var target = new Target.Labelled(label.substring(0, equals), label.substring(equals + 1));

@@ -111,25 +111,25 @@ public final class TargetResolver {
       return filter(up(facts.managers()), node -> !node.equals(leader));
     }
 
-    private List<String> share(Target target, int wanted) {
+    private List<String> share(Target target, int required) {
       int managers = facts.managers().size();
-      if (wanted == 0) {
+      if (required == 0) {
         throw none(target, Phrase.NO_MINORITY.with(managers));
       }
-      return draw(target, wanted, up(facts.managers()), Phrase.TOO_FEW_MANAGERS_UP);
+      return draw(target, required, up(facts.managers()), Phrase.TOO_FEW_MANAGERS_UP);
     }
 
-    private List<String> draw(Target target, int wanted, List<String> from, Phrase reason) {
+    private List<String> draw(Target target, int required, List<String> from, Phrase reason) {
       List<String> left = new ArrayList<>(filter(from, node -> !chosen.contains(node)));
-      if (left.size() < wanted) {
+      if (left.size() < required) {
         String missing =
             chosen.isEmpty()
                 ? reason.with()
                 : Phrase.TOO_FEW_BESIDE.with(reason.with(), String.join(", ", chosen));
-        throw none(target, Phrase.TOO_FEW.with(missing, left.size(), wanted));
+        throw none(target, Phrase.TOO_FEW.with(missing, left.size(), required));
       }
       var drawn = new ArrayList<String>();
-      for (int i = 0; i < wanted; i++) {
+      for (int i = 0; i < required; i++) {
         drawn.add(left.remove(random.nextInt(left.size())));
       }
       return filter(facts.nodes(), drawn::contains);
@@ -146,8 +146,8 @@ public final class TargetResolver {
       return nodes;
     }
 
-    private static List<String> filter(List<String> nodes, Predicate<String> wanted) {
-      return nodes.stream().filter(wanted).toList();
+    private static List<String> filter(List<String> nodes, Predicate<String> required) {
+      return nodes.stream().filter(required).toList();
     }
 
     private static UnresolvedTargetException none(Target target, String reason) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public sealed interface Template {
 
   /** Fills the placeholders and returns flow-style YAML. */
-  String draw(RandomGenerator dice);
+  String draw(RandomGenerator random);
 
   /**
    * A text with placeholders in braces: {@code service scale web={0..5}}, {@code nginx:{a|b}}.
@@ -25,39 +25,39 @@ public sealed interface Template {
     private static final Pattern HOLE = Pattern.compile("\\{([^{}]*(?:\\.\\.|\\|)[^{}]*)}");
 
     @Override
-    public String draw(RandomGenerator dice) {
-      return YamlWords.inFlow(filled(dice));
+    public String draw(RandomGenerator random) {
+      return YamlScalars.inFlow(filled(random));
     }
 
     /** Returns the unquoted text with its placeholders filled. */
-    public String filled(RandomGenerator dice) {
+    public String filled(RandomGenerator random) {
       return HOLE.matcher(text)
-          .replaceAll(hole -> Matcher.quoteReplacement(fill(hole.group(1), dice)));
+          .replaceAll(hole -> Matcher.quoteReplacement(fill(hole.group(1), random)));
     }
 
-    private static String fill(String hole, RandomGenerator dice) {
+    private static String fill(String hole, RandomGenerator random) {
       if (Range.looksLike(hole)) {
         try {
-          return Range.parse(hole).draw(dice);
+          return Range.parse(hole).draw(random);
         } catch (dev.swarmsim.simulator.scenario.text.TextException notARange) {
           return hole;
         }
       }
       String[] words = hole.split("\\|", -1);
-      return words[dice.nextInt(words.length)];
+      return words[random.nextInt(words.length)];
     }
 
     @Override
     public String toString() {
-      return YamlWords.inFlow(text);
+      return YamlScalars.inFlow(text);
     }
   }
 
   /** A value from a range. */
   record Drawn(Range range) implements Template {
     @Override
-    public String draw(RandomGenerator dice) {
-      return range.draw(dice);
+    public String draw(RandomGenerator random) {
+      return range.draw(random);
     }
 
     @Override
@@ -73,8 +73,8 @@ public sealed interface Template {
     }
 
     @Override
-    public String draw(RandomGenerator dice) {
-      return choices.get(dice.nextInt(choices.size())).draw(dice);
+    public String draw(RandomGenerator random) {
+      return choices.get(random.nextInt(choices.size())).draw(random);
     }
 
     @Override
@@ -90,9 +90,9 @@ public sealed interface Template {
     }
 
     @Override
-    public String draw(RandomGenerator dice) {
+    public String draw(RandomGenerator random) {
       var drawn = new ArrayList<String>();
-      items.forEach(item -> drawn.add(item.draw(dice)));
+      items.forEach(item -> drawn.add(item.draw(random)));
       return "[" + String.join(", ", drawn) + "]";
     }
 
@@ -109,9 +109,10 @@ public sealed interface Template {
     }
 
     @Override
-    public String draw(RandomGenerator dice) {
+    public String draw(RandomGenerator random) {
       var drawn = new ArrayList<String>();
-      keys.forEach(key -> drawn.add(YamlWords.inFlow(key.name()) + ": " + key.value().draw(dice)));
+      keys.forEach(
+          key -> drawn.add(YamlScalars.inFlow(key.name()) + ": " + key.value().draw(random)));
       return "{" + String.join(", ", drawn) + "}";
     }
 
@@ -123,7 +124,7 @@ public sealed interface Template {
     @Override
     public String toString() {
       return keys.stream()
-          .map(key -> YamlWords.inFlow(key.name()) + ": " + key.value())
+          .map(key -> YamlScalars.inFlow(key.name()) + ": " + key.value())
           .collect(Collectors.joining(", ", "{", "}"));
     }
   }
@@ -141,11 +142,11 @@ public sealed interface Template {
     }
 
     @Override
-    public String draw(RandomGenerator dice) {
+    public String draw(RandomGenerator random) {
       var left = new ArrayList<String>();
       var right = new ArrayList<String>();
       for (String manager : managers) {
-        int side = dice.nextInt(5);
+        int side = random.nextInt(5);
         if (side < 2) {
           left.add(manager);
         } else if (side < 4) {
@@ -154,7 +155,7 @@ public sealed interface Template {
       }
       return left.isEmpty() || right.isEmpty()
           ? "[leader, followers]"
-          : "[" + YamlWords.list(left) + ", " + YamlWords.list(right) + "]";
+          : "[" + YamlScalars.list(left) + ", " + YamlScalars.list(right) + "]";
     }
 
     @Override

@@ -45,7 +45,7 @@ final class TemplateReader {
       Node choices = section.get(ANY).orElseThrow();
       List<Template> read = all(scalars.list(choices, ANY), ANY);
       if (read.isEmpty()) {
-        problems.add(choices, "any wants at least one to choose from");
+        problems.add(choices, "any needs at least one choice");
         return Optional.empty();
       }
       return Optional.of(new Template.Any(read));
@@ -67,8 +67,8 @@ final class TemplateReader {
     }
     try {
       return Optional.of(new Template.Drawn(Range.parse(text)));
-    } catch (TextException mistake) {
-      problems.add(node, mistake);
+    } catch (TextException error) {
+      problems.add(node, error);
       return Optional.empty();
     }
   }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.Sizes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -18,14 +18,14 @@ final class ValueFormats {
       ValueFormat.of(
               "target",
               field -> field.file().targets().target(field.node(), field.name()),
-              ActionWriter::target)
+              StepActionWriter::target)
           .retargetedBy((target, change) -> change.apply(target));
 
   static final ValueFormat<Target> ONE_NODE =
       ValueFormat.of(
               "one node",
               field -> field.file().targets().one(field.node(), field.name()),
-              ActionWriter::target)
+              StepActionWriter::target)
           .retargetedBy(TARGET.retargeter());
 
   /** Two or more targets; groups may be removed as long as two remain. */
@@ -34,14 +34,14 @@ final class ValueFormats {
           .retargetedBy(ValueFormats::retargetGroups);
 
   static final ValueFormat<List<String>> TASKS =
-      ValueFormat.of("service or slot", field -> field.file().tasks(field), YamlWords::oneOrList);
+      ValueFormat.of("service or slot", field -> field.file().tasks(field), YamlScalars::oneOrList);
 
   /** The id of an earlier healable step, or empty for all. */
   static final ValueFormat<Optional<String>> HEALED_STEP =
       ValueFormat.of(
           "step id",
           field -> field.file().healedStep(field.node()),
-          step -> YamlWords.inFlow(step.orElse("all")));
+          step -> YamlScalars.inFlow(step.orElse("all")));
 
   static final ValueFormat<Distribution> DISTRIBUTION =
       ValueFormat.of(
@@ -62,7 +62,7 @@ final class ValueFormats {
 
   static final ValueFormat<Long> BYTES =
       ValueFormat.of(
-          "size", field -> field.scalars().bytes(field.node(), field.name()), Sizes::format);
+          "size", field -> field.scalars().bytes(field.node(), field.name()), ByteSizes::format);
 
   static final ValueFormat<Long> NANO_CPUS =
       ValueFormat.of(
@@ -76,7 +76,7 @@ final class ValueFormats {
 
   static final ValueFormat<Long> DRIFT_PPM =
       ValueFormat.of(
-          "-" + ClockReader.MOST_PPM + "ppm to " + ClockReader.MOST_PPM + "ppm",
+          "-" + ClockReader.MAX_PPM + "ppm to " + ClockReader.MAX_PPM + "ppm",
           field -> new ClockReader(field.problems()).ppm(field.node()),
           ppm -> ppm + "ppm");
 
@@ -103,7 +103,7 @@ final class ValueFormats {
                 .scalars()
                 .decimal(field.node(), field.name(), min, max)
                 .map(BigDecimal::doubleValue),
-        YamlWords::decimal);
+        YamlScalars::decimal);
   }
 
   /** Returns the format for a choice of values, each spelled as its {@code toString}. */
@@ -125,7 +125,7 @@ final class ValueFormats {
     return ValueFormat.of(
         syntax,
         field -> field.scalars().text(field.node(), field.name(), pattern, syntax),
-        YamlWords::inFlow);
+        YamlScalars::inFlow);
   }
 
   private static Optional<List<Target>> readGroups(ValueFormat.Field field) {
@@ -147,7 +147,9 @@ final class ValueFormats {
   }
 
   private static String writeGroups(List<Target> groups) {
-    return groups.stream().map(ActionWriter::target).collect(Collectors.joining(", ", "[", "]"));
+    return groups.stream()
+        .map(StepActionWriter::target)
+        .collect(Collectors.joining(", ", "[", "]"));
   }
 
   private static Optional<List<Target>> retargetGroups(

@@ -16,9 +16,9 @@ public final class Variation {
    *
    * @throws IllegalArgumentException if a drawn value is invalid
    */
-  public static Scenario of(Scenario scenario, Template.Keys vary, RandomGenerator dice) {
+  public static Scenario of(Scenario scenario, Template.Keys vary, RandomGenerator random) {
     var problems = new Problems("vary", "");
-    Scenario varied = of(scenario, vary, dice, problems);
+    Scenario varied = of(scenario, vary, random, problems);
     if (!problems.none()) {
       throw new IllegalArgumentException(problems.exception().problems().getFirst().message());
     }
@@ -26,9 +26,9 @@ public final class Variation {
   }
 
   static Scenario of(
-      Scenario scenario, Template.Keys vary, RandomGenerator dice, Problems problems) {
+      Scenario scenario, Template.Keys vary, RandomGenerator random, Problems problems) {
     Optional<Section> drawn =
-        YamlTree.compose("vary", vary.draw(dice), problems)
+        YamlTree.compose("vary", vary.draw(random), problems)
             .flatMap(tree -> Section.of(tree, "vary", KEYS, problems));
     if (drawn.isEmpty()) {
       return scenario;

@@ -17,8 +17,8 @@ final class WorkloadReader {
   private static final List<String> OPERATIONS =
       Arrays.stream(ClientsPlan.Operation.values()).map(Object::toString).toList();
   private static final Pattern RATE = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,9})?)/s");
-  private static final double LEAST_RATE = 0.001;
-  private static final double GREATEST_RATE = 100_000;
+  private static final double MIN_RATE = 0.001;
+  private static final double MAX_RATE = 100_000;
 
   private final TargetReader targets;
   private final Problems problems;
@@ -60,7 +60,7 @@ final class WorkloadReader {
             section,
             "timeout",
             ClientsPlan.DEFAULT_TIMEOUT_NANOS,
-            n -> scalars.someDuration(n, "timeout"));
+            n -> scalars.positiveDuration(n, "timeout"));
     int retries =
         Scalars.or(
             section,
@@ -98,7 +98,7 @@ final class WorkloadReader {
           .ifPresent(operations::add);
     }
     if (operations.isEmpty() && problems.none()) {
-      problems.add(node.get(), "ops names nothing that clients do");
+      problems.add(node.get(), "ops needs at least one operation");
     }
     return operations;
   }
@@ -112,13 +112,13 @@ final class WorkloadReader {
     Matcher matcher = RATE.matcher(text.get());
     if (matcher.matches()) {
       double rate = Double.parseDouble(matcher.group(1));
-      if (rate >= LEAST_RATE && rate <= GREATEST_RATE) {
+      if (rate >= MIN_RATE && rate <= MAX_RATE) {
         return Optional.of(rate);
       }
     }
     problems.add(
         node,
-        "rate is a number of operations in a second, from 0.001/s to 100000/s, as in 50/s or 0.5/s,"
+        "rate must be operations per second, from 0.001/s to 100000/s, as in 50/s or 0.5/s,"
             + " not \"%s\"".formatted(text.get()));
     return Optional.empty();
   }

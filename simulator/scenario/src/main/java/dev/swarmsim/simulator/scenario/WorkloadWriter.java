@@ -15,11 +15,11 @@ final class WorkloadWriter {
             .duration("to", plan.toNanos())
             .unless(plan.clients() == 1, "clients", Integer.toString(plan.clients()));
     if (!plan.operations().equals(List.of(Operation.PUT, Operation.GET, Operation.CAS))) {
-      map.put("ops", YamlWords.list(plan.operations().stream().map(Object::toString).toList()));
+      map.put("ops", YamlScalars.list(plan.operations().stream().map(Object::toString).toList()));
     }
     return map.unless(
             plan.keys() == ClientsPlan.DEFAULT_KEYS, "keys", Integer.toString(plan.keys()))
-        .put("rate", YamlWords.decimal(plan.perSecond()) + "/s")
+        .put("rate", YamlScalars.decimal(plan.perSecond()) + "/s")
         .unless(plan.on() == Target.Group.MANAGERS, "on", on(plan.on()))
         .duration("timeout", plan.timeoutNanos(), ClientsPlan.DEFAULT_TIMEOUT_NANOS)
         .unless(
@@ -31,6 +31,6 @@ final class WorkloadWriter {
   private static String on(Target target) {
     return target instanceof Target.Several
         ? target.toString()
-        : YamlWords.inFlow(target.toString());
+        : YamlScalars.inFlow(target.toString());
   }
 }

@@ -21,30 +21,30 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 final class YamlTree {
   /** The maximum file length in characters; large because lock files inline the files they read. */
-  static final int LONGEST_TEXT = 1 << 24;
+  static final int MAX_LENGTH = 1 << 24;
 
   /** The maximum number of keys and values in a file. */
-  static final int MOST_VALUES = 1 << 17;
+  static final int MAX_VALUES = 1 << 17;
 
-  private static final int DEEPEST_NESTING = 20;
+  private static final int MAX_DEPTH = 20;
 
   private YamlTree() {}
 
   /** Returns the tree, or reports a problem and returns empty. */
   static Optional<Node> compose(String file, String text, Problems problems) {
-    if (text.length() > LONGEST_TEXT) {
+    if (text.length() > MAX_LENGTH) {
       problems.add(
           1,
           1,
           1,
-          "a scenario has at most %d characters".formatted(LONGEST_TEXT),
+          "a scenario may have at most %d characters".formatted(MAX_LENGTH),
           Optional.empty());
       return Optional.empty();
     }
     LoadSettings settings =
         LoadSettings.builder().setLabel(file).setUseMarks(true).setAllowNonScalarKeys(true).build();
     try {
-      if (!harmless(settings, text, problems)) {
+      if (!withinLimits(settings, text, problems)) {
         return Optional.empty();
       }
       Optional<Node> tree = new Compose(settings).composeString(text);
@@ -54,40 +54,36 @@ final class YamlTree {
       }
       return tree;
     } catch (YamlEngineException failure) {
-      YamlMistake mistake = YamlMistake.of(failure, text);
+      YamlSyntaxError error = YamlSyntaxError.of(failure, text);
       problems.add(
-          mistake.line(),
-          mistake.column(),
-          1,
-          "this is not YAML: " + mistake.reason(),
-          Optional.empty());
+          error.line(), error.column(), 1, "invalid YAML: " + error.reason(), Optional.empty());
     }
     return Optional.empty();
   }
 
   /** Checks the limits on the event stream first, because the composer is recursive. */
-  private static boolean harmless(LoadSettings settings, String text, Problems problems) {
+  private static boolean withinLimits(LoadSettings settings, String text, Problems problems) {
     int depth = 0;
     int values = 0;
     for (Event event : new Parse(settings).parseString(text)) {
       if (event instanceof AliasEvent
           || (event instanceof NodeEvent node && node.getAnchor().isPresent())) {
-        add(event, "a scenario has no anchors and aliases; write it out", problems);
+        add(event, "anchors and aliases are not supported; repeat the value", problems);
         return false;
       }
       if (event instanceof ScalarEvent scalar && scalar.isPlain()) {
-        OptionalInt space = OtherSpaces.joining(scalar.getValue());
+        OptionalInt space = UnicodeSpaces.joining(scalar.getValue());
         if (space.isPresent()) {
-          add(event, space.getAsInt(), OtherSpaces.MISTAKE, problems);
+          add(event, space.getAsInt(), UnicodeSpaces.MESSAGE, problems);
           return false;
         }
       }
-      if (event instanceof NodeEvent && ++values > MOST_VALUES) {
-        add(event, "a scenario has at most " + MOST_VALUES + " values", problems);
+      if (event instanceof NodeEvent && ++values > MAX_VALUES) {
+        add(event, "a scenario may have at most " + MAX_VALUES + " values", problems);
         return false;
       }
-      if (event instanceof CollectionStartEvent && ++depth > DEEPEST_NESTING) {
-        add(event, "nested more than " + DEEPEST_NESTING + " deep", problems);
+      if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
+        add(event, "nested more than " + MAX_DEPTH + " deep", problems);
         return false;
       }
       if (event instanceof CollectionEndEvent) {

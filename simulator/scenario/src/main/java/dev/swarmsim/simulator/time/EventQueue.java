@@ -38,7 +38,7 @@ public final class EventQueue {
     if (size == heap.length) {
       heap = Arrays.copyOf(heap, 2 * size);
     }
-    rise(size++, scheduled);
+    siftUp(size++, scheduled);
     return scheduled;
   }
 
@@ -92,12 +92,12 @@ public final class EventQueue {
     Scheduled last = heap[--size];
     heap[size] = null;
     if (size > 0) {
-      sink(last);
+      siftDown(last);
     }
   }
 
   /** Sifts an event up from a free slot. */
-  private void rise(int free, Scheduled scheduled) {
+  private void siftUp(int free, Scheduled scheduled) {
     int place = free;
     while (place > 0) {
       int parent = (place - 1) >>> 1;
@@ -111,7 +111,7 @@ public final class EventQueue {
   }
 
   /** Sifts an event down from the free root. */
-  private void sink(Scheduled scheduled) {
+  private void siftDown(Scheduled scheduled) {
     int place = 0;
     int child = 1;
     while (child < size) {

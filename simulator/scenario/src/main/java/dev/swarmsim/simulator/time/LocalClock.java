@@ -64,7 +64,8 @@ public final class LocalClock {
   /** Sets the drift from now on, in parts per million. */
   public void drift(long millionths) {
     if (millionths <= -MILLION) {
-      throw new IllegalArgumentException("a clock runs forward, not at " + millionths + " ppm");
+      throw new IllegalArgumentException(
+          "drift must be above -1000000 ppm, not " + millionths + " ppm");
     }
     rebase();
     ppm = millionths;

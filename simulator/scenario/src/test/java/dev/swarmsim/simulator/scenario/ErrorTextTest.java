@@ -55,20 +55,21 @@ final class ErrorTextTest {
 
   @Test
   void aHugeFileIsRefusedUnread() {
-    String text = "# " + "x".repeat(YamlTree.LONGEST_TEXT);
+    String text = "# " + "x".repeat(YamlTree.MAX_LENGTH);
 
     var refusal = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
 
-    assertEquals("a scenario has at most 16777216 characters", refusal.problems().get(0).message());
+    assertEquals(
+        "a scenario may have at most 16777216 characters", refusal.problems().get(0).message());
   }
 
   @Test
   void aFileOfVeryManyValuesIsRefusedBeforeItIsBuilt() {
-    String text = "[" + "1,".repeat(YamlTree.MOST_VALUES) + "1]";
+    String text = "[" + "1,".repeat(YamlTree.MAX_VALUES) + "1]";
 
     var refusal = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
 
-    assertEquals("a scenario has at most 131072 values", refusal.problems().get(0).message());
+    assertEquals("a scenario may have at most 131072 values", refusal.problems().get(0).message());
   }
 
   @Test
@@ -78,7 +79,7 @@ final class ErrorTextTest {
 
     var refusal = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
 
-    assertTrue(refusal.problems().size() <= Problems.MOST, refusal.getMessage());
+    assertTrue(refusal.problems().size() <= Problems.MAX_PROBLEMS, refusal.getMessage());
   }
 
   @Test

@@ -245,7 +245,7 @@ final class ScenarioReaderTest {
               () -> ScenarioTexts.reader().step(cluster, text, "by-hand", 0));
 
       assertEquals(
-          List.of("a step by hand is taken now; leave out \"" + key + "\""),
+          List.of("an interactive step runs immediately; leave out \"" + key + "\""),
           refusal.problems().stream().map(Problem::message).toList());
     }
   }

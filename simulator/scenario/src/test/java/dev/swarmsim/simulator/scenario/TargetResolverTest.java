@@ -26,7 +26,7 @@ final class TargetResolverTest {
   @Test
   void aNodeThatTheClusterDoesNotHaveStandsForNobody() {
     assertReason(
-        "\"w9\" stands for no node now: the cluster has m1, m2, m3, m4, m5, w1, w2, n1",
+        "\"w9\" currently matches no node: the cluster has m1, m2, m3, m4, m5, w1, w2, n1",
         node("w9"));
   }
 
@@ -39,8 +39,9 @@ final class TargetResolverTest {
   void withoutALeaderThereAreNoFollowers() {
     cluster.leader = Optional.empty();
 
-    assertReason("\"leader\" stands for no node now: the swarm has no leader", Group.LEADER);
-    assertReason("\"followers\" stands for no node now: the swarm has no leader", Group.FOLLOWERS);
+    assertReason("\"leader\" currently matches no node: the swarm has no leader", Group.LEADER);
+    assertReason(
+        "\"followers\" currently matches no node: the swarm has no leader", Group.FOLLOWERS);
   }
 
   @Test
@@ -81,7 +82,7 @@ final class TargetResolverTest {
     cluster.down.addAll(List.of("m1", "m3", "m4"));
 
     assertReason(
-        "\"one-follower\" stands for no node now: no other manager is up beside m2, m5 (0 of 1"
+        "\"one-follower\" currently matches no node: no other manager is up beside m2, m5 (0 of 1"
             + " needed)",
         new Target.Several(List.of(Group.LEADER, Group.ONE_FOLLOWER, Group.ONE_FOLLOWER)));
   }
@@ -97,7 +98,8 @@ final class TargetResolverTest {
     cluster.managers = List.of("m1", "m2");
 
     assertReason(
-        "\"minority\" stands for no node now: a swarm with 2 managers may lose none",
+        "\"minority\" currently matches no node: a swarm with 2 managers tolerates no manager"
+            + " failure",
         Group.MINORITY);
   }
 
@@ -132,7 +134,7 @@ final class TargetResolverTest {
   void theWorkerOfATaskIsWhereItRuns() {
     assertEquals(List.of("w1"), resolve(new Target.WorkerOf("web.1")));
     assertReason(
-        "\"worker-of web.7\" stands for no node now: web.7 runs nowhere",
+        "\"worker-of web.7\" currently matches no node: web.7 is not running on any node",
         new Target.WorkerOf("web.7"));
   }
 
@@ -140,7 +142,7 @@ final class TargetResolverTest {
   void aLabelStandsForAllWhoHaveIt() {
     assertEquals(List.of("m1", "w1"), resolve(new Target.Labelled("zone", "a")));
     assertReason(
-        "\"label zone=c\" stands for no node now: no node has this label",
+        "\"label zone=c\" currently matches no node: no node has this label",
         new Target.Labelled("zone", "c"));
   }
 

@@ -33,8 +33,8 @@ public final class ClockFaults {
           .faults()
           .log(
               ppm == 0
-                  ? "the clock of %s runs right".formatted(name)
-                  : "the clock of %s runs %d millionths too %s"
+                  ? "the clock of %s no longer drifts".formatted(name)
+                  : "the clock of %s runs %d ppm too %s"
                       .formatted(name, Math.abs(ppm), ppm > 0 ? "fast" : "slow"));
     }
     return () -> DiskFaults.together(effects);
@@ -62,7 +62,7 @@ public final class ClockFaults {
   }
 
   /** Removes the drift; the accumulated offset stays. */
-  void makeRight(List<String> names) {
+  void removeDrift(List<String> names) {
     for (String name : names) {
       if (clock(name).driftPpm() != 0) {
         clock(name).drift(0);

@@ -22,7 +22,7 @@ public final class ContainerFaults {
 
   /** Makes containers exit immediately; their agents observe the exit. */
   public String die(List<String> targets, int code) {
-    return each(targets, "dies with exit code " + code, (life, place) -> life.die(code));
+    return each(targets, "dies with exit code " + code, (lifecycle, place) -> lifecycle.die(code));
   }
 
   /**
@@ -34,12 +34,12 @@ public final class ContainerFaults {
 
   /** Makes the containers' health checks fail. */
   public Hit unhealthy(List<String> targets) {
-    return lasting(targets, "falls ill", "recovers", Life::sick);
+    return lasting(targets, "becomes unhealthy", "recovers", Life::sick);
   }
 
   /** Makes the containers' processes hang. */
   public Hit hang(List<String> targets) {
-    return lasting(targets, "hangs", "goes on", Life::hang);
+    return lasting(targets, "hangs", "resumes", Life::hang);
   }
 
   private Hit lasting(
@@ -49,19 +49,19 @@ public final class ContainerFaults {
         each(
             targets,
             begins,
-            (life, place) -> {
+            (lifecycle, place) -> {
               // A service and one of its slots may both be named.
-              if (hit.put(life, place) == null) {
-                act.accept(life, true);
+              if (hit.put(lifecycle, place) == null) {
+                act.accept(lifecycle, true);
               }
             });
     return new Hit(
         effect,
         () ->
             hit.forEach(
-                (life, place) -> {
-                  if (life.runs()) {
-                    act.accept(life, false);
+                (lifecycle, place) -> {
+                  if (lifecycle.runs()) {
+                    act.accept(lifecycle, false);
                     world.faults().log(place + " " + ends);
                   }
                 }));
@@ -90,7 +90,7 @@ public final class ContainerFaults {
             "%s %s"
                 .formatted(
                     String.join(", ", names),
-                    down ? "can reach no registry" : "can reach the registry again"));
+                    down ? "cannot reach the registry" : "can reach the registry again"));
     return () -> DiskFaults.together(effects);
   }
 
@@ -99,10 +99,10 @@ public final class ContainerFaults {
     for (String target : targets) {
       var names = new ArrayList<String>();
       for (String machine : world.names()) {
-        for (Life life : world.machine(machine).containers().tasks().running(target)) {
-          String place = name(life) + " on " + machine;
+        for (Life lifecycle : world.machine(machine).containers().tasks().running(target)) {
+          String place = name(lifecycle) + " on " + machine;
           names.add(place);
-          act.accept(life, place);
+          act.accept(lifecycle, place);
         }
       }
       if (names.isEmpty()) {
@@ -116,8 +116,8 @@ public final class ContainerFaults {
     return hit.isEmpty() ? "" : counted + " hit";
   }
 
-  private static String name(Life life) {
-    String name = life.container().map(Container::name).orElseThrow();
+  private static String name(Life lifecycle) {
+    String name = lifecycle.container().map(Container::name).orElseThrow();
     return name.substring(0, name.lastIndexOf('.'));
   }
 }

@@ -13,7 +13,7 @@ public final class DatagramFaults {
   private record Garbled(LinkFault.How how, DirectedLink link) {}
 
   private final SimWorld world;
-  private final Map<Garbled, List<Double>> chances = new HashMap<>();
+  private final Map<Garbled, List<Double>> probabilities = new HashMap<>();
 
   DatagramFaults(SimWorld world) {
     this.world = world;
@@ -23,14 +23,14 @@ public final class DatagramFaults {
    * Drops, duplicates or reorders datagrams between nodes, in both directions.
    *
    * @param to the peers; empty for all nodes, including those in {@code from}
-   * @param chance the probability per datagram
+   * @param probability the probability per datagram
    * @return a description of the effect so far
    */
   public Supplier<String> garble(
-      LinkFault.How how, List<String> from, List<String> to, double chance) {
+      LinkFault.How how, List<String> from, List<String> to, double probability) {
     List<DirectedLink> links = links(from, to);
     for (DirectedLink link : links) {
-      chances(how, link).add(chance);
+      probabilities(how, link).add(probability);
       set(how, link);
     }
     long before = sum(how, links);
@@ -42,9 +42,9 @@ public final class DatagramFaults {
   }
 
   /** Ends a {@link #garble} fault; if another is still active, its probability applies. */
-  public void spare(LinkFault.How how, List<String> from, List<String> to, double chance) {
+  public void spare(LinkFault.How how, List<String> from, List<String> to, double probability) {
     for (DirectedLink link : links(from, to)) {
-      chances(how, link).remove(chance);
+      probabilities(how, link).remove(probability);
       set(how, link);
     }
   }
@@ -53,12 +53,12 @@ public final class DatagramFaults {
     return world.faults().links().all(from, to, true, true);
   }
 
-  private List<Double> chances(LinkFault.How how, DirectedLink link) {
-    return chances.computeIfAbsent(new Garbled(how, link), unused -> new ArrayList<>());
+  private List<Double> probabilities(LinkFault.How how, DirectedLink link) {
+    return probabilities.computeIfAbsent(new Garbled(how, link), unused -> new ArrayList<>());
   }
 
   private void set(LinkFault.How how, DirectedLink link) {
-    List<Double> all = chances(how, link);
+    List<Double> all = probabilities(how, link);
     double newest = all.isEmpty() ? 0 : all.getLast();
     switch (how) {
       case LOSE -> fate(link).loss(newest);
@@ -82,7 +82,7 @@ public final class DatagramFaults {
   private static String done(LinkFault.How how) {
     return switch (how) {
       case LOSE -> " lost";
-      case DUPLICATE -> " doubled";
+      case DUPLICATE -> " duplicated";
       case REORDER -> " held back";
     };
   }

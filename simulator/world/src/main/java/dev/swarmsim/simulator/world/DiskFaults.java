@@ -21,7 +21,7 @@ public final class DiskFaults {
   private static final int BITS = 8;
 
   /** The minimum record size: this many bytes at the end of a log belong to its last record. */
-  private static final int SHORTEST_RECORD_BYTES = 8;
+  private static final int MIN_RECORD_BYTES = 8;
 
   private final SimWorld world;
 
@@ -41,52 +41,52 @@ public final class DiskFaults {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
     if (!rotten.isEmpty()) {
-      world.faults().log("the disk rots: " + rotten);
+      world.faults().log("bit rot: " + rotten);
     }
     return () -> rotten;
   }
 
   private String rot(String name, Optional<String> in) {
     SimDisk disk = world.machine(name).disk();
-    List<Stretch> stretches = stretches(disk, log(name), in);
-    if (stretches.isEmpty()) {
+    List<ByteRange> ranges = ranges(disk, log(name), in);
+    if (ranges.isEmpty()) {
       return "";
     }
-    RandomGenerator dice = world.faults().dice("rot", name);
+    RandomGenerator random = world.faults().random("rot", name);
     boolean newest = in.filter(DiskFault.Rot.LAST_RECORD::equals).isPresent();
-    Stretch hit = newest ? stretches.getLast() : stretches.get(dice.nextInt(stretches.size()));
-    int offset = hit.from() + dice.nextInt(hit.to() - hit.from());
-    int bit = dice.nextInt(BITS);
+    ByteRange hit = newest ? ranges.getLast() : ranges.get(random.nextInt(ranges.size()));
+    int offset = hit.from() + random.nextInt(hit.to() - hit.from());
+    int bit = random.nextInt(BITS);
     disk.flipBit(hit.path(), offset, bit);
     return "bit %d of byte %d of %s on %s".formatted(bit, offset, hit.path(), name);
   }
 
   /** A byte range of a file; {@code to} is exclusive. */
-  private record Stretch(String path, int from, int to) {}
+  private record ByteRange(String path, int from, int to) {}
 
   /** Returns the ranges in which a bit may flip. */
-  private static List<Stretch> stretches(SimDisk disk, List<String> log, Optional<String> in) {
-    var found = new ArrayList<Stretch>();
+  private static List<ByteRange> ranges(SimDisk disk, List<String> log, Optional<String> in) {
+    var found = new ArrayList<ByteRange>();
     String newest = log.stream().filter(path -> path.endsWith(".wal")).reduce("", (a, b) -> b);
     for (String path : log) {
       int used = used(disk, path);
-      Stretch whole = new Stretch(path, 0, used);
-      Stretch stretch =
+      ByteRange whole = new ByteRange(path, 0, used);
+      ByteRange range =
           switch (in.orElse("")) {
             case "" -> whole;
             case DiskFault.Rot.LAST_RECORD ->
-                new Stretch(
+                new ByteRange(
                     path,
-                    path.endsWith(".wal") ? Math.max(0, used - SHORTEST_RECORD_BYTES) : used,
+                    path.endsWith(".wal") ? Math.max(0, used - MIN_RECORD_BYTES) : used,
                     used);
             case DiskFault.Rot.OLD_RECORDS ->
                 path.equals(newest)
-                    ? new Stretch(path, 0, (int) LogDump.lastRecord(disk, path).orElse(0))
+                    ? new ByteRange(path, 0, (int) LogDump.lastRecord(disk, path).orElse(0))
                     : whole;
-            default -> path.endsWith("/" + in.get()) ? whole : new Stretch(path, 0, 0);
+            default -> path.endsWith("/" + in.get()) ? whole : new ByteRange(path, 0, 0);
           };
-      if (stretch.to() > stretch.from()) {
-        found.add(stretch);
+      if (range.to() > range.from()) {
+        found.add(range);
       }
     }
     return found;
@@ -104,7 +104,9 @@ public final class DiskFaults {
         .saved()
         .filter(saved -> saved.raftId() > 0)
         .map(saved -> "raft-" + new dev.swarmsim.raft.MemberId(saved.raftId()) + "/")
-        .map(folder -> machine.disk().paths().stream().filter(p -> p.startsWith(folder)).toList())
+        .map(
+            directory ->
+                machine.disk().paths().stream().filter(p -> p.startsWith(directory)).toList())
         .orElse(List.of());
   }
 
@@ -131,7 +133,7 @@ public final class DiskFaults {
 
   /** Frees disk space and restarts daemons that a disk failure stopped. */
   public void empty(List<String> names) {
-    cure(names, "has room again", ills -> ills.roomy());
+    cure(names, "has free space again", ills -> ills.roomy());
   }
 
   /** Makes the next disk calls fail. */
@@ -159,7 +161,7 @@ public final class DiskFaults {
   /** Sends the next write to a wrong offset. */
   public Supplier<String> misdirect(List<String> names) {
     for (String name : names) {
-      world.machine(name).disk().ills().misdirect(world.faults().dice("misdirect", name));
+      world.machine(name).disk().ills().misdirect(world.faults().random("misdirect", name));
     }
     return () ->
         names.stream()
@@ -181,28 +183,28 @@ public final class DiskFaults {
 
   /** Ends a stall. */
   public void release(List<String> names) {
-    cure(names, "answers again", DiskIlls::release);
+    cure(names, "responds again", DiskIlls::release);
   }
 
   /** Slows down only the disks. */
   public Supplier<String> slow(List<String> names, double factor) {
     return each(
         names,
-        factor == 1 ? "is as quick as before" : "is %s times slower".formatted(factor),
+        factor == 1 ? "is back to normal speed" : "is %s times slower".formatted(factor),
         disk -> disk.ills().slowness(factor),
         DiskIlls::slowed,
         "sync took longer",
         "syncs took longer");
   }
 
-  private interface Ill {
-    void befalls(SimDisk disk);
+  private interface Damage {
+    void apply(SimDisk disk);
   }
 
   private Supplier<String> each(
       List<String> names,
       String becomes,
-      Ill ill,
+      Damage damage,
       Function<DiskIlls, Long> counter,
       String one,
       String more) {
@@ -210,7 +212,7 @@ public final class DiskFaults {
     for (String name : names) {
       SimDisk disk = world.machine(name).disk();
       long before = counter.apply(disk.ills());
-      ill.befalls(disk);
+      damage.apply(disk);
       world.faults().log("the disk of %s %s".formatted(name, becomes));
       effects.add(
           () -> {
@@ -221,11 +223,11 @@ public final class DiskFaults {
     return () -> together(effects);
   }
 
-  private interface Cure {
+  private interface Repair {
     void of(DiskIlls ills);
   }
 
-  private void cure(List<String> names, String becomes, Cure cure) {
+  private void cure(List<String> names, String becomes, Repair cure) {
     for (String name : names) {
       cure.of(world.machine(name).disk().ills());
       world.faults().log("the disk of %s %s".formatted(name, becomes));

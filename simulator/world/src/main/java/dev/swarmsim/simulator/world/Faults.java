@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.text.Sizes;
+import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.node.DaemonProcess;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Faults {
   private final SimWorld world;
-  private final LinkFaults links;
+  private final LinkStates links;
   private final PowerFaults power;
   private final NetworkFaults network;
   private final DatagramFaults datagrams;
@@ -31,7 +31,7 @@ public final class Faults {
 
   Faults(SimWorld world) {
     this.world = world;
-    this.links = new LinkFaults(world);
+    this.links = new LinkStates(world);
     this.power = new PowerFaults(world);
     this.network = new NetworkFaults(world, links);
     this.datagrams = new DatagramFaults(world);
@@ -121,7 +121,7 @@ public final class Faults {
         continue;
       }
       world.wires().pause(name);
-      log(name + " freezes");
+      log(name + " is paused");
       DaemonProcess process = daemon.get().process();
       long before = process.heldUp();
       frozen.add(
@@ -129,7 +129,7 @@ public final class Faults {
             long now = process.heldUp() - before;
             return now == 0
                 ? ""
-                : "%s waited for %s".formatted(EffectText.count(now, "thing"), name);
+                : "%s waited for %s".formatted(EffectText.count(now, "operation"), name);
           });
     }
     world.changed();
@@ -145,7 +145,7 @@ public final class Faults {
         miss(name + " is not paused");
         continue;
       }
-      log(name + " thaws");
+      log(name + " resumes");
       world.wires().resume(name);
     }
     world.changed();
@@ -170,7 +170,7 @@ public final class Faults {
               int before = links.hit();
               boolean healed = links.heal(fault) > 0;
               if (healed) {
-                network.tellWhole(before - links.hit());
+                network.logHealed(before - links.hit());
               }
               return healed;
             });
@@ -196,11 +196,11 @@ public final class Faults {
           () -> {
             long now =
                 machine.disk().ills().slowed() + machine.containers().ground().slowed() - before;
-            return now == 0 ? "" : EffectText.count(now, "thing") + " took longer on " + name;
+            return now == 0 ? "" : EffectText.count(now, "operation") + " took longer on " + name;
           });
       log(
           factor == 1
-              ? name + " is as quick as before"
+              ? name + " is back to normal speed"
               : "%s works %s times slower".formatted(name, factor));
     }
     return () -> DiskFaults.together(effects);
@@ -224,11 +224,11 @@ public final class Faults {
 
   /** Heals these machines and the links among them; other machines keep their faults. */
   public void revive(List<String> names) {
-    log("%s are made whole; all others stay as they are".formatted(String.join(", ", names)));
+    log("%s are healed; other nodes keep their faults".formatted(String.join(", ", names)));
     overlaps.release(names);
     links.healAmong(names);
-    network.makeWhole(names);
-    clocks.makeRight(names);
+    network.clearAmong(names);
+    clocks.removeDrift(names);
     // Stalled disk operations resume immediately and must not hit an old crash point.
     names.forEach(name -> world.machine(name).crashPoint().clear());
     for (String name : names) {
@@ -266,7 +266,7 @@ public final class Faults {
                 .formatted(
                     name,
                     NodeFault.Shrink.decimal(now.nanoCpus()),
-                    Sizes.format(now.memoryBytes()));
+                    ByteSizes.format(now.memoryBytes()));
         effects.add(has);
         log(has);
       }
@@ -274,7 +274,7 @@ public final class Faults {
     return String.join(", ", effects);
   }
 
-  RandomGenerator dice(String purpose, String name) {
+  RandomGenerator random(String purpose, String name) {
     return world.streams().stream(purpose, name, Long.toString(world.nowNanos()));
   }
 

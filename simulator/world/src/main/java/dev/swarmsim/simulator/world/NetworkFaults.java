@@ -19,15 +19,15 @@ import java.util.random.RandomGenerator;
  */
 public final class NetworkFaults {
   private final SimWorld world;
-  private final LinkFaults links;
+  private final LinkStates links;
 
   /** The number of faults that reject connections on each link. */
-  private final TreeMap<DirectedLink, Integer> refusing = new TreeMap<>();
+  private final TreeMap<DirectedLink, Integer> rejecting = new TreeMap<>();
 
   /** Ids of clogs and swizzles that may still schedule events. */
   private final TreeSet<String> running = new TreeSet<>();
 
-  NetworkFaults(SimWorld world, LinkFaults links) {
+  NetworkFaults(SimWorld world, LinkStates links) {
     this.world = world;
     this.links = links;
   }
@@ -96,7 +96,7 @@ public final class NetworkFaults {
    * @param out whether outgoing traffic is blocked
    */
   public Supplier<String> isolate(String fault, List<String> names, boolean in, boolean out) {
-    String way = in && out ? "cut off" : in ? "deaf" : "mute";
+    String way = in && out ? "cut off" : in ? "unable to receive" : "unable to send";
     return cut(
         fault,
         ways(names, List.of(), in, out),
@@ -122,21 +122,21 @@ public final class NetworkFaults {
   }
 
   /** Rejects new connections, or accepts them again unless another fault rejects them. */
-  public Supplier<String> refuse(List<String> from, List<String> to, boolean refuses) {
+  public Supplier<String> refuse(List<String> from, List<String> to, boolean rejects) {
     List<DirectedLink> both = all(from, to, true, true);
     Supplier<String> effect = effect(both);
-    boolean changed = refuses;
+    boolean changed = rejects;
     for (DirectedLink link : both) {
-      boolean refused = refusing.merge(link, refuses ? 1 : -1, Integer::sum) > 0;
-      world.network().refuse(link.from(), link.to(), refused);
-      changed |= !refused;
+      boolean rejected = rejecting.merge(link, rejects ? 1 : -1, Integer::sum) > 0;
+      world.network().refuse(link.from(), link.to(), rejected);
+      changed |= !rejected;
     }
     if (changed) {
       world
           .faults()
           .log(
               "new connections of %s are %s"
-                  .formatted(String.join(", ", from), refuses ? "refused" : "taken again"));
+                  .formatted(String.join(", ", from), rejects ? "refused" : "accepted again"));
     }
     return effect;
   }
@@ -148,19 +148,19 @@ public final class NetworkFaults {
     List<DirectedLink> both = all(from, to, true, true);
     Supplier<String> effect = effect(both);
     for (DirectedLink link : both) {
-      RandomGenerator dice = world.streams().stream("clog", fault, link.from(), link.to());
-      world.queue().after(every.draw(dice), () -> spell(fault, link, spells, every, dice));
+      RandomGenerator random = world.streams().stream("clog", fault, link.from(), link.to());
+      world.queue().after(every.draw(random), () -> stall(fault, link, spells, every, random));
     }
-    world.faults().log("links of %s clog at times".formatted(String.join(", ", from)));
+    world.faults().log("links of %s stall intermittently".formatted(String.join(", ", from)));
     return effect;
   }
 
-  private void spell(
+  private void stall(
       String fault,
       DirectedLink link,
       Distribution spells,
       Distribution every,
-      RandomGenerator dice) {
+      RandomGenerator random) {
     if (!running.contains(fault)) {
       return;
     }
@@ -169,14 +169,14 @@ public final class NetworkFaults {
     world
         .queue()
         .after(
-            spells.draw(dice),
+            spells.draw(random),
             () -> {
               if (running.contains(fault)) {
                 links.heal(fault, link);
                 world.changed();
                 world
                     .queue()
-                    .after(every.draw(dice), () -> spell(fault, link, spells, every, dice));
+                    .after(every.draw(random), () -> stall(fault, link, spells, every, random));
               }
             });
   }
@@ -189,10 +189,10 @@ public final class NetworkFaults {
   public Supplier<String> swizzle(String fault, List<String> names, long forNanos) {
     running.add(fault);
     Supplier<String> effect = effect(all(names, List.of(), true, true));
-    RandomGenerator dice = world.streams().stream("swizzle", fault);
+    RandomGenerator random = world.streams().stream("swizzle", fault);
     long step = forNanos / 2 / names.size();
-    List<String> going = shuffled(names, dice);
-    List<String> coming = shuffled(names, dice);
+    List<String> going = shuffled(names, random);
+    List<String> coming = shuffled(names, random);
     for (int i = 0; i < names.size(); i++) {
       String gone = going.get(i);
       String back = coming.get(i);
@@ -220,11 +220,11 @@ public final class NetworkFaults {
     return fault + "/" + name;
   }
 
-  private static List<String> shuffled(List<String> names, RandomGenerator dice) {
+  private static List<String> shuffled(List<String> names, RandomGenerator random) {
     var left = new ArrayList<>(names);
     var drawn = new ArrayList<String>();
     while (!left.isEmpty()) {
-      drawn.add(left.remove(dice.nextInt(left.size())));
+      drawn.add(left.remove(random.nextInt(left.size())));
     }
     return drawn;
   }
@@ -245,7 +245,7 @@ public final class NetworkFaults {
     running.remove(fault);
     int before = links.hit();
     if (links.heal(Optional.of(fault)) > 0) {
-      tellWhole(before - links.hit());
+      logHealed(before - links.hit());
       world.changed();
     }
   }
@@ -253,10 +253,10 @@ public final class NetworkFaults {
   /**
    * Clears connection and datagram faults among these machines, and stops all clogs and swizzles.
    */
-  void makeWhole(List<String> names) {
+  void clearAmong(List<String> names) {
     running.clear();
     for (DirectedLink link : between(names, names)) {
-      refusing.remove(link);
+      rejecting.remove(link);
       world.network().refuse(link.from(), link.to(), false);
       if (world.carriesDatagrams()) {
         world.network().datagrams(link.from(), link.to()).loss(0);
@@ -266,14 +266,14 @@ public final class NetworkFaults {
     }
   }
 
-  void tellWhole(int healed) {
+  void logHealed(int healed) {
     int left = links.hit();
     world
         .faults()
         .log(
             left == 0
-                ? "the network is whole again (%s)".formatted(count(healed))
-                : "%s whole again, %d still cut or slow".formatted(count(healed), left));
+                ? "the network is healed (%s)".formatted(count(healed))
+                : "%s healed, %d still cut or slow".formatted(count(healed), left));
   }
 
   // ---- Link selection
@@ -299,14 +299,14 @@ public final class NetworkFaults {
    * outside {@code from}.
    */
   private List<DirectedLink> ways(List<String> from, List<String> to, boolean in, boolean out) {
-    List<String> others =
+    List<String> peers =
         to.isEmpty() ? world.names().stream().filter(name -> !from.contains(name)).toList() : to;
     var ways = new ArrayList<DirectedLink>();
     if (in) {
-      ways.addAll(between(others, from));
+      ways.addAll(between(peers, from));
     }
     if (out) {
-      ways.addAll(between(from, others));
+      ways.addAll(between(from, peers));
     }
     // A node in both lists would yield duplicates.
     return ways.stream().distinct().toList();

@@ -15,10 +15,10 @@ public final class Overlaps {
 
   /** One fault's hold. Compared by identity, because two faults may be equal. */
   private static final class Hold {
-    private final Consumer<List<String>> again;
+    private final Consumer<List<String>> reapply;
 
-    Hold(Consumer<List<String>> again) {
-      this.again = again;
+    Hold(Consumer<List<String>> reapply) {
+      this.reapply = reapply;
     }
   }
 
@@ -28,16 +28,16 @@ public final class Overlaps {
    * Registers a fault on machines.
    *
    * @param kind faults of the same kind overlap
-   * @param again reapplies this fault when a newer one ends
-   * @param whole restores machines when their last fault ends
+   * @param reapply reapplies this fault when a newer one ends
+   * @param restore restores machines when their last fault ends
    * @return the action that ends the fault
    */
   public Runnable hold(
       Class<?> kind,
       List<String> machines,
-      Consumer<List<String>> again,
-      Consumer<List<String>> whole) {
-    Hold hold = new Hold(again);
+      Consumer<List<String>> reapply,
+      Consumer<List<String>> restore) {
+    Hold hold = new Hold(reapply);
     for (String machine : machines) {
       holds.computeIfAbsent(new Held(kind, machine), unused -> new ArrayList<>()).add(hold);
     }
@@ -45,7 +45,7 @@ public final class Overlaps {
       List<String> free =
           machines.stream().filter(machine -> end(new Held(kind, machine), hold)).toList();
       if (!free.isEmpty()) {
-        whole.accept(free);
+        restore.accept(free);
       }
     };
   }
@@ -72,7 +72,7 @@ public final class Overlaps {
       return true;
     }
     if (newest) {
-      all.getLast().again.accept(List.of(held.machine()));
+      all.getLast().reapply.accept(List.of(held.machine()));
     }
     return false;
   }

@@ -43,7 +43,7 @@ public final class PowerFaults {
       int ended = machine.containers().powerOff();
       machine.powered(false);
       world.wires().crash(name);
-      CrashReport lost = machine.disk().crash(mode(losing), world.faults().dice("crash", name));
+      CrashReport lost = machine.disk().crash(mode(losing), world.faults().random("crash", name));
       world.log().forget(name);
       failed.remove(name);
       world
@@ -94,7 +94,7 @@ public final class PowerFaults {
                             world
                                 .faults()
                                 .log(
-                                    "%s comes to %s, time %d"
+                                    "%s reaches %s, occurrence %d"
                                         .formatted(name, fault.point(), fault.nth()));
                             crashed.add(crash(List.of(name), fault.losing()));
                             then.accept(name);

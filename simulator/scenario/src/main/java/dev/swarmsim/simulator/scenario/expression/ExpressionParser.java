@@ -13,8 +13,8 @@ import java.util.List;
  * and}, {@code not}, comparisons and {@code exists}, {@code +} and {@code -}, parentheses.
  */
 public final class ExpressionParser {
-  private static final int LONGEST_TEXT = 2_000;
-  private static final int DEEPEST_NESTING = 40;
+  private static final int MAX_LENGTH = 2_000;
+  private static final int MAX_DEPTH = 40;
 
   private final TokenStream tokens;
   private final Vocabulary vocabulary;
@@ -34,13 +34,13 @@ public final class ExpressionParser {
    * @throws ExpressionException if it is not a boolean expression or uses an unknown name
    */
   public static Condition parse(String text, Vocabulary vocabulary) throws ExpressionException {
-    if (text.length() > LONGEST_TEXT) {
-      throw new ExpressionException(0, 1, "a condition has at most 2000 characters", "");
+    if (text.length() > MAX_LENGTH) {
+      throw new ExpressionException(0, 1, "a condition may have at most 2000 characters", "");
     }
-    var parser = new ExpressionParser(new TokenStream(Token.all(text)), vocabulary);
-    Expression whole = parser.claim(parser.anyOf());
-    Token rest = parser.tokens.peek();
-    if (rest.kind() != Token.Kind.END) {
+    var parser = new ExpressionParser(new TokenStream(ConditionToken.all(text)), vocabulary);
+    Expression whole = parser.requireBoolean(parser.anyOf());
+    ConditionToken rest = parser.tokens.peek();
+    if (rest.kind() != ConditionToken.Kind.END) {
       throw parser.surplus(rest);
     }
     return new Condition(text, whole);
@@ -49,7 +49,7 @@ public final class ExpressionParser {
   private Expression anyOf() throws ExpressionException {
     Expression left = allOf();
     while (tokens.takeIf("or")) {
-      left = new Expression.Both(claim(left), Junction.OR, claim(allOf()));
+      left = new Expression.Both(requireBoolean(left), Junction.OR, requireBoolean(allOf()));
     }
     return left;
   }
@@ -57,28 +57,28 @@ public final class ExpressionParser {
   private Expression allOf() throws ExpressionException {
     Expression left = negation();
     while (tokens.takeIf("and")) {
-      left = new Expression.Both(claim(left), Junction.AND, claim(negation()));
+      left = new Expression.Both(requireBoolean(left), Junction.AND, requireBoolean(negation()));
     }
     return left;
   }
 
   private Expression negation() throws ExpressionException {
-    Token first = tokens.peek();
+    ConditionToken first = tokens.peek();
     if (!first.is("not")) {
       return comparison();
     }
     deeper(first);
     tokens.take();
-    Expression operand = claim(negation());
+    Expression operand = requireBoolean(negation());
     depth--;
     return new Expression.Not(operand, first.offset());
   }
 
   private Expression comparison() throws ExpressionException {
-    Token first = tokens.peek();
-    if (isWordOfNoFact(first)) {
+    ConditionToken first = tokens.peek();
+    if (isBareWord(first)) {
       tokens.take();
-      Token sign = tokens.peek();
+      ConditionToken sign = tokens.peek();
       Relation relation = relation(sign);
       if (relation == null) {
         throw facts.unknown(first, vocabulary.nodes().contains(first.text()));
@@ -88,10 +88,10 @@ public final class ExpressionParser {
       return compare(word(first, right), sign, relation, right);
     }
     Expression left = sum();
-    Token sign = tokens.peek();
+    ConditionToken sign = tokens.peek();
     if (tokens.takeIf("exists")) {
       if (left.type() != Type.NODE) {
-        throw sign.mistake("\"exists\" wants a node, as in \"leader exists\"", "");
+        throw sign.error("\"exists\" needs a node, as in \"leader exists\"", "");
       }
       return new Expression.Exists(left);
     }
@@ -100,8 +100,8 @@ public final class ExpressionParser {
       return left;
     }
     tokens.take();
-    Token second = tokens.peek();
-    if (isWordOfNoFact(second)) {
+    ConditionToken second = tokens.peek();
+    if (isBareWord(second)) {
       tokens.take();
       return compare(left, sign, relation, word(second, left));
     }
@@ -109,18 +109,19 @@ public final class ExpressionParser {
   }
 
   private static Expression compare(
-      Expression left, Token sign, Relation relation, Expression right) throws ExpressionException {
+      Expression left, ConditionToken sign, Relation relation, Expression right)
+      throws ExpressionException {
     if (left.type() != right.type()) {
-      throw sign.mistake("cannot compare %s with %s".formatted(left.type(), right.type()), "");
+      throw sign.error("cannot compare %s with %s".formatted(left.type(), right.type()), "");
     }
     if (relation.ordering() && !left.type().ordered()) {
-      throw sign.mistake(
-          "\"%s\" wants numbers or durations, not %s".formatted(sign.text(), left.type()), "");
+      throw sign.error(
+          "\"%s\" needs numbers or durations, not %s".formatted(sign.text(), left.type()), "");
     }
     return new Expression.Comparison(left, relation, right);
   }
 
-  private Expression word(Token token, Expression other) throws ExpressionException {
+  private Expression word(ConditionToken token, Expression other) throws ExpressionException {
     List<String> words = other.type().words(vocabulary);
     if (words.contains(token.text())) {
       return new Expression.Constant(new Value.Word(token.text()), other.type(), token.offset());
@@ -128,20 +129,20 @@ public final class ExpressionParser {
     if (words.isEmpty()) {
       throw facts.unknown(token, vocabulary.nodes().contains(token.text()));
     }
-    throw token.mistake(
-        "\"%s\" is not %s; that is one of %s"
+    throw token.error(
+        "\"%s\" is not %s; expected one of %s"
             .formatted(token.text(), other.type(), TokenStream.list(words)),
         Suggestions.nearest(token.text(), words).orElse(""));
   }
 
   private Expression sum() throws ExpressionException {
     Expression left = primary();
-    for (Token sign = tokens.peek(); sign.is("+") || sign.is("-"); sign = tokens.peek()) {
+    for (ConditionToken sign = tokens.peek(); sign.is("+") || sign.is("-"); sign = tokens.peek()) {
       tokens.take();
       Expression right = primary();
       if (!left.type().ordered() || left.type() != right.type()) {
-        throw sign.mistake(
-            "\"%s\" wants two numbers or two durations, not %s and %s"
+        throw sign.error(
+            "\"%s\" needs two numbers or two durations, not %s and %s"
                 .formatted(sign.text(), left.type(), right.type()),
             "");
       }
@@ -151,13 +152,13 @@ public final class ExpressionParser {
   }
 
   private Expression primary() throws ExpressionException {
-    Token token = tokens.take();
+    ConditionToken token = tokens.take();
     return switch (token.kind()) {
       case QUANTITY -> quantity(token);
       case WORD -> named(token);
       case SIGN, END -> {
         if (!token.is("(")) {
-          throw token.mistake("expected a fact or a number before " + token, sugar(token));
+          throw token.error("expected a fact or a number before " + token, operatorHint(token));
         }
         deeper(token);
         Expression inner = anyOf();
@@ -168,7 +169,7 @@ public final class ExpressionParser {
     };
   }
 
-  private Expression named(Token token) throws ExpressionException {
+  private Expression named(ConditionToken token) throws ExpressionException {
     if (token.is("true") || token.is("false")) {
       return new Expression.Constant(new Value.Truth(token.is("true")), Type.TRUTH, token.offset());
     }
@@ -179,17 +180,17 @@ public final class ExpressionParser {
     tokens.expect("(", "after quorum, as in quorum(5)");
     Expression voters = sum();
     if (voters.type() != Type.NUMBER) {
-      throw token.mistake("quorum wants a number, as in quorum(5)", "");
+      throw token.error("quorum needs a number, as in quorum(5)", "");
     }
     tokens.expect(")", "to close quorum(...)");
     depth--;
     return new Expression.Quorum(voters, token.offset());
   }
 
-  private static Expression quantity(Token token) throws ExpressionException {
+  private static Expression quantity(ConditionToken token) throws ExpressionException {
     if (token.text().chars().allMatch(c -> c >= '0' && c <= '9')) {
       if (token.text().length() > 15) {
-        throw token.mistake("a number has at most 15 digits", "");
+        throw token.error("a number may have at most 15 digits", "");
       }
       return new Expression.Constant(
           new Value.Count(Long.parseLong(token.text())), Type.NUMBER, token.offset());
@@ -198,19 +199,19 @@ public final class ExpressionParser {
       return new Expression.Constant(
           new Value.Time(Durations.parse(token.text())), Type.DURATION, token.offset());
     } catch (TextException e) {
-      throw token.mistake(e.getMessage(), e.suggestion().orElse(""));
+      throw token.error(e.getMessage(), e.suggestion().orElse(""));
     }
   }
 
   /** Returns whether a token is a bare word: a node, state, role or typo. */
-  private boolean isWordOfNoFact(Token token) {
-    return token.kind() == Token.Kind.WORD
+  private boolean isBareWord(ConditionToken token) {
+    return token.kind() == ConditionToken.Kind.WORD
         && !FactParser.names().contains(token.text())
         && !List.of("quorum", "true", "false", "and", "or", "not", "exists").contains(token.text())
         && !tokens.second().is("(");
   }
 
-  private static Relation relation(Token token) {
+  private static Relation relation(ConditionToken token) {
     for (Relation relation : Relation.values()) {
       if (token.is(relation.toString())) {
         return relation;
@@ -219,39 +220,40 @@ public final class ExpressionParser {
     return null;
   }
 
-  private static Expression claim(Expression expression, Token at) throws ExpressionException {
+  private static Expression requireBoolean(Expression expression, ConditionToken at)
+      throws ExpressionException {
     if (expression.type() != Type.TRUTH) {
       throw new ExpressionException(
           expression.offset(),
           Math.max(1, at.offset() - expression.offset()),
-          "this is %s, not a claim; compare it with something".formatted(expression.type()),
+          "this is %s, not a condition; compare it with something".formatted(expression.type()),
           "");
     }
     return expression;
   }
 
-  private Expression claim(Expression expression) throws ExpressionException {
-    Token next = tokens.peek();
+  private Expression requireBoolean(Expression expression) throws ExpressionException {
+    ConditionToken next = tokens.peek();
     if (next.is("=")) {
       throw surplus(next);
     }
-    return claim(expression, next);
+    return requireBoolean(expression, next);
   }
 
-  private ExpressionException surplus(Token token) {
+  private ExpressionException surplus(ConditionToken token) {
     if (relation(token) != null) {
-      return token.mistake("a comparison has two sides; join two of them with \"and\"", "");
+      return token.error("a comparison has two sides; join two of them with \"and\"", "");
     }
-    if (token.kind() == Token.Kind.WORD) {
+    if (token.kind() == ConditionToken.Kind.WORD) {
       var joints = new ArrayList<>(List.of("and", "or", "exists"));
-      return token.mistake(
+      return token.error(
           "expected \"and\", \"or\" or the end, not " + token,
           Suggestions.nearest(token.text(), joints).orElse(""));
     }
-    return token.mistake("expected \"and\", \"or\" or the end, not " + token, sugar(token));
+    return token.error("expected \"and\", \"or\" or the end, not " + token, operatorHint(token));
   }
 
-  private static String sugar(Token token) {
+  private static String operatorHint(ConditionToken token) {
     return switch (token.text()) {
       case "=" -> "==";
       case "&&" -> "and";
@@ -261,9 +263,9 @@ public final class ExpressionParser {
     };
   }
 
-  private void deeper(Token token) throws ExpressionException {
-    if (++depth > DEEPEST_NESTING) {
-      throw token.mistake("nested more than " + DEEPEST_NESTING + " deep", "");
+  private void deeper(ConditionToken token) throws ExpressionException {
+    if (++depth > MAX_DEPTH) {
+      throw token.error("nested more than " + MAX_DEPTH + " deep", "");
     }
   }
 }

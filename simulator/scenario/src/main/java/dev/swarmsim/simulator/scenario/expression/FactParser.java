@@ -32,14 +32,14 @@ final class FactParser {
   }
 
   /** Parses the fact whose name has just been consumed. */
-  Fact fact(Token name) throws ExpressionException {
+  Fact fact(ConditionToken name) throws ExpressionException {
     if (FUNCTIONS.contains(name.text())) {
       return function(name);
     }
     if (tokens.peek().is("(")) {
       throw PLAIN.contains(name.text())
-          ? tokens.peek().mistake("\"" + name.text() + "\" takes no parentheses", "")
-          : name.mistake(
+          ? tokens.peek().error("\"" + name.text() + "\" takes no parentheses", "")
+          : name.error(
               "unknown function \"" + name.text() + "\"",
               Suggestions.nearest(name.text(), functions()).orElse(""));
     }
@@ -61,16 +61,16 @@ final class FactParser {
    *
    * @param node whether the word is a node name
    */
-  ExpressionException unknown(Token name, boolean node) {
+  ExpressionException unknown(ConditionToken name, boolean node) {
     if (node) {
-      return name.mistake(
-          "\"%s\" is a node, not a claim; ask for one of its facts, as in up(%s)"
+      return name.error(
+          "\"%s\" is a node, not a condition; use one of its facts, as in up(%s)"
               .formatted(name.text(), name.text()),
           "");
     }
     var all = names();
     all.add("quorum");
-    return name.mistake(
+    return name.error(
         "unknown name \"" + name.text() + "\"", Suggestions.nearest(name.text(), all).orElse(""));
   }
 
@@ -80,7 +80,7 @@ final class FactParser {
     return all;
   }
 
-  private Fact function(Token name) throws ExpressionException {
+  private Fact function(ConditionToken name) throws ExpressionException {
     tokens.expect("(", "after " + name.text() + ", as in " + example(name.text()));
     Fact fact =
         switch (name.text()) {
@@ -122,7 +122,7 @@ final class FactParser {
 
   private Fact running() throws ExpressionException {
     Optional<String> service =
-        tokens.peek().is("on") && tokens.second().kind() == Token.Kind.WORD
+        tokens.peek().is("on") && tokens.second().kind() == ConditionToken.Kind.WORD
             ? Optional.empty()
             : Optional.of(service());
     Optional<String> node = tokens.takeIf("on") ? Optional.of(node()) : Optional.empty();
@@ -130,27 +130,27 @@ final class FactParser {
   }
 
   private Fact answers() throws ExpressionException {
-    Token port = tokens.take();
+    ConditionToken port = tokens.take();
     if (!port.text().matches("[1-9][0-9]{0,4}") || Integer.parseInt(port.text()) > LAST_PORT) {
-      throw port.mistake("expected a port from 1 to 65535, not " + port, "");
+      throw port.error("expected a port from 1 to 65535, not " + port, "");
     }
     Optional<String> node = tokens.takeIf("on") ? Optional.of(node()) : Optional.empty();
     return new Fact.Answers(Integer.parseInt(port.text()), node);
   }
 
   private String service() throws ExpressionException {
-    Token token = word("a service");
+    ConditionToken token = word("a service");
     try {
       return vocabulary.service(token.text());
     } catch (TextException unknown) {
-      throw token.mistake(unknown.getMessage(), unknown.suggestion().orElse(""));
+      throw token.error(unknown.getMessage(), unknown.suggestion().orElse(""));
     }
   }
 
   private String node() throws ExpressionException {
-    Token token = word("a node");
+    ConditionToken token = word("a node");
     if (!vocabulary.nodes().contains(token.text())) {
-      throw token.mistake(
+      throw token.error(
           "unknown node \"%s\"; the cluster has %s"
               .formatted(token.text(), TokenStream.list(vocabulary.nodes())),
           Suggestions.nearest(token.text(), vocabulary.nodes()).orElse(""));
@@ -158,10 +158,10 @@ final class FactParser {
     return token.text();
   }
 
-  private Token word(String what) throws ExpressionException {
-    Token token = tokens.take();
-    if (token.kind() != Token.Kind.WORD) {
-      throw token.mistake("expected " + what + ", not " + token, "");
+  private ConditionToken word(String what) throws ExpressionException {
+    ConditionToken token = tokens.take();
+    if (token.kind() != ConditionToken.Kind.WORD) {
+      throw token.error("expected " + what + ", not " + token, "");
     }
     return token;
   }

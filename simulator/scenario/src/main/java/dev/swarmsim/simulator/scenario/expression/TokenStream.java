@@ -4,24 +4,24 @@ import java.util.List;
 
 /** A cursor over the tokens of a condition; the end token repeats indefinitely. */
 final class TokenStream {
-  private final List<Token> tokens;
+  private final List<ConditionToken> tokens;
   private int next;
 
-  TokenStream(List<Token> tokens) {
+  TokenStream(List<ConditionToken> tokens) {
     this.tokens = tokens;
   }
 
-  Token peek() {
+  ConditionToken peek() {
     return tokens.get(next);
   }
 
   /** Returns the token after the next one. */
-  Token second() {
+  ConditionToken second() {
     return tokens.get(Math.min(next + 1, tokens.size() - 1));
   }
 
-  Token take() {
-    Token token = tokens.get(next);
+  ConditionToken take() {
+    ConditionToken token = tokens.get(next);
     next = Math.min(next + 1, tokens.size() - 1);
     return token;
   }
@@ -36,7 +36,7 @@ final class TokenStream {
 
   void expect(String text, String why) throws ExpressionException {
     if (!takeIf(text)) {
-      throw peek().mistake("expected \"%s\" %s, not %s".formatted(text, why, peek()), "");
+      throw peek().error("expected \"%s\" %s, not %s".formatted(text, why, peek()), "");
     }
   }
 

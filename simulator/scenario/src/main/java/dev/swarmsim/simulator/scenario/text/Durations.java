@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 /** Parses and formats scenario durations: {@code 250ms}, {@code 0.2ms}, {@code 1m30s}. */
 public final class Durations {
   /** The longest duration a scenario can name: 30 days, in nanoseconds. */
-  public static final long LONGEST_NANOS = 30L * 24 * 3600 * 1_000_000_000L;
+  public static final long MAX_NANOS = 30L * 24 * 3600 * 1_000_000_000L;
 
   private static final Pattern PART = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,18})?)([a-zµ]*)");
   private static final Pattern ONE_NUMBER =
@@ -47,7 +47,7 @@ public final class Durations {
   /**
    * Reads a duration: numbers with units, the larger unit first.
    *
-   * @return virtual nanoseconds, from 0 to {@link #LONGEST_NANOS}
+   * @return virtual nanoseconds, from 0 to {@link #MAX_NANOS}
    * @throws TextException if a unit is missing or unknown, or the duration is too long
    */
   public static long parse(String text) throws TextException {
@@ -57,11 +57,11 @@ public final class Durations {
   /**
    * Reads a duration with a custom upper limit.
    *
-   * @param mostDays up to 36,500
+   * @param maxDays up to 36,500
    * @return virtual nanoseconds
    * @throws TextException if a unit is missing or unknown, or the duration is too long
    */
-  public static long parse(String text, int mostDays) throws TextException {
+  public static long parse(String text, int maxDays) throws TextException {
     BigDecimal total = BigDecimal.ZERO;
     int lastUnit = -1;
     Matcher part = PART.matcher(text);
@@ -69,18 +69,18 @@ public final class Durations {
     while (position < text.length() && part.find(position) && part.start() == position) {
       int unit = UNITS.indexOf(part.group(2));
       if (unit < 0 || unit <= lastUnit) {
-        throw mistake(text);
+        throw error(text);
       }
       total = total.add(new BigDecimal(part.group(1)).multiply(nanos(part.group(2))));
       lastUnit = unit;
       position = part.end();
     }
     if (position == 0 || position < text.length()) {
-      throw mistake(text);
+      throw error(text);
     }
-    if (total.compareTo(BigDecimal.valueOf(TimeUnit.DAYS.toNanos(mostDays))) > 0) {
+    if (total.compareTo(BigDecimal.valueOf(TimeUnit.DAYS.toNanos(maxDays))) > 0) {
       throw new TextException(
-          "\"%s\" is longer than %d days (%dh)".formatted(text, mostDays, mostDays * 24), "");
+          "\"%s\" is longer than %d days (%dh)".formatted(text, maxDays, maxDays * 24), "");
     }
     return total.setScale(0, RoundingMode.HALF_UP).longValueExact();
   }
@@ -124,7 +124,7 @@ public final class Durations {
     return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
   }
 
-  private static TextException mistake(String text) {
+  private static TextException error(String text) {
     Matcher number = ONE_NUMBER.matcher(text);
     if (!number.matches()) {
       return new TextException(

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** "Did you mean" suggestions for mistyped words. */
 public final class Suggestions {
-  private static final int LONGEST_WORD = 80;
+  private static final int MAX_WORD_LENGTH = 80;
   private static final Pattern NUMBERED = Pattern.compile("[a-z]+[0-9]+");
 
   private Suggestions() {}
@@ -20,7 +20,7 @@ public final class Suggestions {
    * @return empty if none is near: more than a third of the word would have to change
    */
   public static Optional<String> nearest(String word, Collection<String> candidates) {
-    if (word.length() > LONGEST_WORD) {
+    if (word.length() > MAX_WORD_LENGTH) {
       return Optional.empty();
     }
     int limit = Math.max(1, (word.length() + 1) / 3);

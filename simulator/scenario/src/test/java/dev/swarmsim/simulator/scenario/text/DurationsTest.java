@@ -14,7 +14,7 @@ final class DurationsTest {
     assertEquals(200_000L, Durations.parse("0.2ms"));
     assertEquals(0L, Durations.parse("0s"));
     assertEquals(3_600_000_000_001L, Durations.parse("1h1ns"));
-    assertEquals(Durations.LONGEST_NANOS, Durations.parse("720h"));
+    assertEquals(Durations.MAX_NANOS, Durations.parse("720h"));
   }
 
   @Test

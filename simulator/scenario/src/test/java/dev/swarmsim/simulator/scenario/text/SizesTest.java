@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 final class SizesTest {
   @Test
   void unitsArePowersOf1024() throws TextException {
-    assertEquals(512L << 20, Sizes.parse("512m"));
-    assertEquals(8L << 30, Sizes.parse("8g"));
-    assertEquals(1536L, Sizes.parse("1.5k"));
+    assertEquals(512L << 20, ByteSizes.parse("512m"));
+    assertEquals(8L << 30, ByteSizes.parse("8g"));
+    assertEquals(1536L, ByteSizes.parse("1.5k"));
   }
 
   @Test
@@ -24,6 +24,6 @@ final class SizesTest {
   }
 
   private static TextException mistake(String text) {
-    return assertThrows(TextException.class, () -> Sizes.parse(text));
+    return assertThrows(TextException.class, () -> ByteSizes.parse(text));
   }
 }

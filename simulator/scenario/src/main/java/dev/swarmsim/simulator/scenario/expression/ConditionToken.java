@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param offset where it begins in the text, from 0
  */
-record Token(Kind kind, String text, int offset) {
+record ConditionToken(Kind kind, String text, int offset) {
   private static final Pattern TOKEN =
       Pattern.compile(
           "\\s*(?:(?<word>[A-Za-z_][A-Za-z0-9_.-]*)|(?<quantity>[0-9][0-9A-Za-zµ.]*)"
@@ -24,8 +24,8 @@ record Token(Kind kind, String text, int offset) {
     END
   }
 
-  static List<Token> all(String text) throws ExpressionException {
-    var tokens = new ArrayList<Token>();
+  static List<ConditionToken> all(String text) throws ExpressionException {
+    var tokens = new ArrayList<ConditionToken>();
     String trimmed = text.stripTrailing();
     Matcher matcher = TOKEN.matcher(trimmed);
     int position = 0;
@@ -38,17 +38,17 @@ record Token(Kind kind, String text, int offset) {
         }
         String sign = trimmed.substring(bad, trimmed.offsetByCodePoints(bad, 1));
         throw new ExpressionException(
-            bad, sign.length(), "\"" + sign + "\" means nothing in a condition", "");
+            bad, sign.length(), "\"" + sign + "\" is not allowed in a condition", "");
       }
       for (Kind kind : List.of(Kind.WORD, Kind.QUANTITY, Kind.SIGN)) {
         String group = kind.name().toLowerCase(Locale.ROOT);
         if (matcher.group(group) != null) {
-          tokens.add(new Token(kind, matcher.group(group), matcher.start(group)));
+          tokens.add(new ConditionToken(kind, matcher.group(group), matcher.start(group)));
         }
       }
       position = matcher.end();
     }
-    tokens.add(new Token(Kind.END, "", trimmed.length()));
+    tokens.add(new ConditionToken(Kind.END, "", trimmed.length()));
     return tokens;
   }
 
@@ -56,7 +56,7 @@ record Token(Kind kind, String text, int offset) {
     return kind != Kind.END && text.equals(expected);
   }
 
-  ExpressionException mistake(String message, String suggestion) {
+  ExpressionException error(String message, String suggestion) {
     return new ExpressionException(offset, text.length(), message, suggestion);
   }
 

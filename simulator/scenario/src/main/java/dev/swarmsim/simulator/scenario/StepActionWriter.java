@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a step's action in the format of {@link ActionReader}. */
-final class ActionWriter {
-  private ActionWriter() {}
+/** Writes a step's action in the format of {@link StepActionReader}. */
+final class StepActionWriter {
+  private StepActionWriter() {}
 
   /** Adds the keys of an action. */
   static void write(Action action, FlowMap step) {
@@ -46,7 +46,9 @@ final class ActionWriter {
   /** Formats a target as a word or a flat list of words. */
   static String target(Target target) {
     List<String> words = words(target);
-    return target instanceof Target.Several ? YamlWords.list(words) : YamlWords.oneOrList(words);
+    return target instanceof Target.Several
+        ? YamlScalars.list(words)
+        : YamlScalars.oneOrList(words);
   }
 
   private static List<String> words(Target target) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads a step's action and its keys. */
-final class ActionReader {
+final class StepActionReader {
   private static final Pattern PORT = Pattern.compile("([1-9][0-9]{0,4})(?:/(tcp|udp|sctp))?");
   private static final Pattern KEPT = Pattern.compile("[A-Z][A-Z0-9_]*");
 
@@ -21,7 +21,7 @@ final class ActionReader {
   private final Function<String, Optional<String>> dockerCheck;
   private final List<String> kept = new ArrayList<>();
 
-  ActionReader(
+  StepActionReader(
       TargetReader targets, Function<String, Optional<String>> dockerCheck, Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
@@ -116,13 +116,13 @@ final class ActionReader {
     if (action.command().startsWith("docker ")) {
       problems.add(
           value,
-          "leave out the word docker: the key says it",
+          "omit the word docker at the start of the command",
           Optional.of(action.command().substring("docker ".length()).strip()));
       return;
     }
     for (String name : action.mentions()) {
       if (!kept.contains(name)) {
-        problems.unknown(value, "no step before this one keeps an output as " + name, name, kept);
+        problems.unknown(value, "no earlier step saves its output as " + name, name, kept);
         return;
       }
     }
@@ -130,7 +130,7 @@ final class ActionReader {
   }
 
   private Optional<String> keptName(Node node) {
-    return scalars.text(node, "as", KEPT, "a word of capitals, digits and _, as in TOKEN");
+    return scalars.text(node, "as", KEPT, "a name of uppercase letters, digits and _, as in TOKEN");
   }
 
   private List<String> texts(Section step, String key) {

@@ -8,15 +8,15 @@ import java.util.regex.Pattern;
  * Detects Unicode spaces that YAML does not treat as whitespace. They come from text copied from
  * web pages or PDFs and look like normal spaces.
  */
-final class OtherSpaces {
-  static final String MISTAKE =
-      "this is a space of another kind, as web pages have it; type it anew";
+final class UnicodeSpaces {
+  static final String MESSAGE =
+      "Unicode space, probably copied from a web page; replace it with a normal space";
 
   private static final String ANY = "[\\u00a0\\u2000-\\u200b\\u202f\\u3000]";
   private static final Pattern SPACE = Pattern.compile(ANY);
   private static final Pattern FIRST = Pattern.compile("(?:[^ ]+:)?" + ANY);
 
-  private OtherSpaces() {}
+  private UnicodeSpaces() {}
 
   /** Returns the index of the first one in a line. */
   static OptionalInt in(String line) {

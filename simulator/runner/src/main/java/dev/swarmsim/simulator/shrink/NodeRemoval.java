@@ -26,14 +26,14 @@ import java.util.regex.Pattern;
  * Removes machines from a scenario and renumbers the rest without gaps. Steps and expectations that
  * depend on a removed machine are dropped.
  */
-final class Renaming {
+final class NodeRemoval {
   private static final Pattern MACHINE = Pattern.compile("\\b[mwn][1-9][0-9]*\\b");
 
   private final Scenario scenario;
   private final ClusterPlan cluster;
   private final Map<String, String> newNames = new TreeMap<>();
 
-  private Renaming(Scenario scenario, Set<String> gone) {
+  private NodeRemoval(Scenario scenario, Set<String> gone) {
     this.scenario = scenario;
     var counts = new TreeMap<NodePlan.Part, Integer>();
     for (NodePlan node : scenario.cluster().nodes()) {
@@ -52,12 +52,12 @@ final class Renaming {
 
   /** Returns the scenario without these machines. */
   static Scenario without(Scenario scenario, Set<String> gone) {
-    return new Renaming(scenario, gone).scenario();
+    return new NodeRemoval(scenario, gone).scenario();
   }
 
   private Scenario scenario() {
     List<Step> steps = scenario.steps().stream().flatMap(step -> renamed(step).stream()).toList();
-    return Parts.withSteps(
+    return ScenarioEdits.withSteps(
         scenario.but().cluster(cluster).expect(renamed(scenario.expect())).build(), steps);
   }
 
@@ -70,12 +70,12 @@ final class Renaming {
         .flatMap(
             action ->
                 action instanceof Action.Docker command
-                    ? renamed(command.command()).map(line -> typing(command, line))
+                    ? renamed(command.command()).map(line -> withCommand(command, line))
                     : Optional.of(action))
         .map(step::doing);
   }
 
-  private static Action typing(Action.Docker command, String line) {
+  private static Action withCommand(Action.Docker command, String line) {
     return new Action.Docker(
         command.on(),
         line,
@@ -124,9 +124,11 @@ final class Renaming {
         kept(expect.never(), this::during),
         kept(
             expect.at(),
-            moment ->
-                renamed(moment.that())
-                    .map(that -> new Expectations.Moment(moment.timeNanos(), that, moment.line()))),
+            expected ->
+                renamed(expected.that())
+                    .map(
+                        that ->
+                            new Expectations.Moment(expected.timeNanos(), that, expected.line()))),
         kept(
             expect.eventually(),
             when ->

@@ -10,13 +10,13 @@ import java.util.function.BiPredicate;
 /**
  * Tracks which faults cut or delay each link. A link recovers only when all its faults have ended.
  */
-final class LinkFaults {
+final class LinkStates {
   private record Hit(String fault, Optional<Distribution> extraDelay) {}
 
   private final SimWorld world;
   private final TreeMap<DirectedLink, List<Hit>> hits = new TreeMap<>();
 
-  LinkFaults(SimWorld world) {
+  LinkStates(SimWorld world) {
     this.world = world;
   }
 
@@ -118,14 +118,14 @@ final class LinkFaults {
             .flatMap(hit -> hit.extraDelay().stream())
             .toList();
     if (extra.isEmpty()) {
-      world.network().extraDelay(link.from(), link.to(), dice -> 0);
+      world.network().extraDelay(link.from(), link.to(), random -> 0);
     } else {
       world
           .network()
           .extraDelay(
               link.from(),
               link.to(),
-              dice -> extra.stream().mapToLong(delay -> delay.draw(dice)).sum());
+              random -> extra.stream().mapToLong(delay -> delay.draw(random)).sum());
     }
   }
 }

@@ -22,42 +22,42 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Shrink pass that resets sections to their defaults, one at a time. */
-final class StandardParts implements Pass {
+final class DefaultSettings implements Pass {
   private static final Distribution A_MILLISECOND = new Distribution.Fixed(1_000_000);
 
   @Override
   public String name() {
-    return "standard parts";
+    return "default settings";
   }
 
   @Override
-  public void improve(Bench bench) {
-    attempt(bench, from -> from.but().containers(Behaviours.standard()).build());
-    containers(bench);
-    files(bench);
-    attempt(bench, from -> from.but().clocks(ClockModel.EXACT).build());
-    attempt(bench, from -> from.but().limits(Limits.STANDARD).build());
-    attempt(bench, from -> from.but().campaignSeeds(Optional.empty()).build());
-    attempt(bench, from -> from.but().swarm(Optional.empty()).build());
-    attempt(bench, from -> from.but().liveness(Optional.empty()).build());
-    attempt(bench, from -> travelling(from, NetworkModel.standard().delay()));
-    attempt(bench, from -> travelling(from, A_MILLISECOND));
-    attempt(bench, from -> from.but().disk(DiskModel.standard()).build());
-    attempt(bench, from -> from.but().disk(new DiskModel(A_MILLISECOND)).build());
-    attempt(bench, from -> from.but().cluster(plain(from.cluster())).build());
-    settings(bench);
+  public void improve(CandidateTester tester) {
+    attempt(tester, from -> from.but().containers(Behaviours.standard()).build());
+    containers(tester);
+    files(tester);
+    attempt(tester, from -> from.but().clocks(ClockModel.EXACT).build());
+    attempt(tester, from -> from.but().limits(Limits.STANDARD).build());
+    attempt(tester, from -> from.but().campaignSeeds(Optional.empty()).build());
+    attempt(tester, from -> from.but().swarm(Optional.empty()).build());
+    attempt(tester, from -> from.but().liveness(Optional.empty()).build());
+    attempt(tester, from -> withDelay(from, NetworkModel.standard().delay()));
+    attempt(tester, from -> withDelay(from, A_MILLISECOND));
+    attempt(tester, from -> from.but().disk(DiskModel.standard()).build());
+    attempt(tester, from -> from.but().disk(new DiskModel(A_MILLISECOND)).build());
+    attempt(tester, from -> from.but().cluster(plain(from.cluster())).build());
+    settings(tester);
   }
 
   /** Tries a change if it shortens the file. */
-  private static void attempt(Bench bench, UnaryOperator<Scenario> change) {
-    Scenario changed = change.apply(bench.best());
-    int before = ScenarioWriter.write(bench.best()).length();
+  private static void attempt(CandidateTester tester, UnaryOperator<Scenario> change) {
+    Scenario changed = change.apply(tester.best());
+    int before = ScenarioWriter.write(tester.best()).length();
     if (ScenarioWriter.write(changed).length() < before) {
-      bench.improve(List.of(changed));
+      tester.improve(List.of(changed));
     }
   }
 
-  private static Scenario travelling(Scenario from, Distribution delay) {
+  private static Scenario withDelay(Scenario from, Distribution delay) {
     return from.but().network(new NetworkModel(delay, from.network().wire())).build();
   }
 
@@ -68,29 +68,31 @@ final class StandardParts implements Pass {
         NodeGroup.of(cluster.spares().count()));
   }
 
-  private static void containers(Bench bench) {
-    Behaviours from = bench.best().containers();
+  private static void containers(CandidateTester tester) {
+    Behaviours from = tester.best().containers();
     for (String image : from.images().keySet()) {
-      attempt(bench, best -> containers(best, without(image, best.containers().images()), true));
+      attempt(tester, best -> containers(best, without(image, best.containers().images()), true));
     }
     for (String name : from.services().keySet()) {
-      attempt(bench, best -> containers(best, without(name, best.containers().services()), false));
+      attempt(tester, best -> containers(best, without(name, best.containers().services()), false));
     }
   }
 
   private static Scenario containers(
-      Scenario from, SortedMap<String, Behaviour> others, boolean images) {
+      Scenario from, SortedMap<String, Behaviour> remaining, boolean images) {
     Behaviours old = from.containers();
     return from.but()
         .containers(
-            images ? new Behaviours(others, old.services()) : new Behaviours(old.images(), others))
+            images
+                ? new Behaviours(remaining, old.services())
+                : new Behaviours(old.images(), remaining))
         .build();
   }
 
-  private static void files(Bench bench) {
-    for (String path : bench.best().files().inline().keySet()) {
+  private static void files(CandidateTester tester) {
+    for (String path : tester.best().files().inline().keySet()) {
       attempt(
-          bench,
+          tester,
           best ->
               best.but()
                   .files(
@@ -101,17 +103,17 @@ final class StandardParts implements Pass {
   }
 
   private static <T> SortedMap<String, T> without(String key, Map<String, T> entries) {
-    var others = new TreeMap<>(entries);
-    others.remove(key);
-    return others;
+    var remaining = new TreeMap<>(entries);
+    remaining.remove(key);
+    return remaining;
   }
 
   /** Tries all of Docker's defaults together, then individually. */
-  private static void settings(Bench bench) {
+  private static void settings(CandidateTester tester) {
     Settings docker = Settings.docker();
     RaftConfig raft = docker.raft();
     attempt(
-        bench,
+        tester,
         from ->
             with(
                 from,
@@ -120,18 +122,18 @@ final class StandardParts implements Pass {
                     docker.snapshotEvery(),
                     docker.heartbeatNanos(),
                     docker.taskHistory())));
-    attempt(bench, from -> with(from, raft(from).but().tickNanos(raft.tickNanos()).build()));
-    attempt(bench, from -> with(from, raft(from).but().preVote(raft.preVote()).build()));
-    attempt(bench, from -> with(from, raft(from).but().checkQuorum(raft.checkQuorum()).build()));
+    attempt(tester, from -> with(from, raft(from).but().tickNanos(raft.tickNanos()).build()));
+    attempt(tester, from -> with(from, raft(from).but().preVote(raft.preVote()).build()));
+    attempt(tester, from -> with(from, raft(from).but().checkQuorum(raft.checkQuorum()).build()));
     attempt(
-        bench,
+        tester,
         from ->
             with(
                 from,
                 raft(from).but().entriesForSlowFollowers(raft.entriesForSlowFollowers()).build()));
-    attempt(bench, from -> with(from, raft(from).withQuorumRule(raft.quorumRule())));
+    attempt(tester, from -> with(from, raft(from).withQuorumRule(raft.quorumRule())));
     attempt(
-        bench,
+        tester,
         from ->
             with(
                 from,

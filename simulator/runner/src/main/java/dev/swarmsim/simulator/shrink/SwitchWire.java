@@ -7,21 +7,21 @@ import java.util.List;
  * Shrink pass that switches the wire: to the direct one first, for speed, and to the default at the
  * end.
  */
-final class Wires implements Pass {
+final class SwitchWire implements Pass {
   private final String name;
   private final NetworkModel.Wire wire;
 
-  private Wires(String name, NetworkModel.Wire wire) {
+  private SwitchWire(String name, NetworkModel.Wire wire) {
     this.name = name;
     this.wire = wire;
   }
 
   static Pass quick() {
-    return new Wires("quick wire", NetworkModel.Wire.DIRECT);
+    return new SwitchWire("direct wire", NetworkModel.Wire.DIRECT);
   }
 
   static Pass standard() {
-    return new Wires("standard wire", NetworkModel.standard().wire());
+    return new SwitchWire("default wire", NetworkModel.standard().wire());
   }
 
   @Override
@@ -30,10 +30,10 @@ final class Wires implements Pass {
   }
 
   @Override
-  public void improve(Bench bench) {
-    NetworkModel old = bench.best().network();
+  public void improve(CandidateTester tester) {
+    NetworkModel old = tester.best().network();
     if (old.wire() != wire) {
-      bench.improve(List.of(bench.best().but().network(old.over(wire)).build()));
+      tester.improve(List.of(tester.best().but().network(old.over(wire)).build()));
     }
   }
 }

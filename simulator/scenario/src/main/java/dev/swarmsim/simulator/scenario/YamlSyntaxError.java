@@ -14,21 +14,21 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param line from 1
  * @param column from 1
  */
-record YamlMistake(int line, int column, String reason) {
+record YamlSyntaxError(int line, int column, String reason) {
   private static final String INDENTED = "this line is indented differently from the one above";
-  private static final String QUOTES = "; a text with \": \" in it stands in quotes";
+  private static final String QUOTES = "; a text with \": \" in it must be quoted";
 
   /** Matches the text before the colon of a line's first key. */
   private static final Pattern FIRST_KEY = Pattern.compile("[ -]*[^ ]+");
 
-  static YamlMistake of(YamlEngineException failure, String text) {
-    YamlMistake mistake = inWords(failure, text);
-    return mistake.otherSpace(text).or(() -> mistake.template(text)).orElse(mistake);
+  static YamlSyntaxError of(YamlEngineException failure, String text) {
+    YamlSyntaxError error = describe(failure, text);
+    return error.otherSpace(text).or(() -> error.template(text)).orElse(error);
   }
 
-  private static YamlMistake inWords(YamlEngineException failure, String text) {
+  private static YamlSyntaxError describe(YamlEngineException failure, String text) {
     if (!(failure instanceof MarkedYamlEngineException marked)) {
-      return new YamlMistake(1, 1, hinted(oneLine(failure.getMessage())));
+      return new YamlSyntaxError(1, 1, hinted(oneLine(failure.getMessage())));
     }
     String context = oneLine(marked.getContext());
     String end = oneLine(marked.getProblem());
@@ -39,7 +39,7 @@ record YamlMistake(int line, int column, String reason) {
     }
     if (problem.equals("could not find expected ':'")) {
       return at(
-          marked.getContextMark().or(() -> place), "a key and its value have \": \" between them");
+          marked.getContextMark().or(() -> place), "expected \": \" between a key and its value");
     }
     if (problem.endsWith("but found '<block mapping start>'")) {
       return at(place, INDENTED);
@@ -56,32 +56,33 @@ record YamlMistake(int line, int column, String reason) {
   }
 
   /** Finds a Unicode space in this line or the previous one, which is the likelier cause. */
-  private Optional<YamlMistake> otherSpace(String text) {
+  private Optional<YamlSyntaxError> otherSpace(String text) {
     List<String> lines = text.lines().limit(line).toList();
     for (int number = Math.max(1, line - 1); number <= lines.size(); number++) {
-      OptionalInt space = OtherSpaces.in(lines.get(number - 1));
+      OptionalInt space = UnicodeSpaces.in(lines.get(number - 1));
       if (space.isPresent()) {
-        return Optional.of(new YamlMistake(number, space.getAsInt() + 1, OtherSpaces.MISTAKE));
+        return Optional.of(
+            new YamlSyntaxError(number, space.getAsInt() + 1, UnicodeSpaces.MESSAGE));
       }
     }
     return Optional.empty();
   }
 
   /** Detects an unquoted docker template, whose braces end a scalar in a flow mapping. */
-  private Optional<YamlMistake> template(String text) {
+  private Optional<YamlSyntaxError> template(String text) {
     String wrong = text.lines().skip(line - 1L).findFirst().orElse("");
     int braces = wrong.indexOf("{{");
     return braces < 0 || braces >= column
         ? Optional.empty()
         : Optional.of(
-            new YamlMistake(
+            new YamlSyntaxError(
                 line,
                 braces + 1,
-                "a text with braces in it stands in quotes, as in 'ps --format \"{{.ID}}\"'"));
+                "a text with braces in it must be quoted, as in 'ps --format \"{{.ID}}\"'"));
   }
 
-  private static YamlMistake at(Optional<Mark> place, String reason) {
-    return new YamlMistake(
+  private static YamlSyntaxError at(Optional<Mark> place, String reason) {
+    return new YamlSyntaxError(
         place.map(mark -> mark.getLine() + 1).orElse(1),
         place.map(mark -> mark.getColumn() + 1).orElse(1),
         reason);

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Edits of steps and times that keep a scenario consistent. */
-final class Parts {
-  private Parts() {}
+final class ScenarioEdits {
+  private ScenarioEdits() {}
 
   /** Replaces the steps, sorting them by time and dropping heals of removed steps. */
   static Scenario withSteps(Scenario scenario, List<Step> steps) {

@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses and formats sizes as in docker's options: {@code 512m}, {@code 8g}; powers of 1,024. */
-public final class Sizes {
+public final class ByteSizes {
   private static final Pattern SIZE =
       Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,6})?)\\s?([A-Za-z]*)");
   private static final String UNITS = "bkmgt";
-  private static final long LARGEST = 1L << 50;
+  private static final long MAX_BYTES = 1L << 50;
 
-  private Sizes() {}
+  private ByteSizes() {}
 
   /**
    * Reads a size.
@@ -45,7 +45,7 @@ public final class Sizes {
           UNITS.contains(letter) ? size.group(1) + letter : "");
     }
     BigDecimal bytes = new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(factor));
-    if (bytes.compareTo(BigDecimal.valueOf(LARGEST)) > 0) {
+    if (bytes.compareTo(BigDecimal.valueOf(MAX_BYTES)) > 0) {
       throw new TextException("\"" + text + "\" is more than 1024t", "");
     }
     return bytes.longValue();

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class BenchTest {
+class CandidateTesterTest {
   private final Scenario story =
       Stories.of(
           "cluster: {managers: 3}",
@@ -25,9 +25,9 @@ class BenchTest {
   @Test
   void theFirstOfSeveralThatFailIsTheBestFromThenOn() {
     var trial = new FakeTrial(scenario -> Stories.has(scenario, "crash: m2"));
-    Bench bench = Stories.bench(story, trial);
-    Scenario second = Parts.without(story, story.steps().get(0));
-    Scenario third = Parts.without(story, story.steps().get(2));
+    CandidateTester bench = Stories.bench(story, trial);
+    Scenario second = ScenarioEdits.without(story, story.steps().get(0));
+    Scenario third = ScenarioEdits.without(story, story.steps().get(2));
 
     OptionalInt found = bench.improve(List.of(story.but().steps(List.of()).build(), second, third));
 
@@ -38,7 +38,7 @@ class BenchTest {
   @Test
   void whatWasTriedIsNotTriedAgain() {
     var trial = new FakeTrial(scenario -> Stories.has(scenario, "crash: m2"));
-    Bench bench = Stories.bench(story, trial);
+    CandidateTester bench = Stories.bench(story, trial);
     Scenario less = story.but().steps(List.of()).build();
 
     bench.improve(List.of(less));
@@ -52,7 +52,7 @@ class BenchTest {
   @Test
   void whatNoFileCanSayIsNeverTried() {
     var trial = new FakeTrial(scenario -> true);
-    Bench bench = Stories.bench(story, trial);
+    CandidateTester bench = Stories.bench(story, trial);
     Scenario healsNothing = story.but().steps(List.of(story.steps().get(2))).build();
 
     assertTrue(bench.improve(List.of(healsNothing)).isEmpty());
@@ -62,20 +62,20 @@ class BenchTest {
   @Test
   void anotherFailureIsNotTheSame() {
     var other =
-        new Trial.Ran(
+        new Trial.Result(
             Optional.of(Failure.of("always log-matching", 5, "m1 and m2 agree at 3")),
             true,
             "x",
             5);
     var same =
-        new Trial.Ran(
+        new Trial.Result(
             Optional.of(Failure.of("always log-matching", 99, "m7 and m5 differ at 11")),
             true,
             "x",
             99);
-    Bench bench = Stories.bench(story, new FakeTrial(scenario -> true));
+    CandidateTester bench = Stories.bench(story, new FakeTrial(scenario -> true));
 
-    Symptom symptom = Symptom.of(bench.shown().ran().failure().orElseThrow());
+    Symptom symptom = Symptom.of(bench.reproduction().ran().failure().orElseThrow());
 
     assertFalse(symptom.shownBy(other));
     assertTrue(symptom.shownBy(same));
@@ -85,24 +85,24 @@ class BenchTest {
   void nothingIsBegunWhenTimeIsUp() {
     var now = new AtomicInteger();
     var limit = Limit.after(now::get, 10, () -> false);
-    Trial.Ran ran = new FakeTrial(scenario -> true).run(story);
+    Trial.Result ran = new FakeTrial(scenario -> true).run(story);
     var trial = new FakeTrial(scenario -> now.addAndGet(6) < 0);
     var bench =
-        new Bench(
+        new CandidateTester(
             trial,
             ScenarioRunner.reader(),
             new Workers(new Inline(), 1, limit),
-            new Bench.Shown(story, ran),
+            new CandidateTester.Reproduction(story, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
     List<Scenario> candidates =
         List.of(
-            Parts.without(story, story.steps().get(0)),
-            Parts.without(story, story.steps().get(1)),
-            Parts.without(story, story.steps().get(2)));
+            ScenarioEdits.without(story, story.steps().get(0)),
+            ScenarioEdits.without(story, story.steps().get(1)),
+            ScenarioEdits.without(story, story.steps().get(2)));
 
     assertTrue(bench.improve(candidates).isEmpty());
-    assertTrue(bench.over());
+    assertTrue(bench.timedOut());
     assertEquals(2, trial.runs());
   }
 }

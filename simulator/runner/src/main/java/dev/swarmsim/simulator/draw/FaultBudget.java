@@ -19,7 +19,7 @@ import java.util.List;
  * <p>Targets are not resolved yet, so each fault counts with the most managers it can hit, and
  * overlapping faults count as hitting different ones.
  */
-final class Budget {
+final class FaultBudget {
   private final SwarmPlan.Budget kind;
   private final List<String> managers;
   private final int voters;
@@ -30,7 +30,7 @@ final class Budget {
   /**
    * @param commands the drawn commands; each demotion reduces the number of managers that may fail
    */
-  Budget(SwarmPlan.Budget kind, ClusterPlan cluster, List<Step> commands) {
+  FaultBudget(SwarmPlan.Budget kind, ClusterPlan cluster, List<Step> commands) {
     this.kind = kind;
     this.managers =
         cluster.nodes().stream()
@@ -58,10 +58,10 @@ final class Budget {
     return switch (kind) {
       case NONE -> true;
       case QUORUM -> {
-        int worst = harm(fault.action());
+        int worst = managersLost(fault.action());
         for (Step other : taken) {
           if (overlap(fault, other)) {
-            worst += harm(other.action());
+            worst += managersLost(other.action());
           }
         }
         yield worst <= tolerance;
@@ -87,7 +87,7 @@ final class Budget {
     return unbounded ? Long.MAX_VALUE : step.endNanos();
   }
 
-  private int harm(Action action) {
+  private int managersLost(Action action) {
     int all = 0;
     int largest = 0;
     for (Target target : ActionTargets.of(action)) {

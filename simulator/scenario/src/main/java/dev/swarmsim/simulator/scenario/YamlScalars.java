@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats YAML values: plain where that is safe, otherwise quoted or as a block. */
-final class YamlWords {
+final class YamlScalars {
   /** The line width at which output wraps, where possible. */
-  static final int WIDEST = 120;
+  static final int MAX_WIDTH = 120;
 
   private static final Pattern NOT_A_TEXT = Pattern.compile("~|null|Null|NULL");
   private static final Pattern PLAIN_BEGIN = Pattern.compile("[^\\s\\-?:,\\[\\]{}#&*!|>'\"%@`].*");
@@ -18,9 +18,9 @@ final class YamlWords {
   private static final Pattern FLOW_SIGNS = Pattern.compile("[,\\[\\]{}]");
   private static final Pattern FOLDED = Pattern.compile("[^\\s]+( [^\\s]+)*");
   private static final Pattern BLANK_LAST_LINE = Pattern.compile("(?s)(.*\n)?[ \t]+");
-  private static final int MOST_DECIMALS = 9;
+  private static final int MAX_DECIMALS = 9;
 
-  private YamlWords() {}
+  private YamlScalars() {}
 
   /** Formats a key or value for use inside braces or brackets. */
   static String inFlow(String text) {
@@ -41,12 +41,12 @@ final class YamlWords {
 
   /** Formats a flow list. */
   static String list(List<String> texts) {
-    return texts.stream().map(YamlWords::inFlow).collect(Collectors.joining(", ", "[", "]"));
+    return texts.stream().map(YamlScalars::inFlow).collect(Collectors.joining(", ", "[", "]"));
   }
 
   /** Formats a number with at most nine decimals, the reader's limit. */
   static String decimal(double number) {
-    BigDecimal rounded = BigDecimal.valueOf(number).setScale(MOST_DECIMALS, RoundingMode.HALF_UP);
+    BigDecimal rounded = BigDecimal.valueOf(number).setScale(MAX_DECIMALS, RoundingMode.HALF_UP);
     return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
   }
 
@@ -63,16 +63,16 @@ final class YamlWords {
    * @param room how many characters the key takes
    */
   static String prose(String text, int room) {
-    if (text.length() + room <= WIDEST && plain(text)) {
+    if (text.length() + room <= MAX_WIDTH && plain(text)) {
       return text;
     }
     if (!FOLDED.matcher(text).matches() || !printable(text)) {
       return quoted(text);
     }
     var folded = new StringBuilder(">-");
-    int column = WIDEST;
+    int column = MAX_WIDTH;
     for (String word : text.split(" ", -1)) {
-      if (column + 1 + word.length() > WIDEST) {
+      if (column + 1 + word.length() > MAX_WIDTH) {
         folded.append("\n  ").append(word);
         column = 2 + word.length();
       } else {

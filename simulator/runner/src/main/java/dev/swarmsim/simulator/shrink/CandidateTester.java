@@ -21,9 +21,9 @@ import java.util.function.Predicate;
  * <p>Each candidate is written and parsed again before it runs, so the resulting file is exactly
  * what was tested. A candidate that does not parse is discarded.
  */
-final class Bench {
+final class CandidateTester {
   /** A scenario that reproduces the symptom, and its result. */
-  record Shown(Scenario scenario, Trial.Ran ran) {
+  record Reproduction(Scenario scenario, Trial.Result ran) {
     Size size() {
       return Size.of(scenario, ran.endNanos());
     }
@@ -31,26 +31,26 @@ final class Bench {
 
   /** Callback for each improvement. */
   interface Listener {
-    void improved(Shown before, Shown after);
+    void improved(Reproduction before, Reproduction after);
   }
 
-  private static final Trial.Ran NOTHING = new Trial.Ran(Optional.empty(), true, "", 0);
+  private static final Trial.Result NOTHING = new Trial.Result(Optional.empty(), true, "", 0);
 
   private final Trial trial;
   private final ScenarioReader reader;
   private final Symptom symptom;
   private final Workers workers;
   private final Listener listener;
-  private final Map<String, Trial.Ran> known = new ConcurrentHashMap<>();
+  private final Map<String, Trial.Result> known = new ConcurrentHashMap<>();
   private final AtomicInteger runs = new AtomicInteger();
   private final AtomicInteger repeats = new AtomicInteger();
-  private Shown best;
+  private Reproduction best;
 
-  Bench(
+  CandidateTester(
       Trial trial,
       ScenarioReader reader,
       Workers workers,
-      Shown first,
+      Reproduction first,
       Symptom symptom,
       Listener listener) {
     this.trial = trial;
@@ -67,11 +67,11 @@ final class Bench {
   }
 
   /** Returns the best scenario with its result. */
-  Shown shown() {
+  Reproduction reproduction() {
     return best;
   }
 
-  boolean over() {
+  boolean timedOut() {
     return workers.over();
   }
 
@@ -91,7 +91,7 @@ final class Bench {
    * @return its index
    */
   OptionalInt improve(List<Scenario> candidates) {
-    List<Optional<Shown>> tried = tried(candidates, Optional::isPresent);
+    List<Optional<Reproduction>> tried = tried(candidates, Optional::isPresent);
     int last = tried.size() - 1;
     if (last < 0 || tried.get(last).isEmpty()) {
       return OptionalInt.empty();
@@ -101,41 +101,41 @@ final class Bench {
   }
 
   /** Minimizes a list while the scenario built from it still reproduces the symptom. */
-  <T> void cutDown(List<T> items, Function<List<T>, Scenario> maker) {
+  <T> void minimize(List<T> items, Function<List<T>, Scenario> maker) {
     List<T> unused =
         DeltaDebugging.minimal(
             items, candidates -> improve(candidates.stream().map(maker).toList()));
   }
 
   /** Tries all candidates until the time limit. */
-  List<Optional<Shown>> all(List<Scenario> candidates) {
-    return tried(candidates, shown -> false);
+  List<Optional<Reproduction>> all(List<Scenario> candidates) {
+    return tried(candidates, reproduction -> false);
   }
 
   /** Makes a tested scenario the best. */
-  void keep(Shown better) {
-    Shown before = best;
+  void keep(Reproduction better) {
+    Reproduction before = best;
     best = better;
     if (!ScenarioWriter.write(before.scenario()).equals(ScenarioWriter.write(best.scenario()))) {
       listener.improved(before, best);
     }
   }
 
-  private List<Optional<Shown>> tried(
-      List<Scenario> candidates, Predicate<Optional<Shown>> wanted) {
-    var tasks = new ArrayList<Callable<Optional<Shown>>>();
+  private List<Optional<Reproduction>> tried(
+      List<Scenario> candidates, Predicate<Optional<Reproduction>> matches) {
+    var tasks = new ArrayList<Callable<Optional<Reproduction>>>();
     candidates.forEach(candidate -> tasks.add(() -> tried(candidate)));
-    return workers.until(tasks, wanted);
+    return workers.until(tasks, matches);
   }
 
   /** Returns the reparsed candidate if it reproduces the symptom. */
-  private Optional<Shown> tried(Scenario candidate) {
+  private Optional<Reproduction> tried(Scenario candidate) {
     String text = ScenarioWriter.write(candidate);
     Optional<Scenario> read = read(text);
     if (read.isEmpty()) {
       return Optional.empty();
     }
-    Trial.Ran ran = known.get(text);
+    Trial.Result ran = known.get(text);
     if (ran == null) {
       ran = trial.run(read.get());
       runs.incrementAndGet();
@@ -144,7 +144,7 @@ final class Bench {
     } else {
       repeats.incrementAndGet();
     }
-    return symptom.shownBy(ran) ? Optional.of(new Shown(read.get(), ran)) : Optional.empty();
+    return symptom.shownBy(ran) ? Optional.of(new Reproduction(read.get(), ran)) : Optional.empty();
   }
 
   private Optional<Scenario> read(String text) {

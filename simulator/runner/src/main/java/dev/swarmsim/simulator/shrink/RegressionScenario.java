@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Turns a failing scenario into a regression test whose verdict expects the failure. */
-final class KeptScenario {
-  private static final int LONGEST_SEEN = 300;
-  private static final int LONGEST_NAME = 63;
+final class RegressionScenario {
+  private static final int MAX_DETAIL_LENGTH = 300;
+  private static final int MAX_NAME_LENGTH = 63;
   private static final String SHRUNK = "-shrunk";
 
-  private KeptScenario() {}
+  private RegressionScenario() {}
 
-  static Scenario of(Bench.Shown shown) {
+  static Scenario of(CandidateTester.Reproduction shown) {
     Failure failure = shown.ran().failure().orElseThrow();
     Optional<String> check =
         named(failure.check(), shown.scenario()).filter(name -> shown.ran().alone());
@@ -34,7 +34,7 @@ final class KeptScenario {
   }
 
   private static String name(String name) {
-    return name.endsWith(SHRUNK) || name.length() + SHRUNK.length() > LONGEST_NAME
+    return name.endsWith(SHRUNK) || name.length() + SHRUNK.length() > MAX_NAME_LENGTH
         ? name
         : name + SHRUNK;
   }
@@ -53,7 +53,8 @@ final class KeptScenario {
   /** Describes the failure in one line. */
   private static String about(Failure failure) {
     String seen = failure.text().replaceAll("\\s+", " ").strip();
-    String cut = seen.length() > LONGEST_SEEN ? seen.substring(0, LONGEST_SEEN) + "..." : seen;
+    String cut =
+        seen.length() > MAX_DETAIL_LENGTH ? seen.substring(0, MAX_DETAIL_LENGTH) + "..." : seen;
     return "Fails at %s: %s%s."
         .formatted(
             Durations.format(failure.timeNanos()),
