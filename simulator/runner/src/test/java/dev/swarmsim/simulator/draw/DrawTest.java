@@ -181,7 +181,7 @@ class DrawTest {
         "during must end later than it begins, as in 30s..3m",
         mistake("{from: [crash], during: 30s..30s}"));
     assertEquals(
-        "pick is 10000 at the most",
+        "pick must be at most 10000",
         mistake("{from: [crash], during: 1s..2s, pick: 1..999999999999}"));
     assertTrue(
         mistake("{from: [{clog: m1, spells: 0s, every: 0s}], during: 1s..2s}")
