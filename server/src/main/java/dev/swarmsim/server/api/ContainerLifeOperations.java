@@ -64,7 +64,7 @@ final class ContainerLifeOperations {
   }
 
   /** An operation that answers 204 once it is done. */
-  private static Operation done(BiFunction<EngineCall, Engine, CompletableFuture<Void>> what) {
+  private static RouteHandler done(BiFunction<EngineCall, Engine, CompletableFuture<Void>> what) {
     return call ->
         call.node().await(engine -> what.apply(call, engine)).thenApply(done -> Answers.gone());
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The table of operations by method and path. */
 final class Routes {
   private record Route(
-      String method, String template, Pattern path, Operation operation, boolean simulated) {
+      String method, String template, Pattern path, RouteHandler operation, boolean simulated) {
     private String signature() {
       return method + " " + template;
     }
@@ -20,7 +20,7 @@ final class Routes {
    *
    * @param argument what the path has in place of {@code {}}; empty if it has no such place
    */
-  record Match(Operation operation, String argument) {}
+  record Match(RouteHandler operation, String argument) {}
 
   private final List<Route> routes = new ArrayList<>();
 
@@ -29,16 +29,16 @@ final class Routes {
    *
    * @param path with {@code {}} where a name or id stands; a name may hold slashes
    */
-  Routes add(String method, String path, Operation operation) {
+  Routes add(String method, String path, RouteHandler operation) {
     return add(method, path, operation, true);
   }
 
   /** Adds an operation that does nothing but refuse, in words of our own. */
-  Routes refuse(String method, String path, Operation refusal) {
+  Routes refuse(String method, String path, RouteHandler refusal) {
     return add(method, path, refusal, false);
   }
 
-  private Routes add(String method, String path, Operation operation, boolean simulated) {
+  private Routes add(String method, String path, RouteHandler operation, boolean simulated) {
     String[] parts = path.split("\\{\\}", -1);
     String pattern = Pattern.quote(parts[0]);
     if (parts.length == 2) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +21,7 @@ final class CommandPool {
   private CommandPool() {}
 
   /** A command that nobody else uses until it is released. */
-  static CommandLine take(String name, Supplier<DockerCommand> maker) {
+  static CommandLine take(String name, Supplier<Subcommand> maker) {
     CommandLine idle = idle(name).poll();
     return idle == null ? new CommandLine(maker.get()) : idle;
   }

@@ -1,5 +1,17 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.container.ContainerCommands;
+import dev.swarmsim.simulator.docker.image.ImageCommands;
+import dev.swarmsim.simulator.docker.network.NetworkCommands;
+import dev.swarmsim.simulator.docker.node.NodeCommands;
+import dev.swarmsim.simulator.docker.payload.PayloadCommands;
+import dev.swarmsim.simulator.docker.service.ServiceCommands;
+import dev.swarmsim.simulator.docker.stack.StackCommands;
+import dev.swarmsim.simulator.docker.swarm.SwarmCommands;
+import dev.swarmsim.simulator.docker.system.SystemCommands;
+import dev.swarmsim.simulator.docker.volume.VolumeCommands;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
@@ -13,7 +25,7 @@ import picocli.CommandLine;
 
 /** The table of commands, and the way from words to a command that is ready to run. */
 final class Commands {
-  private static final SortedMap<String, Supplier<DockerCommand>> TABLE = new TreeMap<>();
+  private static final SortedMap<String, Supplier<Subcommand>> TABLE = new TreeMap<>();
 
   /** Commands that docker has and the simulation has not. */
   private static final Set<String> NOT_SIMULATED =
@@ -39,106 +51,22 @@ final class Commands {
               "trust"));
 
   static {
-    TABLE.put("service create", ServiceCreateCommand::new);
-    TABLE.put("service inspect", ServiceInspectCommand::new);
-    put(ServiceLsCommand::new, "service ls", "service list");
-    TABLE.put("service ps", ServicePsCommand::new);
-    put(ServiceRmCommand::new, "service rm", "service remove");
-    TABLE.put("service rollback", ServiceRollbackCommand::new);
-    TABLE.put("service scale", ServiceScaleCommand::new);
-    TABLE.put("service update", ServiceUpdateCommand::new);
-    TABLE.put("network create", NetworkCreateCommand::new);
-    TABLE.put("network inspect", NetworkInspectCommand::new);
-    put(NetworkLsCommand::new, "network ls", "network list");
-    TABLE.put("network prune", NetworkPruneCommand::new);
-    put(NetworkRmCommand::new, "network rm", "network remove");
-    TABLE.put("node demote", NodeDemoteCommand::new);
-    TABLE.put("node inspect", NodeInspectCommand::new);
-    put(NodeLsCommand::new, "node ls", "node list");
-    TABLE.put("node promote", NodePromoteCommand::new);
-    TABLE.put("node ps", NodePsCommand::new);
-    put(NodeRmCommand::new, "node rm", "node remove");
-    TABLE.put("node update", NodeUpdateCommand::new);
-    TABLE.put("secret create", SecretCreateCommand::new);
-    TABLE.put("secret inspect", SecretInspectCommand::new);
-    put(SecretLsCommand::new, "secret ls", "secret list");
-    put(SecretRmCommand::new, "secret rm", "secret remove");
-    TABLE.put("config create", ConfigCreateCommand::new);
-    TABLE.put("config inspect", ConfigInspectCommand::new);
-    put(ConfigLsCommand::new, "config ls", "config list");
-    put(ConfigRmCommand::new, "config rm", "config remove");
-    TABLE.put("swarm ca", SwarmCaCommand::new);
-    TABLE.put("swarm init", SwarmInitCommand::new);
-    TABLE.put("swarm join", SwarmJoinCommand::new);
-    TABLE.put("swarm join-token", SwarmJoinTokenCommand::new);
-    TABLE.put("swarm leave", SwarmLeaveCommand::new);
-    TABLE.put("swarm unlock", SwarmUnlockCommand::new);
-    TABLE.put("swarm unlock-key", SwarmUnlockKeyCommand::new);
-    TABLE.put("swarm update", SwarmUpdateCommand::new);
-    TABLE.put("stack config", StackConfigCommand::new);
-    put(StackDeployCommand::new, "stack deploy", "stack up");
-    put(StackLsCommand::new, "stack ls", "stack list");
-    TABLE.put("stack ps", StackPsCommand::new);
-    put(StackRmCommand::new, "stack rm", "stack remove", "stack down");
-    TABLE.put("stack services", StackServicesCommand::new);
-    put(PsCommand::new, "ps", "container ls", "container list", "container ps");
-    TABLE.put("inspect", InspectCommand::new);
-    TABLE.put("container inspect", ContainerInspectCommand::new);
-    put(EventsCommand::new, "events", "system events");
-    put(LogsCommand::new, "logs", "container logs");
-    TABLE.put("service logs", ServiceLogsCommand::new);
-    TABLE.put("version", VersionCommand::new);
-    TABLE.put("help", HelpCommand::new);
-    ofThisNode();
-    put(KillCommand::new, "kill", "container kill");
-    put(InfoCommand::new, "info", "system info");
-  }
-
-  /** Containers one by one, images and volumes. */
-  private static void ofThisNode() {
-    put(RunCommand::new, "run", "container run");
-    put(CreateCommand::new, "create", "container create");
-    put(StartCommand::new, "start", "container start");
-    put(StopCommand::new, "stop", "container stop");
-    put(RestartCommand::new, "restart", "container restart");
-    put(PauseCommand::new, "pause", "container pause");
-    put(UnpauseCommand::new, "unpause", "container unpause");
-    put(WaitCommand::new, "wait", "container wait");
-    put(RenameCommand::new, "rename", "container rename");
-    put(RmCommand::new, "rm", "container rm", "container remove");
-    put(ExecCommand::new, "exec", "container exec");
-    put(DiffCommand::new, "diff", "container diff");
-    put(TopCommand::new, "top", "container top");
-    put(StatsCommand::new, "stats", "container stats");
-    TABLE.put("container prune", ContainerPruneCommand::new);
-    put(ImagesCommand::new, "images", "image ls", "image list");
-    put(ImageRmCommand::new, "rmi", "image rm", "image remove");
-    TABLE.put("image prune", ImagePruneCommand::new);
-    put(PullCommand::new, "pull", "image pull");
-    put(TagCommand::new, "tag", "image tag");
-    TABLE.put("volume create", VolumeCreateCommand::new);
-    TABLE.put("volume inspect", VolumeInspectCommand::new);
-    put(VolumeLsCommand::new, "volume ls", "volume list");
-    put(VolumeRmCommand::new, "volume rm", "volume remove");
-    TABLE.put("volume prune", VolumePruneCommand::new);
-    put(SearchCommand::new, "search");
-    put(ImageInspectCommand::new, "image inspect");
-    put(ImageHistoryCommand::new, "history", "image history");
-    put(BuilderPruneCommand::new, "builder prune");
-    put(PluginLsCommand::new, "plugin ls", "plugin list");
-    put(PluginInspectCommand::new, "plugin inspect");
-    put(NetworkConnectCommand::new, "network connect");
-    put(NetworkDisconnectCommand::new, "network disconnect");
-    put(ContainerUpdateCommand::new, "update", "container update");
-    put(PortCommand::new, "port", "container port");
-    put(AttachCommand::new, "attach", "container attach");
-    TABLE.put("system df", SystemDfCommand::new);
-    TABLE.put("system prune", SystemPruneCommand::new);
+    ContainerCommands.addTo(Commands::put);
+    ImageCommands.addTo(Commands::put);
+    NetworkCommands.addTo(Commands::put);
+    NodeCommands.addTo(Commands::put);
+    PayloadCommands.addTo(Commands::put);
+    ServiceCommands.addTo(Commands::put);
+    StackCommands.addTo(Commands::put);
+    SwarmCommands.addTo(Commands::put);
+    SystemCommands.addTo(Commands::put);
+    VolumeCommands.addTo(Commands::put);
+    put(DockerHelpCommand::new, "help");
   }
 
   private Commands() {}
 
-  private static void put(Supplier<DockerCommand> command, String... names) {
+  private static void put(Supplier<Subcommand> command, String... names) {
     for (String name : names) {
       TABLE.put(name, command);
     }
@@ -179,7 +107,7 @@ final class Commands {
    * flags and not among the words that run in a container.
    */
   private static List<String> orHelp(List<String> words) {
-    int flag = words.indexOf(HelpCommand.FLAG);
+    int flag = words.indexOf(DockerHelpCommand.FLAG);
     if (flag < 0) {
       return words;
     }
@@ -187,7 +115,7 @@ final class Commands {
     CommandLine command = find(String.join(" ", words.subList(0, named)));
     boolean inContainer =
         command != null
-            && ((DockerCommand) command.getCommand()).flagsEndAtFirstArgument()
+            && ((Subcommand) command.getCommand()).flagsEndAtFirstArgument()
             && !words.subList(named, flag).stream().allMatch(word -> word.startsWith("-"));
     if (inContainer) {
       return words;
@@ -206,7 +134,7 @@ final class Commands {
   }
 
   /** A command whose flags have been read and checked. */
-  record Parsed(String name, CommandLine line, DockerCommand command) {
+  record Parsed(String name, CommandLine line, Subcommand command) {
     /** It has ended, and nobody looks at it any more. */
     void release() {
       CommandPool.release(name, line);
@@ -219,7 +147,7 @@ final class Commands {
    * @return null if there is none of that name
    */
   static CommandLine find(String name) {
-    Supplier<DockerCommand> command = TABLE.get(name);
+    Supplier<Subcommand> command = TABLE.get(name);
     return command == null ? null : new CommandLine(command.get());
   }
 

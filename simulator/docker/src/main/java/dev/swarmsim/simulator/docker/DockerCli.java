@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
@@ -58,22 +61,22 @@ public final class DockerCli {
   /** As {@link #run}, with a way to interrupt the command that keeps what it printed by then. */
   public Running start(List<String> args) {
     var line = HereString.of(args);
-    var session = new Session(engine, clock, files, line.text());
+    var context = new CommandContext(engine, clock, files::read, line.text());
     var result = new CompletableFuture<DockerResult>();
     Futures.whenEnded(
-        Futures.done().thenCompose(ignored -> run(line.words(), session)),
-        (ignored, failure) -> finish(session, failure, result));
-    return new Running(session, result);
+        Futures.done().thenCompose(ignored -> run(line.words(), context)),
+        (ignored, failure) -> finish(context, failure, result));
+    return new Running(context, result);
   }
 
-  private static CompletableFuture<Void> run(List<String> words, Session session) {
+  private static CompletableFuture<Void> run(List<String> words, CommandContext context) {
     Commands.Parsed parsed = Commands.parse(words);
-    CompletableFuture<Void> ended = parsed.command().run(session);
+    CompletableFuture<Void> ended = parsed.command().run(context);
     Futures.whenEnded(
         ended,
         (ignored, failure) -> {
           // An interrupted command may still be under way.
-          if (!session.interrupted()) {
+          if (!context.interrupted()) {
             parsed.release();
           }
         });
@@ -84,11 +87,11 @@ public final class DockerCli {
   public static final class Running {
     private static final int INTERRUPTED = 130;
 
-    private final Session session;
+    private final CommandContext context;
     private final CompletableFuture<DockerResult> result;
 
-    private Running(Session session, CompletableFuture<DockerResult> result) {
-      this.session = session;
+    private Running(CommandContext context, CompletableFuture<DockerResult> result) {
+      this.context = context;
       this.result = result;
     }
 
@@ -99,36 +102,40 @@ public final class DockerCli {
 
     /** As if somebody pressed Ctrl-C: the command ends, what it has told the swarm stays. */
     public void interrupt() {
-      session.interrupt();
+      context.interrupt();
       if (!result.isDone()) {
-        boolean waits = session.waitsForConvergence();
+        boolean waits = context.waitsForConvergence();
         if (waits) {
-          session.print("Operation continuing in background.");
-          session.print("Use `docker service ps " + session.watched() + "` to check progress.");
+          context.print("Operation continuing in background.");
+          context.print("Use `docker service ps " + context.watched() + "` to check progress.");
         }
-        result.complete(session.result(waits ? 0 : INTERRUPTED));
+        result.complete(resultOf(context, waits ? 0 : INTERRUPTED));
       }
     }
   }
 
+  private static DockerResult resultOf(CommandContext context, int exitCode) {
+    return new DockerResult(exitCode, context.stdout(), context.stderr());
+  }
+
   private static void finish(
-      Session session, Throwable failure, CompletableFuture<DockerResult> result) {
+      CommandContext context, Throwable failure, CompletableFuture<DockerResult> result) {
     if (failure == null) {
-      result.complete(session.result(0));
+      result.complete(resultOf(context, 0));
       return;
     }
     switch (Futures.cause(failure)) {
       case DockerException refused -> {
-        session.complain(refused.getMessage());
-        result.complete(session.result(refused.exitCode()));
+        context.complain(refused.getMessage());
+        result.complete(resultOf(context, refused.exitCode()));
       }
       case EngineException refused -> {
-        session.complain(DockerException.DAEMON + refused.getMessage());
-        result.complete(session.result(1));
+        context.complain(DockerException.DAEMON + refused.getMessage());
+        result.complete(resultOf(context, 1));
       }
       case EngineLostException lost -> {
-        session.complain(lost.getMessage());
-        result.complete(session.result(1));
+        context.complain(lost.getMessage());
+        result.complete(resultOf(context, 1));
       }
       case Throwable fault -> result.completeExceptionally(fault);
     }

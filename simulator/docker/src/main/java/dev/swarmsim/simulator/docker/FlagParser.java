@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -17,7 +19,7 @@ final class FlagParser {
   /**
    * @throws DockerException if a flag is unknown, lacks its value or has one that cannot be read
    */
-  static void parse(CommandLine line, DockerCommand command, List<String> words) {
+  static void parse(CommandLine line, Subcommand command, List<String> words) {
     line.setStopAtPositional(command.flagsEndAtFirstArgument())
         .setExpandAtFiles(false)
         .setInterpolateVariables(false)
@@ -35,7 +37,7 @@ final class FlagParser {
     }
   }
 
-  private static DockerException unknown(DockerCommand command, String word) {
+  private static DockerException unknown(Subcommand command, String word) {
     String flag = word.split("=", 2)[0];
     if (UnsimulatedFlags.has(command.name(), flag)) {
       return DockerException.notSimulated(flag);
@@ -65,7 +67,7 @@ final class FlagParser {
     return "";
   }
 
-  private static DockerException bad(DockerCommand command, String complaint) {
+  private static DockerException bad(Subcommand command, String complaint) {
     return new DockerException(
         BAD_FLAGS,
         "%s\n\nUsage:  %s\n\nRun '%s --help' for more information"

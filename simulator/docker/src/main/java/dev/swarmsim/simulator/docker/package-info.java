@@ -1,14 +1,19 @@
 /**
  * The docker command, in-process and on virtual time.
  *
- * <p>Start at {@link dev.swarmsim.simulator.docker.DockerCli}. A command line goes through {@link
- * dev.swarmsim.simulator.scenario.DockerCommandLine} (words, as a shell makes them), the table of
- * commands, and one thin class for each command, which asks the node's {@link
- * dev.swarmsim.simulator.engine.Engine} and prints what docker prints. Nothing here decides
- * anything about the swarm; what a daemon refuses is refused by the Engine.
+ * <p>Start at {@link dev.swarmsim.simulator.docker.DockerCli}. It finds the command in {@code
+ * Commands}, parses its flags and runs it. The commands are grouped as in docker: {@code service},
+ * {@code node}, {@code swarm}, {@code stack}, {@code container}, {@code image}, {@code network},
+ * {@code volume}, {@code payload} (secrets and configs) and {@code system}. They share {@code
+ * command}, {@code flag}, {@code output}, {@code log}, {@code task} and {@code progress}. A new
+ * command is one class and one line in its group's list, such as {@code NodeCommands}.
  *
- * <p>The texts, tables and exit codes are those of docker 28.2 against an Engine 20.10. What the
- * simulation does not carry (networks, mounts, secrets, ...) is refused in words of our own that
- * begin with «swarmsim does not simulate», so that a gap is never taken for Docker's behaviour.
+ * <p>These packages do only what docker/cli does: parse flags, build requests and print results.
+ * The daemon's rules are in {@link dev.swarmsim.simulator.dockerd.Dockerd}, shared with the Engine
+ * API.
+ *
+ * <p>Texts, tables and exit codes are those of docker 28.2 against Engine 20.10. Commands that are
+ * not simulated, such as {@code build}, fail with a message that starts with "swarmsim does not
+ * simulate", so that a gap is not taken for Docker's behaviour.
  */
 package dev.swarmsim.simulator.docker;

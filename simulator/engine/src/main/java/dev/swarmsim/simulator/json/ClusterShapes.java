@@ -16,9 +16,9 @@ final class ClusterShapes {
           "ExternalCA",
           ClusterSpec.ExternalCa.getDefaultInstance(),
           Special.constant("Protocol", "cfssl"),
-          Parts.textAlways("URL", "url"),
+          ScalarParts.textAlways("URL", "url"),
           Nested.map("Options", "options"),
-          Parts.textAlways("CACert", "ca_certificate"));
+          ScalarParts.textAlways("CACert", "ca_certificate"));
 
   static final Shape SPEC =
       Shape.of(
@@ -28,27 +28,27 @@ final class ClusterShapes {
           Nested.group(
               "Orchestration",
               "OrchestrationConfig",
-              Parts.numberIfSet(
+              ScalarParts.numberIfSet(
                   "TaskHistoryRetentionLimit", "task_history_retention_limit", "int64")),
           Nested.group(
               "Raft",
               "RaftConfig",
-              Parts.numberIfSet("SnapshotInterval", "snapshot_interval", "uint64"),
-              Parts.numberIfSet("KeepOldSnapshots", "keep_old_snapshots", "uint64"),
-              Parts.numberIfSet(
+              ScalarParts.numberIfSet("SnapshotInterval", "snapshot_interval", "uint64"),
+              ScalarParts.numberIfSet("KeepOldSnapshots", "keep_old_snapshots", "uint64"),
+              ScalarParts.numberIfSet(
                   "LogEntriesForSlowFollowers", "log_entries_for_slow_followers", "uint64"),
               Special.constant("ElectionTick", ELECTION_TICK),
               Special.constant("HeartbeatTick", 1)),
           Nested.group(
               "Dispatcher",
               "DispatcherConfig",
-              Parts.number("HeartbeatPeriod", "heartbeat_period", "time.Duration")),
+              ScalarParts.number("HeartbeatPeriod", "heartbeat_period", "time.Duration")),
           Nested.group(
               "CAConfig",
               "CAConfig",
-              Parts.numberIfSet("NodeCertExpiry", "node_certificate_expiry", "time.Duration"),
+              ScalarParts.numberIfSet("NodeCertExpiry", "node_certificate_expiry", "time.Duration"),
               Nested.objects("ExternalCAs", "external_cas", EXTERNAL_CA),
-              Parts.number("ForceRotate", "force_rotate_ca", "uint64")),
+              ScalarParts.number("ForceRotate", "force_rotate_ca", "uint64")),
           Nested.group(
               "TaskDefaults",
               "TaskDefaults",

@@ -13,45 +13,45 @@ final class CommonShapes {
           "Meta",
           Meta.getDefaultInstance(),
           Special.index("Version", "version", false),
-          Parts.time("CreatedAt", "created_at"),
-          Parts.time("UpdatedAt", "updated_at"));
+          ScalarParts.time("CreatedAt", "created_at"),
+          ScalarParts.time("UpdatedAt", "updated_at"));
 
   static final Shape ANNOTATIONS =
       Shape.of(
           "Annotations",
           Annotations.getDefaultInstance(),
-          Parts.text("Name", "name"),
+          ScalarParts.text("Name", "name"),
           Nested.mapAlways("Labels", "labels"));
 
   static final Shape DRIVER =
       Shape.of(
           "Driver",
           Driver.getDefaultInstance(),
-          Parts.text("Name", "name"),
+          ScalarParts.text("Name", "name"),
           Nested.map("Options", "options"));
 
   static final Shape PLATFORM =
       Shape.of(
           "Platform",
           Platform.getDefaultInstance(),
-          Parts.text("Architecture", "architecture"),
-          Parts.text("OS", "os"));
+          ScalarParts.text("Architecture", "architecture"),
+          ScalarParts.text("OS", "os"));
 
   static final Shape RESOURCES =
       Shape.of(
           "Resources",
           Resources.getDefaultInstance(),
-          Parts.number("NanoCPUs", "nano_cpus", "int64"),
-          Parts.number("MemoryBytes", "memory_bytes", "int64"),
+          ScalarParts.number("NanoCPUs", "nano_cpus", "int64"),
+          ScalarParts.number("MemoryBytes", "memory_bytes", "int64"),
           Special.genericResources("generic"));
 
   static final Shape LIMITS =
       Shape.of(
           "Limit",
           Resources.getDefaultInstance(),
-          Parts.number("NanoCPUs", "nano_cpus", "int64"),
-          Parts.number("MemoryBytes", "memory_bytes", "int64"),
-          Parts.number("Pids", "pids", "int64"));
+          ScalarParts.number("NanoCPUs", "nano_cpus", "int64"),
+          ScalarParts.number("MemoryBytes", "memory_bytes", "int64"),
+          ScalarParts.number("Pids", "pids", "int64"));
 
   private CommonShapes() {}
 }

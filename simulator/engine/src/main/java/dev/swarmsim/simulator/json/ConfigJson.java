@@ -11,14 +11,14 @@ public final class ConfigJson {
           "ConfigSpec",
           ConfigSpec.getDefaultInstance(),
           Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          Parts.bytes("Data", "data"),
+          ScalarParts.bytes("Data", "data"),
           Nested.object("Templating", "templating", CommonShapes.DRIVER));
 
   private static final Shape CONFIG =
       Shape.of(
           "Config",
           Config.getDefaultInstance(),
-          Parts.textAlways("ID", "id"),
+          ScalarParts.textAlways("ID", "id"),
           Nested.flat("meta", CommonShapes.META),
           Nested.objectAlways("Spec", "spec", SPEC));
 

@@ -17,18 +17,18 @@ final class ContainerSpecShapes {
       Shape.of(
           "ReferenceFileTarget",
           FileTarget.getDefaultInstance(),
-          Parts.textAlways("Name", "name"),
-          Parts.textAlways("UID", "uid"),
-          Parts.textAlways("GID", "gid"),
-          Parts.numberAlways("Mode", "mode", "uint32"));
+          ScalarParts.textAlways("Name", "name"),
+          ScalarParts.textAlways("UID", "uid"),
+          ScalarParts.textAlways("GID", "gid"),
+          ScalarParts.numberAlways("Mode", "mode", "uint32"));
 
   private static final Shape SECRET =
       Shape.of(
           "SecretReference",
           SecretReference.getDefaultInstance(),
           Nested.object("File", "file", FILE),
-          Parts.textAlways("SecretID", "secret_id"),
-          Parts.textAlways("SecretName", "secret_name"));
+          ScalarParts.textAlways("SecretID", "secret_id"),
+          ScalarParts.textAlways("SecretName", "secret_name"));
 
   private static final Shape CONFIG =
       Shape.of(
@@ -36,19 +36,19 @@ final class ContainerSpecShapes {
           ConfigReference.getDefaultInstance(),
           Nested.object("File", "file", FILE),
           runtimeTarget(),
-          Parts.textAlways("ConfigID", "config_id"),
-          Parts.textAlways("ConfigName", "config_name"));
+          ScalarParts.textAlways("ConfigID", "config_id"),
+          ScalarParts.textAlways("ConfigName", "config_name"));
 
   private static final Shape HEALTH =
       Shape.of(
           "HealthConfig",
           HealthCheck.getDefaultInstance(),
           Nested.texts("Test", "test"),
-          Parts.number("Interval", "interval", "time.Duration"),
-          Parts.number("Timeout", "timeout", "time.Duration"),
-          Parts.number("StartPeriod", "start_period", "time.Duration"),
-          Parts.number("StartInterval", "start_interval", "time.Duration"),
-          Parts.number("Retries", "retries", "int"));
+          ScalarParts.number("Interval", "interval", "time.Duration"),
+          ScalarParts.number("Timeout", "timeout", "time.Duration"),
+          ScalarParts.number("StartPeriod", "start_period", "time.Duration"),
+          ScalarParts.number("StartInterval", "start_interval", "time.Duration"),
+          ScalarParts.number("Retries", "retries", "int"));
 
   private static final Shape DNS =
       Shape.of(
@@ -62,31 +62,31 @@ final class ContainerSpecShapes {
       Shape.of(
           "Ulimit",
           Ulimit.getDefaultInstance(),
-          Parts.textAlways("Name", "name"),
-          Parts.numberAlways("Hard", "hard", "int64"),
-          Parts.numberAlways("Soft", "soft", "int64"));
+          ScalarParts.textAlways("Name", "name"),
+          ScalarParts.numberAlways("Hard", "hard", "int64"),
+          ScalarParts.numberAlways("Soft", "soft", "int64"));
 
   static final Shape CONTAINER =
       Shape.of(
           "ContainerSpec",
           ContainerSpec.getDefaultInstance(),
-          Parts.text("Image", "image"),
+          ScalarParts.text("Image", "image"),
           Nested.map("Labels", "labels"),
           Nested.texts("Command", "command"),
           Nested.texts("Args", "args"),
-          Parts.text("Hostname", "hostname"),
+          ScalarParts.text("Hostname", "hostname"),
           Nested.texts("Env", "env"),
-          Parts.text("Dir", "dir"),
-          Parts.text("User", "user"),
+          ScalarParts.text("Dir", "dir"),
+          ScalarParts.text("User", "user"),
           Nested.texts("Groups", "groups"),
           Nested.object("Privileges", "privileges", PrivilegeShapes.PRIVILEGES),
-          Parts.flagIfSet("Init", "init"),
-          Parts.text("StopSignal", "stop_signal"),
-          Parts.flag("TTY", "tty"),
-          Parts.flag("OpenStdin", "open_stdin"),
-          Parts.flag("ReadOnly", "read_only"),
+          ScalarParts.flagIfSet("Init", "init"),
+          ScalarParts.text("StopSignal", "stop_signal"),
+          ScalarParts.flag("TTY", "tty"),
+          ScalarParts.flag("OpenStdin", "open_stdin"),
+          ScalarParts.flag("ReadOnly", "read_only"),
           Nested.objects("Mounts", "mounts", MountShapes.MOUNT),
-          Parts.numberIfSet("StopGracePeriod", "stop_grace_period", "time.Duration"),
+          ScalarParts.numberIfSet("StopGracePeriod", "stop_grace_period", "time.Duration"),
           Nested.object("Healthcheck", "health_check", HEALTH),
           Nested.texts("Hosts", "hosts"),
           Nested.object("DNSConfig", "dns", DNS),
@@ -97,7 +97,7 @@ final class ContainerSpecShapes {
           Nested.texts("CapabilityAdd", "capability_add"),
           Nested.texts("CapabilityDrop", "capability_drop"),
           Nested.objects("Ulimits", "ulimits", ULIMIT),
-          Parts.number("OomScoreAdj", "oom_score_adj", "int64"));
+          ScalarParts.number("OomScoreAdj", "oom_score_adj", "int64"));
 
   private ContainerSpecShapes() {}
 

@@ -15,10 +15,10 @@ final class EndpointShapes {
       Shape.of(
           "PortConfig",
           PortConfig.getDefaultInstance(),
-          Parts.text("Name", "name"),
+          ScalarParts.text("Name", "name"),
           EnumWords.anyWord("Protocol", "protocol"),
-          Parts.number("TargetPort", "target_port", "uint32"),
-          Parts.number("PublishedPort", "published_port", "uint32"),
+          ScalarParts.number("TargetPort", "target_port", "uint32"),
+          ScalarParts.number("PublishedPort", "published_port", "uint32"),
           EnumWords.anyWord("PublishMode", "publish_mode"));
 
   static final Shape SPEC =
@@ -32,8 +32,8 @@ final class EndpointShapes {
       Shape.of(
           "EndpointVirtualIP",
           VirtualIp.getDefaultInstance(),
-          Parts.text("NetworkID", "network_id"),
-          Parts.text("Addr", "address"));
+          ScalarParts.text("NetworkID", "network_id"),
+          ScalarParts.text("Addr", "address"));
 
   private static final Shape ALLOCATED =
       Shape.of(

@@ -46,7 +46,7 @@ final class EnumWords {
       implements Part {
     @Override
     public void write(Message from, JsonObject to) {
-      var known = Parts.field(from, field);
+      var known = ScalarParts.field(from, field);
       if (!ifSet || from.hasField(known)) {
         to.put(name, spelled((EnumValueDescriptor) from.getField(known)));
       }
@@ -58,7 +58,7 @@ final class EnumWords {
       if (given.isEmpty()) {
         return;
       }
-      var known = Parts.field(to, field);
+      var known = ScalarParts.field(to, field);
       Optional<EnumValueDescriptor> value =
           known.getEnumType().getValues().stream()
               .filter(candidate -> spelled(candidate).equals(given.get()))

@@ -14,9 +14,9 @@ final class NetworkShapes {
       Shape.of(
           "IPAMConfig",
           IpamConfig.getDefaultInstance(),
-          Parts.text("Subnet", "subnet"),
-          Parts.text("Range", "range"),
-          Parts.text("Gateway", "gateway"));
+          ScalarParts.text("Subnet", "subnet"),
+          ScalarParts.text("Range", "range"),
+          ScalarParts.text("Gateway", "gateway"));
 
   private static final Shape IPAM =
       Shape.of(
@@ -31,10 +31,10 @@ final class NetworkShapes {
           NetworkSpec.getDefaultInstance(),
           Nested.flat("annotations", CommonShapes.ANNOTATIONS),
           Nested.object("DriverConfiguration", "driver", CommonShapes.DRIVER),
-          Parts.flag("IPv6Enabled", "ipv6"),
-          Parts.flag("Internal", "internal"),
-          Parts.flag("Attachable", "attachable"),
-          Parts.flag("Ingress", "ingress"),
+          ScalarParts.flag("IPv6Enabled", "ipv6"),
+          ScalarParts.flag("Internal", "internal"),
+          ScalarParts.flag("Attachable", "attachable"),
+          ScalarParts.flag("Ingress", "ingress"),
           Nested.object("IPAMOptions", "ipam", IPAM),
           configFrom(),
           Special.constant("Scope", "swarm"));
@@ -43,7 +43,7 @@ final class NetworkShapes {
       Shape.of(
           "Network",
           Network.getDefaultInstance(),
-          Parts.textAlways("ID", "id"),
+          ScalarParts.textAlways("ID", "id"),
           Nested.flat("meta", CommonShapes.META),
           Nested.objectAlways("Spec", "spec", SPEC),
           Nested.object("DriverState", "driver_state", CommonShapes.DRIVER),

@@ -22,20 +22,20 @@ public final class NodeJson {
       Shape.of(
           "PluginDescription",
           NodeDescription.Plugin.getDefaultInstance(),
-          Parts.text("Type", "type"),
-          Parts.text("Name", "name"));
+          ScalarParts.text("Type", "type"),
+          ScalarParts.text("Name", "name"));
 
   private static final Shape DESCRIPTION =
       Shape.of(
           "NodeDescription",
           NodeDescription.getDefaultInstance(),
-          Parts.text("Hostname", "hostname"),
+          ScalarParts.text("Hostname", "hostname"),
           Nested.objectAlways("Platform", "platform", CommonShapes.PLATFORM),
           Nested.objectAlways("Resources", "resources", CommonShapes.RESOURCES),
           Nested.group(
               "Engine",
               "EngineDescription",
-              Parts.text("EngineVersion", "engine_version"),
+              ScalarParts.text("EngineVersion", "engine_version"),
               Nested.map("Labels", "engine_labels"),
               Nested.objects("Plugins", "plugins", PLUGIN)));
 
@@ -44,22 +44,22 @@ public final class NodeJson {
           "NodeStatus",
           NodeStatus.getDefaultInstance(),
           EnumWords.anyWord("State", "state"),
-          Parts.text("Message", "message"),
-          Parts.host("Addr", "address"));
+          ScalarParts.text("Message", "message"),
+          ScalarParts.host("Addr", "address"));
 
   private static final Shape MANAGER =
       Shape.of(
           "ManagerStatus",
           ManagerStatus.getDefaultInstance(),
-          Parts.flag("Leader", "leader"),
+          ScalarParts.flag("Leader", "leader"),
           EnumWords.anyWord("Reachability", "reachability"),
-          Parts.text("Addr", "address"));
+          ScalarParts.text("Addr", "address"));
 
   private static final Shape NODE =
       Shape.of(
           "Node",
           Node.getDefaultInstance(),
-          Parts.textAlways("ID", "id"),
+          ScalarParts.textAlways("ID", "id"),
           Nested.flat("meta", CommonShapes.META),
           Nested.objectAlways("Spec", "spec", SPEC),
           Nested.objectAlways("Description", "description", DESCRIPTION),

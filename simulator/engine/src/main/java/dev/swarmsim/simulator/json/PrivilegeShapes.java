@@ -10,26 +10,29 @@ final class PrivilegeShapes {
       Shape.of(
           "CredentialSpec",
           Privileges.CredentialSpec.getDefaultInstance(),
-          Parts.textAlways("Config", "config_id"),
-          Parts.textAlways("File", "file"),
-          Parts.textAlways("Registry", "registry"));
+          ScalarParts.textAlways("Config", "config_id"),
+          ScalarParts.textAlways("File", "file"),
+          ScalarParts.textAlways("Registry", "registry"));
 
   private static final Shape SELINUX =
       Shape.of(
           "SELinuxContext",
           Privileges.SelinuxContext.getDefaultInstance(),
-          Parts.flag("Disable", "disable"),
-          Parts.textAlways("User", "user"),
-          Parts.textAlways("Role", "role"),
-          Parts.textAlways("Type", "type"),
-          Parts.textAlways("Level", "level"));
+          ScalarParts.flag("Disable", "disable"),
+          ScalarParts.textAlways("User", "user"),
+          ScalarParts.textAlways("Role", "role"),
+          ScalarParts.textAlways("Type", "type"),
+          ScalarParts.textAlways("Level", "level"));
 
   private static final Shape MODE_OF_SECCOMP =
-      Shape.of("SeccompOpts", Privileges.getDefaultInstance(), Parts.text("Mode", "seccomp_mode"));
+      Shape.of(
+          "SeccompOpts", Privileges.getDefaultInstance(), ScalarParts.text("Mode", "seccomp_mode"));
 
   private static final Shape MODE_OF_APPARMOR =
       Shape.of(
-          "AppArmorOpts", Privileges.getDefaultInstance(), Parts.text("Mode", "apparmor_mode"));
+          "AppArmorOpts",
+          Privileges.getDefaultInstance(),
+          ScalarParts.text("Mode", "apparmor_mode"));
 
   static final Shape PRIVILEGES =
       Shape.of(
@@ -39,7 +42,7 @@ final class PrivilegeShapes {
           orNull("SELinuxContext", "selinux_context", SELINUX),
           inlineIfAny("Seccomp", MODE_OF_SECCOMP),
           inlineIfAny("AppArmor", MODE_OF_APPARMOR),
-          Parts.flag("NoNewPrivileges", "no_new_privileges"));
+          ScalarParts.flag("NoNewPrivileges", "no_new_privileges"));
 
   private PrivilegeShapes() {}
 

@@ -11,7 +11,7 @@ public final class SecretJson {
           "SecretSpec",
           SecretSpec.getDefaultInstance(),
           Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          Parts.bytes("Data", "data"),
+          ScalarParts.bytes("Data", "data"),
           Nested.object("Driver", "driver", CommonShapes.DRIVER),
           Nested.object("Templating", "templating", CommonShapes.DRIVER));
 
@@ -19,7 +19,7 @@ public final class SecretJson {
       Shape.of(
           "Secret",
           Secret.getDefaultInstance(),
-          Parts.textAlways("ID", "id"),
+          ScalarParts.textAlways("ID", "id"),
           Nested.flat("meta", CommonShapes.META),
           Nested.objectAlways("Spec", "spec", SPEC));
 

@@ -31,22 +31,22 @@ final class ServiceShapes {
           "UpdateStatus",
           UpdateStatus.getDefaultInstance(),
           EnumWords.lowLineWord("State", "state"),
-          Parts.time("StartedAt", "started_at"),
-          Parts.timeIfAny("CompletedAt", "completed_at"),
-          Parts.textAlways("Message", "message"));
+          ScalarParts.time("StartedAt", "started_at"),
+          ScalarParts.timeIfAny("CompletedAt", "completed_at"),
+          ScalarParts.textAlways("Message", "message"));
 
   private static final Shape JOB_STATUS =
       Shape.of(
           "JobStatus",
           JobStatus.getDefaultInstance(),
           Special.index("JobIteration", "iteration", false),
-          Parts.timeIfAny("LastExecution", "last_execution"));
+          ScalarParts.timeIfAny("LastExecution", "last_execution"));
 
   static final Shape SERVICE =
       Shape.of(
           "Service",
           Service.getDefaultInstance(),
-          Parts.textAlways("ID", "id"),
+          ScalarParts.textAlways("ID", "id"),
           Nested.flat("meta", CommonShapes.META),
           Nested.objectAlways("Spec", "spec", SPEC),
           Nested.object("PreviousSpec", "previous_spec", SPEC),
@@ -60,12 +60,12 @@ final class ServiceShapes {
     return Shape.of(
         "UpdateConfig",
         UpdateConfig.getDefaultInstance(),
-        Parts.numberAlways("Parallelism", "parallelism", "uint64"),
-        Parts.number("Delay", "delay", "time.Duration"),
+        ScalarParts.numberAlways("Parallelism", "parallelism", "uint64"),
+        ScalarParts.number("Delay", "delay", "time.Duration"),
         EnumWords.word(
             "FailureAction", "failure_action", "unrecognized " + kind + " failure action %s"),
-        Parts.numberIfSet("Monitor", "monitor", "time.Duration"),
-        Parts.fractionAlways("MaxFailureRatio", "max_failure_ratio"),
+        ScalarParts.numberIfSet("Monitor", "monitor", "time.Duration"),
+        ScalarParts.fractionAlways("MaxFailureRatio", "max_failure_ratio"),
         EnumWords.word("Order", "order", "unrecognized " + kind + " order %s"));
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.json;
 
-import static dev.swarmsim.simulator.json.Parts.field;
+import static dev.swarmsim.simulator.json.ScalarParts.field;
 
 import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.GenericResource;

@@ -15,10 +15,10 @@ public final class TaskJson {
       Shape.of(
           "TaskStatus",
           TaskStatus.getDefaultInstance(),
-          Parts.time("Timestamp", "timestamp"),
+          ScalarParts.time("Timestamp", "timestamp"),
           EnumWords.anyWord("State", "state"),
-          Parts.textAlways("Message", "message"),
-          Parts.text("Err", "err"),
+          ScalarParts.textAlways("Message", "message"),
+          ScalarParts.text("Err", "err"),
           container(),
           Nested.group(
               "PortStatus", "PortStatus", Nested.objects("Ports", "ports", EndpointShapes.PORT)));
@@ -34,13 +34,13 @@ public final class TaskJson {
       Shape.of(
           "Task",
           Task.getDefaultInstance(),
-          Parts.textAlways("ID", "id"),
+          ScalarParts.textAlways("ID", "id"),
           Nested.flat("meta", CommonShapes.META),
           Special.constant("Labels", Map.of()),
           Nested.objectAlways("Spec", "spec", TaskSpecShapes.IN_TASK),
-          Parts.text("ServiceID", "service_id"),
-          Parts.number("Slot", "slot", "int"),
-          Parts.text("NodeID", "node_id"),
+          ScalarParts.text("ServiceID", "service_id"),
+          ScalarParts.number("Slot", "slot", "int"),
+          ScalarParts.text("NodeID", "node_id"),
           Nested.objectAlways("Status", "status", STATUS),
           EnumWords.anyWord("DesiredState", "desired_state"),
           Nested.objects("NetworksAttachments", "networks", ATTACHMENT),
@@ -70,9 +70,9 @@ public final class TaskJson {
         Nested.group(
             "ContainerStatus",
             "ContainerStatus",
-            Parts.textAlways("ContainerID", "container_id"),
-            Parts.numberAlways("PID", "pid", "int"),
-            Parts.numberAlways("ExitCode", "exit_code", "int"));
+            ScalarParts.textAlways("ContainerID", "container_id"),
+            ScalarParts.numberAlways("PID", "pid", "int"),
+            ScalarParts.numberAlways("ExitCode", "exit_code", "int"));
     return new Part() {
       @Override
       public void write(Message from, JsonObject to) {

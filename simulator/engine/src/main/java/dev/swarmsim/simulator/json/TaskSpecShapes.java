@@ -15,9 +15,9 @@ final class TaskSpecShapes {
           "RestartPolicy",
           RestartPolicy.getDefaultInstance(),
           EnumWords.wordIfSet("Condition", "condition", "invalid RestartCondition: \"%s\""),
-          Parts.numberIfSet("Delay", "delay", "time.Duration"),
-          Parts.numberAlways("MaxAttempts", "max_attempts", "uint64"),
-          Parts.number("Window", "window", "time.Duration"));
+          ScalarParts.numberIfSet("Delay", "delay", "time.Duration"),
+          ScalarParts.numberAlways("MaxAttempts", "max_attempts", "uint64"),
+          ScalarParts.number("Window", "window", "time.Duration"));
 
   private static final Shape PLACEMENT =
       Shape.of(
@@ -25,14 +25,14 @@ final class TaskSpecShapes {
           Placement.getDefaultInstance(),
           Nested.texts("Constraints", "constraints"),
           Special.preferences(),
-          Parts.number("MaxReplicas", "max_replicas", "uint64"),
+          ScalarParts.number("MaxReplicas", "max_replicas", "uint64"),
           Nested.objects("Platforms", "platforms", CommonShapes.PLATFORM));
 
   private static final Shape NETWORK =
       Shape.of(
           "NetworkAttachmentConfig",
           NetworkAttachmentConfig.getDefaultInstance(),
-          Parts.text("Target", "target"),
+          ScalarParts.text("Target", "target"),
           Nested.texts("Aliases", "aliases"),
           Nested.map("DriverOpts", "driver_options"));
 
@@ -58,7 +58,7 @@ final class TaskSpecShapes {
                 Nested.objectAlways("Placement", "placement", PLACEMENT),
                 Nested.objects("Networks", "networks", NETWORK),
                 Nested.object("LogDriver", "log_driver", CommonShapes.DRIVER),
-                Parts.numberAlways("ForceUpdate", "force_update", "uint64")));
+                ScalarParts.numberAlways("ForceUpdate", "force_update", "uint64")));
     parts.addAll(more);
     return new Shape("TaskSpec", TaskSpec.getDefaultInstance(), List.copyOf(parts));
   }

@@ -25,8 +25,8 @@ final class Lexer {
    *
    * @throws TemplateException if something is none
    */
-  static List<Token> tokens(String source, int from, int to) {
-    List<Token> tokens = new ArrayList<>();
+  static List<TemplateToken> tokens(String source, int from, int to) {
+    List<TemplateToken> tokens = new ArrayList<>();
     Matcher matcher = TOKEN.matcher(source).region(from, to);
     int at = from;
     while (at < to) {
@@ -36,7 +36,7 @@ final class Lexer {
       tokens.add(token(matcher, at));
       at = matcher.end();
     }
-    tokens.add(new Token(Token.Kind.END, "", null, to));
+    tokens.add(new TemplateToken(TemplateToken.Kind.END, "", null, to));
     return tokens;
   }
 
@@ -58,27 +58,27 @@ final class Lexer {
     };
   }
 
-  private static Token token(Matcher matcher, int at) {
+  private static TemplateToken token(Matcher matcher, int at) {
     String text = matcher.group();
     if (matcher.group("blank") != null) {
-      return new Token(Token.Kind.BLANK, text, null, at);
+      return new TemplateToken(TemplateToken.Kind.BLANK, text, null, at);
     }
     if (matcher.group("field") != null) {
-      return new Token(Token.Kind.FIELD, text, null, at);
+      return new TemplateToken(TemplateToken.Kind.FIELD, text, null, at);
     }
     if (matcher.group("dot") != null) {
-      return new Token(Token.Kind.DOT, text, null, at);
+      return new TemplateToken(TemplateToken.Kind.DOT, text, null, at);
     }
     if (matcher.group("variable") != null) {
-      return new Token(Token.Kind.VARIABLE, text, null, at);
+      return new TemplateToken(TemplateToken.Kind.VARIABLE, text, null, at);
     }
     if (matcher.group("word") != null) {
-      return new Token(Token.Kind.WORD, text, null, at);
+      return new TemplateToken(TemplateToken.Kind.WORD, text, null, at);
     }
     if (matcher.group("sign") != null) {
-      return new Token(Token.Kind.SIGN, text, null, at);
+      return new TemplateToken(TemplateToken.Kind.SIGN, text, null, at);
     }
-    return new Token(Token.Kind.LITERAL, text, value(matcher, text), at);
+    return new TemplateToken(TemplateToken.Kind.LITERAL, text, value(matcher, text), at);
   }
 
   private static Object value(Matcher matcher, String text) {

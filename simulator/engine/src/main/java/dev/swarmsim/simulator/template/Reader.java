@@ -9,7 +9,7 @@ final class Reader {
   private static final String COMMENT = "/*";
 
   /** How a list of pieces ended: {@code end}, {@code else}, or the end of the text. */
-  private record Part(List<Piece> pieces, ActionReader closer) {}
+  private record Part(List<Piece> pieces, TemplateActionParser closer) {}
 
   private final String source;
   private int at;
@@ -34,7 +34,7 @@ final class Reader {
   private Part pieces(int depth, boolean inside) {
     List<Piece> pieces = new ArrayList<>();
     while (true) {
-      ActionReader action = textAndAction(pieces);
+      TemplateActionParser action = textAndAction(pieces);
       if (action == null) {
         if (inside) {
           throw TemplateException.of(Lexer.line(source, source.length()) + ": unexpected EOF");
@@ -64,7 +64,7 @@ final class Reader {
     }
   }
 
-  private Piece choice(ActionReader action, int depth) {
+  private Piece choice(TemplateActionParser action, int depth) {
     String word = action.word();
     action.skipWord();
     Pipeline condition = action.pipeline(word);
@@ -73,7 +73,7 @@ final class Reader {
         condition, word.equals("with"), then.pieces(), otherwise(then.closer(), depth));
   }
 
-  private Piece loop(ActionReader action, int depth) {
+  private Piece loop(TemplateActionParser action, int depth) {
     action.skipWord();
     Pipeline items = action.pipeline("range");
     Part body = pieces(depth + 1, true);
@@ -81,7 +81,7 @@ final class Reader {
   }
 
   /** What stands after {@code else}; {@code else if} is an {@code if} in it that shares its end. */
-  private List<Piece> otherwise(ActionReader closer, int depth) {
+  private List<Piece> otherwise(TemplateActionParser closer, int depth) {
     boolean more = closer.word().equals("else");
     closer.skipWord();
     if (!more) {
@@ -102,7 +102,7 @@ final class Reader {
   }
 
   /** Adds the text up to the next action and returns that; null at the end. */
-  private ActionReader textAndAction(List<Piece> pieces) {
+  private TemplateActionParser textAndAction(List<Piece> pieces) {
     while (true) {
       int open = source.indexOf("{{", at);
       String text = source.substring(at, open < 0 ? source.length() : open);
@@ -125,7 +125,7 @@ final class Reader {
       }
       int to = trims ? close - 1 : close;
       if (!source.substring(from, to).strip().startsWith(COMMENT)) {
-        return new ActionReader(source, from, to);
+        return new TemplateActionParser(source, from, to);
       }
     }
   }

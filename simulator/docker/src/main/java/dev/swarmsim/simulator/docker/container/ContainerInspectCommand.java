@@ -1,0 +1,21 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.output.InspectingCommand;
+import dev.swarmsim.simulator.json.ContainerJson;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Prints containers of this node as the API shows them. */
+@Command(
+    name = "docker container inspect",
+    customSynopsis = "docker container inspect [OPTIONS] CONTAINER [CONTAINER...]",
+    description = "Display detailed information on one or more containers")
+final class ContainerInspectCommand extends InspectingCommand {
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return inspectLocal(
+        context,
+        reference -> ContainerJson.inspected(context.daemon().containers().find(reference)));
+  }
+}

@@ -1,0 +1,41 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.PruneOptions;
+import dev.swarmsim.simulator.docker.output.Removed;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Removes the containers of this node that do not run. */
+@Command(
+    name = "docker container prune",
+    customSynopsis = "docker container prune [OPTIONS]",
+    description = "Remove all stopped containers")
+final class ContainerPruneCommand extends Subcommand {
+  @Mixin private PruneOptions options;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    if (!options.allows(context, "WARNING! This will remove all stopped containers.")) {
+      return Futures.done();
+    }
+    return context
+        .daemon()
+        .containers()
+        .prune(options.filters())
+        .thenAccept(
+            ids -> {
+              Removed.print(context, "Deleted Containers:", ids);
+              context.print("Total reclaimed space: 0B");
+            });
+  }
+}

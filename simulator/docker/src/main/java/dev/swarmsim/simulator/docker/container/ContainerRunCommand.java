@@ -1,0 +1,98 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.log.LogOptions;
+import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.EngineContainers;
+import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.Typing;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Makes a container of one's own and starts it. Unless it is detached its output is printed at its
+ * end, and its exit code is the command's.
+ */
+@Command(
+    name = "docker run",
+    customSynopsis = "docker run [OPTIONS] IMAGE [COMMAND] [ARG...]",
+    description = "Create and run a new container from an image")
+final class ContainerRunCommand extends Subcommand {
+  @Option(
+      names = {"-d", "--detach"},
+      description = "Prints its id and does not wait for its end.")
+  private boolean detach;
+
+  @Mixin private OwnContainerOptions container;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(1);
+  }
+
+  @Override
+  public boolean flagsEndAtFirstArgument() {
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return ContainerCreation.create(context, container, arguments())
+        .thenCompose(
+            id -> detach ? started(context, id) : watched(context, id, container.interactive()));
+  }
+
+  /** Docker prints the id of a container that cannot be started, too. */
+  private static CompletableFuture<Void> started(CommandContext context, String id) {
+    context.print(id);
+    return start(context, id).thenAccept(ignored -> {});
+  }
+
+  private static CompletableFuture<?> start(CommandContext context, String id) {
+    return context
+        .engine()
+        .life()
+        .start(id)
+        .exceptionallyCompose(
+            failure -> CompletableFuture.failedFuture(ContainerCreation.refused(failure)));
+  }
+
+  private static CompletableFuture<Void> watched(CommandContext context, String id, boolean reads) {
+    var options = new LogOptions();
+    var end =
+        context
+            .engine()
+            .life()
+            .end(id, EngineContainers.Until.NEXT_EXIT)
+            .thenApply(
+                code -> {
+                  options.print(context, context.engine().logs(id), "");
+                  return code;
+                });
+    CompletableFuture<Integer> over =
+        context.engine().life().find(id).own().filter(ContainerPlan::autoRemove).isPresent()
+            ? end.thenCombine(
+                context.engine().life().end(id, EngineContainers.Until.REMOVED),
+                (code, gone) -> code)
+            : end;
+    if (reads) {
+      Typing typing = context.engine().life().attach(id, ExecReader.NOBODY);
+      typing.type(context.stdin().orElse(""));
+      typing.end();
+    }
+    context.whenInterrupted(() -> options.print(context, context.engine().logs(id), ""));
+    return start(context, id)
+        .thenCompose(ignored -> over)
+        .thenAccept(
+            code -> {
+              if (code != 0) {
+                throw new DockerException(code, "");
+              }
+            });
+  }
+}

@@ -1,0 +1,32 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Makes a container of one's own that does not run yet. */
+@Command(
+    name = "docker create",
+    customSynopsis = "docker create [OPTIONS] IMAGE [COMMAND] [ARG...]",
+    description = "Create a new container")
+final class CreateCommand extends Subcommand {
+  @Mixin private OwnContainerOptions container;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(1);
+  }
+
+  @Override
+  public boolean flagsEndAtFirstArgument() {
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return ContainerCreation.create(context, container, arguments()).thenAccept(context::print);
+  }
+}

@@ -1,0 +1,29 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.engine.ChangedFile;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Lists what processes have done to a container's files. */
+@Command(
+    name = "docker diff",
+    customSynopsis = "docker diff CONTAINER",
+    description = "Inspect changes to files or directories on a container's filesystem")
+final class DiffCommand extends Subcommand {
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.exactly(1);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    for (ChangedFile file : context.engine().life().changedFiles(arguments().getFirst())) {
+      context.print(file.kind().letter() + " " + file.path());
+    }
+    return Futures.done();
+  }
+}

@@ -1,0 +1,91 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.engine.EngineExecs;
+import dev.swarmsim.simulator.engine.ExecPlan;
+import dev.swarmsim.simulator.engine.ExecReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Runs a command in a container, and ends as it does. */
+@Command(
+    name = "docker exec",
+    customSynopsis = "docker exec [OPTIONS] CONTAINER COMMAND [ARG...]",
+    description = "Execute a command in a running container")
+final class ExecCommand extends Subcommand {
+  @Option(
+      names = {"-d", "--detach"},
+      description = "Does not wait for its end.")
+  private boolean detach;
+
+  @Option(
+      names = {"-i", "--interactive"},
+      description = "Hands on the standard input.")
+  private boolean interactive;
+
+  @Option(
+      names = {"-t", "--tty"},
+      description = "Gives it a terminal.")
+  private boolean terminal;
+
+  @Option(
+      names = {"-e", "--env"},
+      paramLabel = "NAME=VALUE",
+      description = "One more variable.")
+  private final List<String> environment = new ArrayList<>();
+
+  @Option(
+      names = {"-u", "--user"},
+      paramLabel = "USER",
+      description = "Taken and kept; nothing depends on it.")
+  private String user = "";
+
+  @Option(names = "--privileged", description = "Taken and kept; nothing depends on it.")
+  private boolean privileged;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(2);
+  }
+
+  @Override
+  public boolean flagsEndAtFirstArgument() {
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    if (terminal && interactive) {
+      throw DockerException.refusal("the input device is not a TTY");
+    }
+    List<String> command = arguments().subList(1, arguments().size());
+    var plan =
+        new ExecPlan(
+            command, environment, terminal, interactive, !detach, !detach, user, privileged);
+    EngineExecs execs = context.engine().execs();
+    return execs
+        .create(arguments().getFirst(), plan)
+        .thenCompose(id -> detach ? execs.start(id, ExecReader.NOBODY) : watched(context, id));
+  }
+
+  private CompletableFuture<Void> watched(CommandContext context, String id) {
+    var reader = new ProcessOutput(context);
+    EngineExecs execs = context.engine().execs();
+    return execs
+        .start(id, reader)
+        .thenCompose(
+            started -> {
+              if (interactive) {
+                execs.type(id, context.stdin().orElse(""));
+                execs.endInput(id);
+              }
+              return reader.end();
+            });
+  }
+}

@@ -1,0 +1,41 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Sends a signal to containers of this node; the swarm replaces those of tasks that end by it. */
+@Command(
+    name = "docker kill",
+    customSynopsis = "docker kill [OPTIONS] CONTAINER [CONTAINER...]",
+    description = "Kill one or more running containers")
+final class KillCommand extends Subcommand {
+  @Option(
+      names = {"-s", "--signal"},
+      paramLabel = "SIGNAL",
+      description = "Name or number (default KILL).")
+  private String signal = "";
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(1);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return Futures.forEach(
+        arguments(),
+        container -> kill(context, container).thenAccept(ignored -> context.print(container)));
+  }
+
+  private CompletableFuture<Void> kill(CommandContext context, String container) {
+    var engine = context.engine();
+    return signal.matches("|(SIG)?KILL|9")
+        ? engine.kill(container)
+        : engine.life().kill(container, signal);
+  }
+}

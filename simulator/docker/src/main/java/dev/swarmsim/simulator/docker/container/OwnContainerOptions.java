@@ -1,0 +1,189 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.UserFiles;
+import dev.swarmsim.simulator.docker.flag.Converters;
+import dev.swarmsim.simulator.docker.flag.EnvironmentOptions;
+import dev.swarmsim.simulator.docker.flag.PortSpec;
+import dev.swarmsim.simulator.docker.flag.SpecEdits;
+import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.json.JsonObject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What a container of one's own is to be like, and the body that docker sends for it. */
+final class OwnContainerOptions {
+  @Option(names = "--name", paramLabel = "NAME", description = "Its name (default a chosen one).")
+  private String name = "";
+
+  @Option(names = "--rm", description = "Removes it once it has ended.")
+  private boolean remove;
+
+  @Mixin private EnvironmentOptions environment;
+
+  @Option(
+      names = {"-l", "--label"},
+      paramLabel = "KEY=VALUE",
+      description = "Label.")
+  private List<String> labels = new ArrayList<>();
+
+  @Option(
+      names = {"--network", "--net"},
+      paramLabel = "NETWORK",
+      description = "Network it is on (default bridge).")
+  private List<String> networks = new ArrayList<>();
+
+  @Option(
+      names = {"-p", "--publish"},
+      paramLabel = "HOST:PORT",
+      converter = PortSpec.OfContainer.class,
+      description = "Port of the host that leads to one of its own.")
+  private List<PortSpec.Ports> ports = new ArrayList<>();
+
+  @Option(
+      names = {"-v", "--volume"},
+      paramLabel = "SOURCE:TARGET",
+      description = "Volume or directory that is mounted.")
+  private List<String> volumes = new ArrayList<>();
+
+  @Option(
+      names = "--restart",
+      paramLabel = "POLICY",
+      description = "no, on-failure[:N], always or unless-stopped.")
+  private String restart = "no";
+
+  @Option(
+      names = {"-m", "--memory"},
+      paramLabel = "BYTES",
+      converter = Converters.Bytes.class,
+      description = "Most memory.")
+  private Long memory;
+
+  @Option(
+      names = "--cpus",
+      paramLabel = "N",
+      converter = Converters.Cpus.class,
+      description = "Most processor time.")
+  private Long nanoCpus;
+
+  @Option(
+      names = {"-h", "--hostname"},
+      paramLabel = "NAME",
+      description = "Its host name.")
+  private String hostname = "";
+
+  @Option(
+      names = {"-w", "--workdir"},
+      paramLabel = "DIRECTORY",
+      description = "Working directory.")
+  private String directory = "";
+
+  @Option(
+      names = {"-u", "--user"},
+      paramLabel = "USER",
+      description = "User it runs as.")
+  private String user = "";
+
+  @Option(names = "--entrypoint", paramLabel = "WORD", description = "The first word it runs.")
+  private String entrypoint;
+
+  @Option(names = "--init", description = "An init process passes signals on.")
+  private boolean init;
+
+  @Option(
+      names = "--stop-timeout",
+      paramLabel = "SECONDS",
+      description = "Seconds until it is killed when it is stopped.")
+  private Integer stopTimeout;
+
+  @Option(
+      names = {"-t", "--tty"},
+      description = "Shown again; nothing depends on it.")
+  private boolean tty;
+
+  @Option(
+      names = {"-i", "--interactive"},
+      description = "Hands on the standard input.")
+  private boolean interactive;
+
+  String name() {
+    return name;
+  }
+
+  /** Whether the standard input is handed on. */
+  boolean interactive() {
+    return interactive;
+  }
+
+  /**
+   * The body of {@code POST /containers/create}.
+   *
+   * @param words the image and the command
+   * @param files what the user has
+   */
+  Map<String, Object> body(List<String> words, UserFiles files) {
+    var config =
+        new JsonObject()
+            .put("Image", words.getFirst())
+            .put("Cmd", words.subList(1, words.size()))
+            .put("Env", environment.read(files))
+            .put("Labels", SpecEdits.labels(labels))
+            .put("Hostname", hostname)
+            .put("WorkingDir", directory)
+            .put("User", user)
+            .put("Tty", tty)
+            .put("OpenStdin", interactive)
+            .put("HostConfig", host());
+    if (entrypoint != null) {
+      config.put("Entrypoint", entrypoint.isEmpty() ? List.of() : List.of(entrypoint));
+    }
+    if (stopTimeout != null) {
+      config.put("StopTimeout", (long) stopTimeout);
+    }
+    if (networks.size() > 1) {
+      Map<String, Object> endpoints = new LinkedHashMap<>();
+      networks.forEach(network -> endpoints.put(network, Map.of()));
+      config.put("NetworkingConfig", Map.of("EndpointsConfig", endpoints));
+    }
+    return config.build();
+  }
+
+  private Map<String, Object> host() {
+
+    var host =
+        new JsonObject()
+            .put("Binds", volumes)
+            .put("NetworkMode", networks.isEmpty() ? "default" : networks.getFirst())
+            .put("PortBindings", bindings())
+            .put("RestartPolicy", RestartFlag.json(restart))
+            .put("AutoRemove", remove)
+            .put("Memory", memory == null ? 0L : memory)
+            .put("NanoCpus", nanoCpus == null ? 0L : nanoCpus);
+    if (init) {
+      host.put("Init", true);
+    }
+    return host.build();
+  }
+
+  private Map<String, Object> bindings() {
+    Map<String, Object> bindings = new LinkedHashMap<>();
+    for (PortSpec.Ports given : ports) {
+      given
+          .list()
+          .forEach(
+              port ->
+                  bindings.put(
+                      port.getTargetPort() + "/" + DisplayText.lower(port.getProtocol()),
+                      List.of(
+                          Map.of(
+                              "HostPort",
+                              port.getPublishedPort() == 0
+                                  ? ""
+                                  : Integer.toString(port.getPublishedPort())))));
+    }
+    return bindings;
+  }
+}

@@ -1,0 +1,17 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Lets the processes of containers stand still. */
+@Command(
+    name = "docker pause",
+    customSynopsis = "docker pause CONTAINER [CONTAINER...]",
+    description = "Pause all processes within one or more containers")
+final class PauseCommand extends EachContainerCommand {
+  @Override
+  CompletableFuture<?> act(CommandContext context, String reference) {
+    return context.engine().life().pause(reference, true);
+  }
+}

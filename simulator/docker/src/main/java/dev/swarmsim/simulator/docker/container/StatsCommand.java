@@ -1,0 +1,102 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.docker.output.HumanSize;
+import dev.swarmsim.simulator.docker.output.ListFormatter;
+import dev.swarmsim.simulator.dockerd.ContainerFilter;
+import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.phrase.Phrase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Shows what containers use at the moment. Simulated processes do no work: all figures are 0 but
+ * the limit of memory and the number of processes.
+ */
+@Command(
+    name = "docker stats",
+    customSynopsis = "docker stats [OPTIONS] [CONTAINER...]",
+    description = "Display a live stream of container(s) resource usage statistics")
+final class StatsCommand extends Subcommand {
+  private record Row(Container container, long limitBytes, int processes, boolean noTrunc) {
+    String id() {
+      return noTrunc ? container.id() : DisplayText.shortId(container.id());
+    }
+  }
+
+  private static final ListFormatter<Row> LISTING =
+      new ListFormatter<>(
+          "container.statsContext",
+          List.of(
+              ListFormatter.Column.of("CONTAINER ID", "ID", Row::id),
+              ListFormatter.Column.of("NAME", "Name", row -> row.container().name()),
+              ListFormatter.Column.of("CPU %", "CPUPerc", row -> "0.00%"),
+              ListFormatter.Column.of(
+                  "MEM USAGE / LIMIT",
+                  "MemUsage",
+                  row ->
+                      "0B / "
+                          + (row.limitBytes() == 0 ? "0B" : HumanSize.binary(row.limitBytes()))),
+              ListFormatter.Column.of("MEM %", "MemPerc", row -> "0.00%"),
+              ListFormatter.Column.of("NET I/O", "NetIO", row -> "0B / 0B"),
+              ListFormatter.Column.of("BLOCK I/O", "BlockIO", row -> "0B / 0B"),
+              ListFormatter.Column.of("PIDS", "PIDs", row -> Integer.toString(row.processes()))),
+          List.of(ListFormatter.Column.of("CONTAINER", "Container", Row::id)));
+
+  @Option(
+      names = {"-a", "--all"},
+      description = "Shows containers that do not run, too.")
+  private boolean all;
+
+  @Option(names = "--no-stream", description = "Shows the present figures only.")
+  private boolean once;
+
+  @Option(names = "--no-trunc", description = "Does not cut ids.")
+  private boolean noTrunc;
+
+  @Option(names = "--format", description = "Prints each by a Go template, or as json.")
+  private String format = "";
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.ANY;
+  }
+
+  @Override
+  public void check() {
+    if (!once) {
+      throw DockerException.notSimulated(Phrase.STREAMED_STATS.with());
+    }
+    LISTING.check(format);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    List<Row> rows = new ArrayList<>();
+    if (arguments().isEmpty()) {
+      context
+          .daemon()
+          .containers()
+          .list(new ContainerFilter(Filters.NONE), all, 0)
+          .forEach(container -> rows.add(row(context, container)));
+    } else {
+      arguments().forEach(name -> rows.add(row(context, context.engine().life().find(name))));
+    }
+    context.printText(LISTING.print(rows, format));
+    return Futures.done();
+  }
+
+  private Row row(CommandContext context, Container container) {
+    var stats = context.daemon().containers().stats(container);
+    return new Row(container, stats.memoryLimitBytes(), stats.processes(), noTrunc);
+  }
+}

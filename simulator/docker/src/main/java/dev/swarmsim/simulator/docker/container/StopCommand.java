@@ -1,0 +1,20 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Asks containers of this node to end, and kills them if they do not. */
+@Command(
+    name = "docker stop",
+    customSynopsis = "docker stop [OPTIONS] CONTAINER [CONTAINER...]",
+    description = "Stop one or more running containers")
+final class StopCommand extends EachContainerCommand {
+  @Mixin private GraceOption grace;
+
+  @Override
+  CompletableFuture<?> act(CommandContext context, String reference) {
+    return context.engine().life().stop(reference, grace.nanos());
+  }
+}

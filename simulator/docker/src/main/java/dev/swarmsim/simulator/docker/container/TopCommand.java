@@ -1,0 +1,46 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.output.ListFormatter;
+import dev.swarmsim.simulator.json.ProcessTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Lists the processes of a running container: its own, and the one that it waits for. */
+@Command(
+    name = "docker top",
+    customSynopsis = "docker top CONTAINER [ps OPTIONS]",
+    description = "Display the running processes of a container")
+final class TopCommand extends Subcommand {
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(1);
+  }
+
+  @Override
+  public boolean flagsEndAtFirstArgument() {
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    List<String> options = arguments().subList(1, arguments().size());
+    var processes = ProcessTable.of(context.engine().life(), arguments().getFirst(), options);
+    context.printText(listing(processes.titles()).print(processes.rows(), ""));
+    return Futures.done();
+  }
+
+  private static ListFormatter<List<String>> listing(List<String> titles) {
+    var columns = new ArrayList<ListFormatter.Column<List<String>>>();
+    for (String title : titles) {
+      int place = columns.size();
+      columns.add(ListFormatter.Column.of(title, title, row -> row.get(place)));
+    }
+    return new ListFormatter<>("formatter.topContext", columns, List.of());
+  }
+}

@@ -1,0 +1,33 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.engine.EngineContainers;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Waits until containers have ended, and prints their exit codes. */
+@Command(
+    name = "docker wait",
+    customSynopsis = "docker wait CONTAINER [CONTAINER...]",
+    description = "Block until one or more containers stop, then print their exit codes")
+final class WaitCommand extends Subcommand {
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atLeast(1);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return Futures.forEach(
+        arguments(),
+        reference ->
+            context
+                .engine()
+                .life()
+                .end(reference, EngineContainers.Until.NOT_RUNNING)
+                .thenAccept(code -> context.print(Integer.toString(code))));
+  }
+}

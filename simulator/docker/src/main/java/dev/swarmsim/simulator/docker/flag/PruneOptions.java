@@ -1,0 +1,35 @@
+package dev.swarmsim.simulator.docker.flag;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.dockerd.Filters;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The flags of the prune commands. */
+public final class PruneOptions {
+  @Option(
+      names = {"-f", "--force"},
+      description = "Does not ask.")
+  private boolean force;
+
+  @Option(names = "--filter", paramLabel = "KEY=VALUE", description = "Removes only what matches.")
+  private List<String> filters = new ArrayList<>();
+
+  public Filters filters() {
+    return FilterFlags.parse(filters);
+  }
+
+  /**
+   * Whether it may be done: the flag is there, or a {@code y} on standard input.
+   *
+   * @param warning what docker prints before it asks
+   */
+  public boolean allows(CommandContext context, String warning) {
+    if (force) {
+      return true;
+    }
+    context.printText(warning + "\nAre you sure you want to continue? [y/N] ");
+    return context.stdin().filter(text -> text.strip().equalsIgnoreCase("y")).isPresent();
+  }
+}

@@ -1,0 +1,20 @@
+package dev.swarmsim.simulator.docker.image;
+
+import dev.swarmsim.simulator.docker.command.CommandRegistry;
+
+/** Names and aliases of the image commands. */
+public final class ImageCommands {
+  private ImageCommands() {}
+
+  public static void addTo(CommandRegistry registry) {
+    registry.add(BuilderPruneCommand::new, "builder prune");
+    registry.add(ImageHistoryCommand::new, "history", "image history");
+    registry.add(ImageInspectCommand::new, "image inspect");
+    registry.add(ImagePruneCommand::new, "image prune");
+    registry.add(ImageRmCommand::new, "rmi", "image rm", "image remove");
+    registry.add(ImagesCommand::new, "images", "image ls", "image list");
+    registry.add(PullCommand::new, "pull", "image pull");
+    registry.add(SearchCommand::new, "search");
+    registry.add(TagCommand::new, "tag", "image tag");
+  }
+}

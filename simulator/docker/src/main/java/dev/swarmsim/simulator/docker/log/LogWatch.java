@@ -1,0 +1,56 @@
+package dev.swarmsim.simulator.docker.log;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+
+/** Looks again and again for what a followed log has got, until it is interrupted or over. */
+public final class LogWatch {
+  private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final CommandContext context;
+  private final LongConsumer print;
+  private final BooleanSupplier over;
+  private long seenNanos;
+
+  /**
+   * A watch that begins now.
+   *
+   * @param print prints what came after a moment, in virtual nanoseconds
+   * @param over whether nothing more can come
+   */
+  public LogWatch(CommandContext context, LongConsumer print, BooleanSupplier over) {
+    this.context = context;
+    this.print = print;
+    this.over = over;
+    this.seenNanos = context.clock().nowNanos();
+    context.whenInterrupted(this::look);
+  }
+
+  /** Completes when nothing more can come; never if it is interrupted. */
+  public CompletableFuture<Void> end() {
+    if (over.getAsBoolean()) {
+      return Futures.done();
+    }
+    return context
+        .clock()
+        .sleep(PERIOD_NANOS)
+        .thenCompose(
+            ignored -> {
+              if (context.interrupted()) {
+                return new CompletableFuture<Void>();
+              }
+              look();
+              return end();
+            });
+  }
+
+  private void look() {
+    long from = seenNanos;
+    seenNanos = context.clock().nowNanos();
+    print.accept(from);
+  }
+}

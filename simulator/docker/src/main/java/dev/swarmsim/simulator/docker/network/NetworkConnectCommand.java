@@ -1,0 +1,45 @@
+package dev.swarmsim.simulator.docker.network;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Connects a container to a network. */
+@Command(
+    name = "docker network connect",
+    customSynopsis = "docker network connect [OPTIONS] NETWORK CONTAINER",
+    description = "Connect a container to a network")
+final class NetworkConnectCommand extends Subcommand {
+  @Option(names = "--alias", paramLabel = "NAME", description = "Another name on this network.")
+  private List<String> aliases = new ArrayList<>();
+
+  @Option(
+      names = "--ip",
+      paramLabel = "IP",
+      description = "IPv4 address (default: the next free one).")
+  private String address = "";
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.exactly(2);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    var endpoint = new JsonObject().putIfAny("Aliases", List.copyOf(aliases));
+    if (!address.isEmpty()) {
+      endpoint.put("IPAMConfig", Map.of("IPv4Address", address));
+    }
+    return context
+        .engine()
+        .life()
+        .connect(arguments().get(0), arguments().get(1), endpoint.build());
+  }
+}

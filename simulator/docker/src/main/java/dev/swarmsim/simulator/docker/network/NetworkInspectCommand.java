@@ -1,0 +1,32 @@
+package dev.swarmsim.simulator.docker.network;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.output.InspectingCommand;
+import dev.swarmsim.simulator.json.NodeNetworkJson;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Prints networks as the node that is asked sees them. */
+@Command(
+    name = "docker network inspect",
+    customSynopsis = "docker network inspect [OPTIONS] NETWORK [NETWORK...]",
+    description = "Display detailed information on one or more networks")
+final class NetworkInspectCommand extends InspectingCommand {
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "Says which services answer on it.")
+  private boolean verbose;
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return inspectEach(
+        context,
+        reference ->
+            context
+                .daemon()
+                .networks()
+                .find(reference, "", verbose)
+                .thenApply(NodeNetworkJson::of));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.swarmsim.simulator.docker.node;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.engine.Lookup;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Promotes or demotes nodes, one after another, as far as the first refusal.
+ *
+ * @param role the role they are to have
+ * @param changed what is printed of a change, with {@code %s} for the node as it was named
+ */
+record RoleChange(NodeSpec.Role role, String changed) {
+  CompletableFuture<Void> run(CommandContext context, List<String> references) {
+    CompletableFuture<Void> chain = Futures.done();
+    for (String reference : references) {
+      chain = chain.thenCompose(ignored -> change(context, reference));
+    }
+    return chain;
+  }
+
+  private CompletableFuture<Void> change(CommandContext context, String reference) {
+    var daemon = context.daemon();
+    return daemon
+        .nodes()
+        .list()
+        .thenCompose(
+            nodes -> {
+              Node node = Lookup.NODES.find(nodes, reference);
+              if (node.getSpec().getDesiredRole() == role) {
+                context.print(
+                    "Node " + node.getId() + " is already a " + DisplayText.lower(role) + ".");
+                return Futures.done();
+              }
+              NodeSpec spec = node.getSpec().toBuilder().setDesiredRole(role).build();
+              return daemon
+                  .nodes()
+                  .update(node, spec)
+                  .thenAccept(ignored -> context.print(changed.formatted(reference)));
+            });
+  }
+}

@@ -1,0 +1,55 @@
+package dev.swarmsim.simulator.docker.output;
+
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.template.Struct;
+import dev.swarmsim.simulator.template.Template;
+import dev.swarmsim.simulator.template.TemplateException;
+import java.util.function.Supplier;
+
+/** What a {@code --format} holds, complaints in docker's words. */
+public record FormatTemplate(Template template) {
+  /** A format for one object. */
+  public static FormatTemplate parse(String source) {
+    return new FormatTemplate(told(() -> Template.parse(source)));
+  }
+
+  /** A format for the rows of a list, in which {@code \t} and {@code \n} may be written out. */
+  static FormatTemplate ofRows(String source) {
+    return parse(source.replace("\\t", "\t").replace("\\n", "\n"));
+  }
+
+  public String fill(Object data) {
+    return told(() -> template.fill(data));
+  }
+
+  String headings(Struct headings) {
+    return told(() -> template.headings(headings));
+  }
+
+  /**
+   * Refuses fields that the rows never have; what else may go wrong depends on their values.
+   *
+   * @param headings something with the same fields
+   */
+  void check(Struct headings) {
+    try {
+      template.headings(headings);
+    } catch (TemplateException failure) {
+      if (failure.isUnknownField()) {
+        throw refusal(failure);
+      }
+    }
+  }
+
+  private static <T> T told(Supplier<T> action) {
+    try {
+      return action.get();
+    } catch (TemplateException failure) {
+      throw refusal(failure);
+    }
+  }
+
+  private static DockerException refusal(TemplateException failure) {
+    return DockerException.refusal("template parsing error: " + failure.getMessage());
+  }
+}

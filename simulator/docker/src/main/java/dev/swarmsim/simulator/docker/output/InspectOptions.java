@@ -1,0 +1,34 @@
+package dev.swarmsim.simulator.docker.output;
+
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.json.Json;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** How an inspected object is printed. */
+public final class InspectOptions {
+  @Option(
+      names = {"-f", "--format"},
+      paramLabel = "FORMAT",
+      description = "json or a template.")
+  private String format = "";
+
+  /** Whether each object is printed by itself, and not as an item of a JSON array. */
+  public boolean formatted() {
+    return !format.isEmpty();
+  }
+
+  /**
+   * Validates the template.
+   *
+   * @throws DockerException if the template cannot be read
+   */
+  public void check() {
+    FormatTemplate.parse(format);
+  }
+
+  /** One object by the format. */
+  public String print(Map<String, Object> object) {
+    return format.equals("json") ? Json.compact(object) : FormatTemplate.parse(format).fill(object);
+  }
+}

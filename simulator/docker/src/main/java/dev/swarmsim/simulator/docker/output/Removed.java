@@ -1,0 +1,17 @@
+package dev.swarmsim.simulator.docker.output;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import java.util.List;
+
+/** Tells what was removed: a heading, a line each, and a blank line, if there was anything. */
+public final class Removed {
+  private Removed() {}
+
+  public static void print(CommandContext context, String heading, List<String> names) {
+    if (!names.isEmpty()) {
+      context.print(heading);
+      names.forEach(context::print);
+      context.print("");
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package dev.swarmsim.simulator.docker.output;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A table as docker prints it: columns at least ten wide, three blanks between them, the last one
+ * not padded (Go's text/tabwriter as the docker command sets it up).
+ */
+final class TabWriter {
+  private static final int MIN_WIDTH = 10;
+  private static final int PADDING = 3;
+
+  private final List<List<String>> rows = new ArrayList<>();
+
+  /** Adds a row. */
+  void add(List<String> cells) {
+    rows.add(List.copyOf(cells));
+  }
+
+  /** Adds a row, or some, whose cells are divided by tabs. */
+  void addLine(String line) {
+    for (String row : line.split("\n", -1)) {
+      add(List.of(row.split("\t", -1)));
+    }
+  }
+
+  /** The lines, each ended by a newline. */
+  String render() {
+    var text = new StringBuilder();
+    if (rows.isEmpty()) {
+      return "";
+    }
+    int[] widths = widths();
+    for (List<String> row : rows) {
+      for (int i = 0; i < row.size(); i++) {
+        String cell = row.get(i);
+        text.append(cell);
+        if (i + 1 < row.size()) {
+          text.append(" ".repeat(widths[i] - length(cell)));
+        }
+      }
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  private int[] widths() {
+    int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
+    for (List<String> row : rows) {
+      // What stands behind the last tab belongs to no column.
+      for (int i = 0; i + 1 < row.size(); i++) {
+        widths[i] = Math.max(widths[i], Math.max(MIN_WIDTH, length(row.get(i)) + PADDING));
+      }
+    }
+    return widths;
+  }
+
+  private static int length(String cell) {
+    return cell.codePointCount(0, cell.length());
+  }
+}

@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.docker.payload;
+
+import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.Lookup;
+import dev.swarmsim.simulator.json.ConfigJson;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Prints configs as the API shows them. */
+@Command(
+    name = "docker config inspect",
+    customSynopsis = "docker config inspect [OPTIONS] CONFIG [CONFIG...]",
+    description = "Display detailed information on one or more configs")
+final class ConfigInspectCommand extends PayloadInspectCommand<Config> {
+  ConfigInspectCommand() {
+    super(Lookup.CONFIGS);
+  }
+
+  @Override
+  CompletableFuture<List<Config>> all(Dockerd daemon) {
+    return daemon.configs().list();
+  }
+
+  @Override
+  Map<String, Object> json(Config config) {
+    return ConfigJson.of(config);
+  }
+
+  @Override
+  String text(Config config) {
+    return PayloadText.of(config);
+  }
+}

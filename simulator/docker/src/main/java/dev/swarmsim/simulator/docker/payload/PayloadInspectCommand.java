@@ -1,0 +1,50 @@
+package dev.swarmsim.simulator.docker.payload;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.output.InspectingCommand;
+import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.Lookup;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** Prints secrets or configs, for programs or for people. */
+abstract class PayloadInspectCommand<T> extends InspectingCommand {
+  private final Lookup<T> lookup;
+
+  @Option(names = "--pretty", description = "Prints it for people.")
+  private boolean pretty;
+
+  PayloadInspectCommand(Lookup<T> lookup) {
+    this.lookup = lookup;
+  }
+
+  /** All that the swarm has. */
+  abstract CompletableFuture<List<T>> all(Dockerd daemon);
+
+  abstract Map<String, Object> json(T payload);
+
+  abstract String text(T payload);
+
+  @Override
+  public final CompletableFuture<Void> run(CommandContext context) {
+    return orEmpty(context, pretty, all(context.daemon())).thenAccept(all -> print(context, all));
+  }
+
+  private void print(CommandContext context, List<T> all) {
+    if (pretty) {
+      context.print(
+          arguments().stream()
+              .map(reference -> text(lookup.find(all, reference)))
+              .collect(Collectors.joining("\n")));
+      return;
+    }
+    printNamed(
+        context,
+        reference -> lookup.search(all, reference).map(this::json),
+        reference -> Futures.refusal(lookup.notFound().apply(reference)));
+  }
+}

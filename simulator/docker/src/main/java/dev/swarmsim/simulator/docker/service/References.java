@@ -1,0 +1,91 @@
+package dev.swarmsim.simulator.docker.service;
+
+import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.scheduler.model.ConfigReference;
+import dev.swarmsim.scheduler.model.Secret;
+import dev.swarmsim.scheduler.model.SecretReference;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Looks up the ids of what a service's spec names: networks, secrets, configs. The docker command
+ * does it before it sends the spec.
+ */
+final class References {
+
+  private References() {}
+
+  /** The spec with ids; refused if there is no such thing. */
+  static CompletableFuture<ServiceSpec> resolve(CommandContext context, ServiceSpec spec) {
+    return context
+        .daemon()
+        .networks()
+        .resolveInSwarm(spec)
+        .thenCompose(resolved -> secrets(context, resolved))
+        .thenCompose(resolved -> configs(context, resolved));
+  }
+
+  private static CompletableFuture<ServiceSpec> secrets(CommandContext context, ServiceSpec spec) {
+    List<SecretReference> wanted = spec.getTask().getContainer().getSecretsList();
+    if (wanted.stream().noneMatch(secret -> secret.getSecretId().isEmpty())) {
+      return CompletableFuture.completedFuture(spec);
+    }
+    return context
+        .daemon()
+        .secrets()
+        .list()
+        .thenApply(
+            secrets -> {
+              List<SecretReference> found = new ArrayList<>();
+              for (SecretReference reference : wanted) {
+                found.add(reference.toBuilder().setSecretId(secretId(secrets, reference)).build());
+              }
+              var resolved = spec.toBuilder();
+              resolved.getTaskBuilder().getContainerBuilder().clearSecrets().addAllSecrets(found);
+              return resolved.build();
+            });
+  }
+
+  private static String secretId(List<Secret> secrets, SecretReference reference) {
+    String wanted = reference.getSecretName();
+    return secrets.stream()
+        .filter(secret -> secret.getSpec().getAnnotations().getName().equals(wanted))
+        .map(Secret::getId)
+        .findFirst()
+        .orElseThrow(() -> DockerException.refusal("secret not found: " + wanted));
+  }
+
+  private static CompletableFuture<ServiceSpec> configs(CommandContext context, ServiceSpec spec) {
+    List<ConfigReference> wanted = spec.getTask().getContainer().getConfigsList();
+    if (wanted.stream().noneMatch(config -> config.getConfigId().isEmpty())) {
+      return CompletableFuture.completedFuture(spec);
+    }
+    return context
+        .daemon()
+        .configs()
+        .list()
+        .thenApply(
+            configs -> {
+              List<ConfigReference> found = new ArrayList<>();
+              for (ConfigReference reference : wanted) {
+                found.add(reference.toBuilder().setConfigId(configId(configs, reference)).build());
+              }
+              var resolved = spec.toBuilder();
+              resolved.getTaskBuilder().getContainerBuilder().clearConfigs().addAllConfigs(found);
+              return resolved.build();
+            });
+  }
+
+  private static String configId(List<Config> configs, ConfigReference reference) {
+    String wanted = reference.getConfigName();
+    return configs.stream()
+        .filter(config -> config.getSpec().getAnnotations().getName().equals(wanted))
+        .map(Config::getId)
+        .findFirst()
+        .orElseThrow(() -> DockerException.refusal("config not found: " + wanted));
+  }
+}

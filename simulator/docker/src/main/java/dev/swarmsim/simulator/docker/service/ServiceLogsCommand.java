@@ -1,0 +1,156 @@
+package dev.swarmsim.simulator.docker.service;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.log.LogOptions;
+import dev.swarmsim.simulator.docker.log.LogWatch;
+import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.dockerd.TaskBackend;
+import dev.swarmsim.simulator.engine.Lookup;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Prints what the containers of a service, or of one task, have printed. Lines of several
+ * containers come container by container, where docker mixes them by chance.
+ */
+@Command(
+    name = "docker service logs",
+    customSynopsis = "docker service logs [OPTIONS] SERVICE|TASK",
+    description = "Fetch the logs of a service or task")
+final class ServiceLogsCommand extends Subcommand {
+  private static final int LONGEST_PADDING = 3;
+  private static final long TASKS_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  @Mixin private LogOptions options;
+
+  @Option(names = "--no-resolve", description = "Prints ids instead of names.")
+  private boolean noResolve;
+
+  @Option(names = "--no-task-ids", description = "Leaves out the tasks' ids.")
+  private boolean noTaskIds;
+
+  @Option(names = "--no-trunc", description = "Does not cut ids.")
+  private boolean noTrunc;
+
+  @Option(names = "--raw", description = "Nothing but the lines.")
+  private boolean raw;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.exactly(1);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return look(context)
+        .thenCompose(
+            found -> {
+              for (Task task : found.tasks()) {
+                options.print(context, context.engine().taskLogs(task), prefix(task, found));
+              }
+              return options.follow() ? follow(context, found) : Futures.done();
+            });
+  }
+
+  /** The tasks whose logs are wanted, and the nodes that they may be on. */
+  private record Found(List<Task> tasks, List<Node> nodes) {}
+
+  private CompletableFuture<Found> look(CommandContext context) {
+    var daemon = context.daemon();
+    return daemon
+        .services()
+        .list()
+        .thenCompose(
+            services ->
+                daemon
+                    .tasks()
+                    .list()
+                    .thenCompose(
+                        tasks ->
+                            daemon
+                                .nodes()
+                                .list()
+                                .thenApply(nodes -> new Found(wanted(services, tasks), nodes))));
+  }
+
+  /** Follows the tasks that there are; a new look each second finds those that come. */
+  private CompletableFuture<Void> follow(CommandContext context, Found found) {
+    var latest = new AtomicReference<>(found);
+    lookAgain(context, latest);
+    return new LogWatch(
+            context,
+            from -> {
+              for (Task task : latest.get().tasks()) {
+                options.printSince(
+                    context, context.engine().taskLogs(task), prefix(task, latest.get()), from);
+              }
+            },
+            () -> false)
+        .end();
+  }
+
+  private void lookAgain(CommandContext context, AtomicReference<Found> latest) {
+    Futures.whenEnded(
+        context.clock().sleep(TASKS_PERIOD_NANOS).thenCompose(ignored -> look(context)),
+        (found, failure) -> {
+          if (failure == null) {
+            latest.set(found);
+          }
+          if (!context.interrupted()) {
+            lookAgain(context, latest);
+          }
+        });
+  }
+
+  private List<Task> wanted(List<Service> services, List<Task> tasks) {
+    String reference = arguments().getFirst();
+    Optional<Service> service = Lookup.SERVICES.search(services, reference);
+    if (service.isPresent()) {
+      return tasks.stream()
+          .filter(one -> one.getServiceId().equals(service.get().getId()))
+          .sorted(TaskBackend.LOG_ORDER)
+          .toList();
+    }
+    return Lookup.TASKS
+        .search(tasks, reference)
+        .map(List::of)
+        .orElseThrow(() -> DockerException.refusal("no such task or service: " + reference));
+  }
+
+  private String prefix(Task task, Found found) {
+    if (raw) {
+      return "";
+    }
+    String name = noResolve ? task.getServiceId() : task.getServiceAnnotations().getName();
+    String slot = task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot());
+    String id = noTrunc ? task.getId() : DisplayText.shortId(task.getId());
+    String node =
+        noResolve
+            ? task.getNodeId()
+            : Lookup.NODES
+                .search(found.nodes(), task.getNodeId())
+                .map(one -> one.getDescription().getHostname())
+                .orElse(task.getNodeId());
+    return name
+        + "."
+        + slot
+        + (noTaskIds ? "" : "." + id)
+        + "@"
+        + node
+        + " ".repeat(LONGEST_PADDING)
+        + " | ";
+  }
+}

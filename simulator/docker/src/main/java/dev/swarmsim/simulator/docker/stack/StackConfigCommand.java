@@ -1,0 +1,34 @@
+package dev.swarmsim.simulator.docker.stack;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Prints compose files merged and written out. Asks no Engine. */
+@Command(
+    name = "docker stack config",
+    customSynopsis = "docker stack config [OPTIONS]",
+    description = "Outputs the final config file, after doing merges and interpolations")
+final class StackConfigCommand extends Subcommand {
+  @Mixin private ComposeOptions compose;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public void check() {
+    compose.check();
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    context.printText(compose.load(context).print());
+    return Futures.done();
+  }
+}

@@ -1,0 +1,33 @@
+package dev.swarmsim.simulator.docker.swarm;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Leaves the swarm. */
+@Command(
+    name = "docker swarm leave",
+    customSynopsis = "docker swarm leave [OPTIONS]",
+    description = "Leave the swarm")
+final class SwarmLeaveCommand extends Subcommand {
+  @Option(
+      names = {"-f", "--force"},
+      description = "Leaves even as a manager, whatever that costs the others.")
+  private boolean force;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return context
+        .engine()
+        .swarmLeave(force)
+        .thenAccept(ignored -> context.print("Node left the swarm."));
+  }
+}

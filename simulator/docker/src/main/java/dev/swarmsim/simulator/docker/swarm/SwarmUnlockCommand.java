@@ -1,0 +1,29 @@
+package dev.swarmsim.simulator.docker.swarm;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+
+/** Opens a locked manager with the key that stands on the standard input. */
+@Command(
+    name = "docker swarm unlock",
+    customSynopsis = "docker swarm unlock",
+    description = "Unlock swarm")
+final class SwarmUnlockCommand extends Subcommand {
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    return switch (context.engine().info().state()) {
+      case "inactive" -> throw DockerException.refusal("Error: This node is not part of a swarm");
+      case "locked" -> context.engine().swarmUnlock(context.stdin().orElse("").strip());
+      default -> throw DockerException.refusal("Error: swarm is not locked");
+    };
+  }
+}

@@ -1,0 +1,22 @@
+package dev.swarmsim.simulator.docker.swarm;
+
+import dev.swarmsim.simulator.docker.command.CommandContext;
+
+/** Prints the key that opens locked managers, with what to do with it. */
+final class UnlockAdvice {
+  private UnlockAdvice() {}
+
+  static void print(CommandContext context, String key) {
+    context.printText(
+        """
+        To unlock a swarm manager after it restarts, run the `docker swarm unlock`
+        command and provide the following key:
+
+            %s
+
+        Remember to store this key in a password manager, since without it you
+        will not be able to restart the manager.
+        """
+            .formatted(key));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.swarmsim.simulator.docker.system;
+
+import dev.swarmsim.scheduler.model.NodeDescription;
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.output.HumanSize;
+import dev.swarmsim.simulator.docker.output.InspectOptions;
+import dev.swarmsim.simulator.engine.EngineInfo;
+import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * Tells what this node's Engine says of itself, as far as the simulation knows it: the swarm, the
+ * containers, the name. Docker's lines about storage, plugins, security and the like are left out.
+ */
+@Command(
+    name = "docker info",
+    customSynopsis = "docker info [OPTIONS]",
+    description = "Display system-wide information")
+final class InfoCommand extends Subcommand {
+  private static final long NANOS = 1_000_000_000L;
+
+  @Mixin private InspectOptions options;
+
+  @Override
+  public void check() {
+    options.check();
+  }
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    EngineInfo info = context.engine().info();
+    if (options.formatted()) {
+      context.print(options.print(context.daemon().system().info()));
+      return Futures.done();
+    }
+    context.printText(
+        """
+        Client:
+         Version:    28.2.2
+         Context:    default
+         Debug Mode: false
+
+        Server:
+        """);
+    context.print(" Containers: " + (info.containersRunning() + info.containersStopped()));
+    context.print("  Running: " + info.containersRunning());
+    context.print("  Paused: 0");
+    context.print("  Stopped: " + info.containersStopped());
+    context.print(" Server Version: " + info.serverVersion());
+    context.print(" Swarm: " + info.state());
+    if (!info.state().equals("inactive") && !info.state().equals("locked")) {
+      printSwarm(context, info);
+    }
+    printMachine(context, info.description());
+    info.warnings().forEach(context::complain);
+    return Futures.done();
+  }
+
+  private static void printMachine(CommandContext context, NodeDescription description) {
+    context.print(" OSType: " + description.getPlatform().getOs());
+    context.print(" Architecture: " + description.getPlatform().getArchitecture());
+    context.print(" CPUs: " + description.getResources().getNanoCpus() / NANOS);
+    context.print(
+        " Total Memory: " + HumanSize.binary(description.getResources().getMemoryBytes()));
+    context.print(" Name: " + context.engine().hostname());
+    if (description.getEngineLabelsCount() > 0) {
+      context.print(" Labels:");
+      new TreeMap<>(description.getEngineLabelsMap())
+          .forEach((label, value) -> context.print("  " + label + "=" + value));
+    }
+  }
+
+  private static void printSwarm(CommandContext context, EngineInfo info) {
+    context.print("  NodeID: " + info.nodeId());
+    info.error().ifPresent(error -> context.print("  Error: " + error));
+    context.print("  Is Manager: " + info.manager());
+    if (info.manager() && info.error().isEmpty() && info.clusterId().isPresent()) {
+      context.print("  ClusterID: " + info.clusterId().get());
+      context.print("  Managers: " + info.managers());
+      context.print("  Nodes: " + info.nodes());
+      info.cluster().ifPresent(cluster -> ClusterLines.print(context, cluster));
+    }
+    context.print("  Node Address: " + info.nodeAddress());
+    if (!info.remoteManagers().isEmpty()) {
+      context.print("  Manager Addresses:");
+      info.remoteManagers().stream()
+          .sorted(NaturalOrder.INSTANCE)
+          .forEach(manager -> context.print("   " + manager));
+    }
+  }
+}

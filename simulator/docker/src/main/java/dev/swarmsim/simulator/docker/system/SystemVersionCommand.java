@@ -1,0 +1,76 @@
+package dev.swarmsim.simulator.docker.system;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.output.InspectOptions;
+import dev.swarmsim.simulator.json.JsonObject;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Tells which docker command and which Engine this is like. */
+@Command(
+    name = "docker version",
+    customSynopsis = "docker version [OPTIONS]",
+    description = "Show the Docker version information")
+final class SystemVersionCommand extends Subcommand {
+  @Mixin private InspectOptions options;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public void check() {
+    options.check();
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    String engine = context.engine().info().serverVersion();
+    if (options.formatted()) {
+      context.print(options.print(json(engine)));
+      return Futures.done();
+    }
+    context.printText(
+        """
+        Client:
+         Version:           28.2.2
+         API version:       1.41 (downgraded from 1.50)
+         OS/Arch:           linux/amd64
+         Context:           default
+
+        Server:
+         Engine:
+          Version:          %s
+          API version:      1.41 (minimum version 1.12)
+          OS/Arch:          linux/amd64
+          Experimental:     false
+        """
+            .formatted(engine));
+    return Futures.done();
+  }
+
+  private static Map<String, Object> json(String engine) {
+    var client =
+        new JsonObject()
+            .put("Version", "28.2.2")
+            .put("ApiVersion", "1.41")
+            .put("DefaultAPIVersion", "1.50")
+            .put("Os", "linux")
+            .put("Arch", "amd64")
+            .put("Context", "default");
+    var server =
+        new JsonObject()
+            .put("Version", engine)
+            .put("ApiVersion", "1.41")
+            .put("MinAPIVersion", "1.12")
+            .put("Os", "linux")
+            .put("Arch", "amd64");
+    return new JsonObject().put("Client", client.build()).put("Server", server.build()).build();
+  }
+}

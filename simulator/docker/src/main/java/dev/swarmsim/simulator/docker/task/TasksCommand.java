@@ -1,0 +1,64 @@
+package dev.swarmsim.simulator.docker.task;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.dockerd.TaskFilter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+
+/** What the commands share that list tasks: of services, of a stack, on nodes. */
+public abstract class TasksCommand extends Subcommand {
+  /** What the swarm has. */
+  protected record Swarm(List<Service> services, List<Task> tasks, List<Node> nodes) {}
+
+  @Mixin private TaskOptions options;
+
+  @Override
+  public final void check() {
+    TaskTable.check(options);
+  }
+
+  @Override
+  public final CompletableFuture<Void> run(CommandContext context) {
+    var daemon = context.daemon();
+    return daemon
+        .services()
+        .list()
+        .thenCompose(
+            services ->
+                daemon
+                    .tasks()
+                    .list()
+                    .thenCombine(
+                        daemon.nodes().list(), (tasks, nodes) -> new Swarm(services, tasks, nodes)))
+        .thenAccept(all -> print(context, all));
+  }
+
+  /** Returns the tasks that match {@code --filter}; the node {@code self} is this node. */
+  protected final Stream<Task> matching(CommandContext context, Swarm swarm) {
+    Filters filters = options.list().filters();
+    List<String> nodes =
+        filters.get("node").stream().map(node -> NodeReference.resolve(context, node)).toList();
+    return new TaskFilter(filters.replacing("node", nodes))
+        .select(swarm.tasks(), swarm.services(), swarm.nodes()).stream();
+  }
+
+  /** A table for the tasks of that swarm, by the flags that were given. */
+  protected final TaskTable table(Swarm swarm) {
+    return new TaskTable(options, swarm.services(), swarm.nodes());
+  }
+
+  /**
+   * Prints those that were asked for.
+   *
+   * @throws DockerException if something that was asked for is not there
+   */
+  protected abstract void print(CommandContext context, Swarm swarm);
+}

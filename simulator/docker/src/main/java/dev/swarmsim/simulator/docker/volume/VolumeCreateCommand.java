@@ -1,0 +1,51 @@
+package dev.swarmsim.simulator.docker.volume;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.SpecEdits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Makes a volume on this node. */
+@Command(
+    name = "docker volume create",
+    customSynopsis = "docker volume create [OPTIONS] [VOLUME]",
+    description = "Create a volume")
+final class VolumeCreateCommand extends Subcommand {
+  @Option(
+      names = {"-d", "--driver"},
+      paramLabel = "DRIVER",
+      description = "Only local (the default) is there.")
+  private String driver = "local";
+
+  @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label of the volume.")
+  private List<String> labels = new ArrayList<>();
+
+  @Option(
+      names = {"-o", "--opt"},
+      paramLabel = "KEY=VALUE",
+      description = "Kept and shown; nothing depends on it.")
+  private List<String> options = new ArrayList<>();
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.atMost(1);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    String name = arguments().isEmpty() ? "" : arguments().getFirst();
+    context.print(
+        context
+            .engine()
+            .volumes()
+            .create(name, driver, SpecEdits.labels(labels), SpecEdits.labels(options))
+            .name());
+    return Futures.done();
+  }
+}

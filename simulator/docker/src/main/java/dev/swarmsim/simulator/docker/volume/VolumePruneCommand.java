@@ -1,0 +1,49 @@
+package dev.swarmsim.simulator.docker.volume;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.PruneOptions;
+import dev.swarmsim.simulator.docker.output.Removed;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Removes the volumes of this node that no container has mounted. */
+@Command(
+    name = "docker volume prune",
+    customSynopsis = "docker volume prune [OPTIONS]",
+    description = "Remove unused local volumes")
+final class VolumePruneCommand extends Subcommand {
+  @Mixin private PruneOptions options;
+
+  @Option(
+      names = {"-a", "--all"},
+      description = "Also those that somebody named.")
+  private boolean all;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.NONE;
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    if (!options.allows(
+        context,
+        "WARNING! This will remove anonymous local volumes not used by at least one container.")) {
+      return Futures.done();
+    }
+    Removed.print(
+        context,
+        "Deleted Volumes:",
+        context
+            .daemon()
+            .volumes()
+            .prune(all ? options.filters().with("all", "true") : options.filters()));
+    context.print("Total reclaimed space: 0B");
+    return Futures.done();
+  }
+}

@@ -1,0 +1,169 @@
+package dev.swarmsim.simulator.template;
+
+import dev.swarmsim.simulator.template.Piece.Call;
+import dev.swarmsim.simulator.template.Piece.Pipeline;
+import dev.swarmsim.simulator.template.TemplateToken.Kind;
+import dev.swarmsim.simulator.template.Term.Place;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads what stands in one pair of braces. */
+final class TemplateActionParser {
+  private final String source;
+  private final List<TemplateToken> tokens;
+  private int next;
+
+  TemplateActionParser(String source, int from, int to) {
+    this.source = source;
+    this.tokens = Lexer.tokens(source, from, to);
+    skipBlanks();
+  }
+
+  /** The word that stands next; empty if something else does. */
+  String word() {
+    return token().kind() == Kind.WORD ? token().text() : "";
+  }
+
+  void skipWord() {
+    next++;
+    skipBlanks();
+  }
+
+  void end() {
+    if (token().kind() != Kind.END) {
+      throw fail("unexpected <" + token().text() + "> in end");
+    }
+  }
+
+  TemplateException fail(String message) {
+    return TemplateException.of(Lexer.line(source, token().at()) + ": " + message);
+  }
+
+  /**
+   * Reads a pipeline up to the end of the action.
+   *
+   * @param where what it stands in, for complaints
+   */
+  Pipeline pipeline(String where) {
+    Pipeline pipeline = variablesAndCalls(where);
+    end();
+    return pipeline;
+  }
+
+  private Pipeline variablesAndCalls(String where) {
+    int begin = next;
+    List<String> variables = new ArrayList<>();
+    while (token().kind() == Kind.VARIABLE) {
+      variables.add(token().text());
+      skipWord();
+      if (token().is(":=") || token().is("=")) {
+        boolean declares = token().is(":=");
+        skipWord();
+        return new Pipeline(List.copyOf(variables), declares, calls(where));
+      }
+      if (!token().is(",")) {
+        break;
+      }
+      skipWord();
+    }
+    next = begin;
+    return new Pipeline(List.of(), false, calls(where));
+  }
+
+  private List<Call> calls(String where) {
+    List<Call> calls = new ArrayList<>();
+    while (true) {
+      List<Term> terms = new ArrayList<>();
+      while (token().kind() != Kind.END && !token().is("|") && !token().is(")")) {
+        terms.add(term());
+        skipBlanks();
+      }
+      if (terms.isEmpty()) {
+        throw fail("missing value for " + where);
+      }
+      calls.add(new Call(List.copyOf(terms)));
+      if (!token().is("|")) {
+        return List.copyOf(calls);
+      }
+      skipWord();
+    }
+  }
+
+  private Term term() {
+    int begin = next;
+    Term base = base();
+    List<String> names = new ArrayList<>();
+    int first = next;
+    while (token().kind() == Kind.FIELD) {
+      names.add(token().text().substring(1));
+      next++;
+    }
+    if (names.isEmpty()) {
+      return base;
+    }
+    // Go tells the place of the second name if there are several.
+    int told = names.size() > 1 && first == begin ? first + 1 : first;
+    return new Term.Path(base, List.copyOf(names), place(begin, tokens.get(told).at()));
+  }
+
+  private Term base() {
+    TemplateToken token = token();
+    int begin = next;
+    if (token.kind() == Kind.FIELD) {
+      return new Term.Dot();
+    }
+    next++;
+    return switch (token.kind()) {
+      case DOT -> new Term.Dot();
+      case VARIABLE -> new Term.Variable(token.text());
+      case LITERAL -> new Term.Literal(token.value());
+      case WORD -> named(token, begin);
+      case SIGN -> nested(token);
+      case FIELD, BLANK, END -> throw fail("unexpected <" + token.text() + "> in operand");
+    };
+  }
+
+  private Term named(TemplateToken token, int begin) {
+    return switch (token.text()) {
+      case "true" -> new Term.Literal(true);
+      case "false" -> new Term.Literal(false);
+      case "nil" -> new Term.Literal(null);
+      default -> {
+        if (!Functions.has(token.text())) {
+          throw fail("function \"" + token.text() + "\" not defined");
+        }
+        yield new Term.Named(token.text(), place(begin, token.at()));
+      }
+    };
+  }
+
+  private Term nested(TemplateToken token) {
+    if (!token.is("(")) {
+      throw fail("unexpected <" + token.text() + "> in operand");
+    }
+    skipBlanks();
+    Pipeline inner = variablesAndCalls("parenthesized pipeline");
+    if (!token().is(")")) {
+      throw fail("unclosed left paren");
+    }
+    next++;
+    return new Term.Nested(inner);
+  }
+
+  private Place place(int begin, int column) {
+    int line = Lexer.line(source, column);
+    int lineStart = source.lastIndexOf('\n', column) + 1;
+    return new Place(
+        line, column - lineStart, source.substring(tokens.get(begin).at(), token().at()));
+  }
+
+  private TemplateToken token() {
+    return tokens.get(next);
+  }
+
+  private void skipBlanks() {
+    while (token().kind() == Kind.BLANK) {
+      next++;
+    }
+  }
+}
