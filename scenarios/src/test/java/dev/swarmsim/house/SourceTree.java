@@ -35,6 +35,25 @@ final class SourceTree {
     return MODULES.stream().flatMap(SourceTree::javaSources).sorted().toList();
   }
 
+  /** Returns the Java sources without tests. */
+  static List<Path> mainSources() {
+    return javaSources().stream()
+        .filter(file -> root().relativize(file).toString().contains("/src/main/"))
+        .toList();
+  }
+
+  /** Returns the Markdown pages of the manual. */
+  static List<Path> pages() throws IOException {
+    Stream<Path> top =
+        Stream.of("README", "ARCHITECTURE", "CONTRIBUTING", "CHANGELOG", "scenarios/README")
+            .map(name -> root().resolve(name + ".md"));
+    try (Stream<Path> docs = Files.walk(root().resolve("docs"))) {
+      return Stream.concat(top, docs.filter(file -> file.toString().endsWith(".md")))
+          .sorted()
+          .toList();
+    }
+  }
+
   private static Stream<Path> javaSources(String module) {
     Path sources = root().resolve(module).resolve("src");
     if (!Files.exists(sources)) {
