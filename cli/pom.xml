@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>cli</artifactId>
-  <description>What people see: the command line, reports, the terminal lesson.</description>
+  <description>The swarmsim command line, its reports and the terminal lessons.</description>
 
   <dependencies>
     <dependency>

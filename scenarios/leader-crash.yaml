@@ -9,7 +9,7 @@ steps:
   - {at: 30s, on: m1, docker: service create --name web --replicas 3 nginx}
   - {at: 60s, id: crash, crash: leader}
   - {at: 100s, on: a-live-manager, docker: node ls, shows: [Leader, Reachable, Unreachable]}
-  - {at: 105s, explain: elections, shows: it had heard nothing from leader}
+  - {at: 105s, explain: elections, shows: it received no heartbeat from leader}
   - {at: 110s, on: a-live-manager, docker: service create --name late --replicas 2 nginx}
   - {at: 3m, id: back, restart: all}
   - {at: 4m, on: a-live-manager, docker: node ls, lacks: [Unreachable, Down]}

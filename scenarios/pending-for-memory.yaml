@@ -14,7 +14,7 @@ steps:
   - {at: 60s, on: m1, docker: service ps --no-trunc db, shows: [Pending,
      "no suitable node (insufficient resources on 2 nodes; scheduling constraints not satisfied on 1 node)"]}
   - {at: 60s, on: m1, docker: service ls, shows: "2/3"}
-  - {at: 61s, explain: db, shows: "waits: no suitable node (insufficient resources on 2 nodes"}
+  - {at: 61s, explain: db, shows: "stays pending: no suitable node (insufficient resources on 2 nodes"}
   - {at: 2m, id: join, on: n1, docker: "swarm join --token $TOKEN m1:2377", shows: This node joined a swarm as a worker.}
 expect:
   at:

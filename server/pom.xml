@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>server</artifactId>
-  <description>What machines see: the Docker Engine API over HTTP, in front of a world in real time.</description>
+  <description>Serves a simulated swarm in real time: Docker Engine API, control port, live page, session recording.</description>
 
   <dependencies>
     <dependency>

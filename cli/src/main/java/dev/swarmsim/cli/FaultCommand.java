@@ -22,7 +22,6 @@ import picocli.CommandLine.Spec;
 
 /** {@code swarmsim fault}: injects or heals a fault in a served swarm. */
 @picocli.CommandLine.Command(
-    name = "fault",
     header = "Injects or heals a fault in the swarm that swarmsim serve runs.",
     footer = {
       "  swarmsim fault crash m2                    cut the machine's power",

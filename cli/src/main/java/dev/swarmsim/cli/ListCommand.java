@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarmsim list}: lists scenarios and the vocabulary of scenario files. */
 @picocli.CommandLine.Command(
-    name = "list",
     header = "Lists scenarios, faults, targets, checks, marks or facts.",
     footer = {
       "  swarmsim list",

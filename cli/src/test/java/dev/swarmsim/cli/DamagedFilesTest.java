@@ -140,7 +140,7 @@ class DamagedFilesTest {
   }
 
   private static boolean isFirstLine(IOException found) {
-    return found.getMessage().startsWith("it does not begin as results");
+    return found.getMessage().startsWith("not a results file");
   }
 
   @Test

@@ -15,16 +15,18 @@ class ExplainCommandTest {
     var said = shell.type("explain", STORIES + "leader-crash.yaml", "elections");
 
     assertEquals(0, said.exitCode());
-    assertTrue(said.out().contains("it had heard nothing from leader m1 for "), said.out());
+    assertTrue(said.out().contains("it received no heartbeat from leader m1 for "), said.out());
     assertTrue(said.out().contains("votes yes: its log is the same as the candidate's"));
-    assertTrue(said.out().contains("m1 is not heard"), said.out());
+    assertTrue(said.out().contains("m1 has not replied"), said.out());
   }
 
   @Test
   void aTaskIsToldFromItsCreationToItsEnd() {
     var said = shell.type("explain", STORIES + "worker-lost.yaml", "web.1");
 
-    assertTrue(said.out().contains("is to stop: node w1 is down: heartbeat failure"), said.out());
+    assertTrue(
+        said.out().contains("is marked for shutdown: node w1 is down: heartbeat failure"),
+        said.out());
   }
 
   @Test

@@ -109,9 +109,10 @@ class FuzzCommandTest {
 
     assertEquals(ExitCode.USAGE, nothing.exitCode());
     assertEquals(ExitCode.USAGE, scenario.exitCode());
-    assertTrue(scenario.err().contains("it does not begin as results"), scenario.err());
+    assertTrue(scenario.err().contains("not a results file"), scenario.err());
     assertEquals(ExitCode.USAGE, changed.exitCode());
-    assertTrue(changed.err().contains("its scenario \"holds\" is not the one"), changed.err());
+    assertTrue(
+        changed.err().contains("its scenario \"holds\" differs from the one"), changed.err());
   }
 
   @Test
@@ -153,7 +154,7 @@ class FuzzCommandTest {
     var said = shell.type("fuzz", breaks.toString(), "--out", out, "--resume");
 
     assertEquals(ExitCode.USAGE, said.exitCode());
-    assertTrue(said.err().contains("its results are of other scenarios"), said.err());
+    assertTrue(said.err().contains("its results belong to different scenarios"), said.err());
   }
 
   @Test

@@ -80,7 +80,7 @@ class HelpTest {
     String moved = shell.type("explain", "../scenarios/worker-lost.yaml", "web").out();
 
     assertTrue(examples().contains("explain scenarios/worker-lost.yaml web"));
-    assertTrue(moved.contains(" is to stop: node w1 is down"), moved);
+    assertTrue(moved.contains(" is marked for shutdown: node w1 is down"), moved);
   }
 
   @ParameterizedTest

@@ -75,7 +75,7 @@ class RaftCommandsTest {
     assertEquals("red\n", client("127.0.0.1:" + ports.get(3), "get", "colour").out());
     var stranger = client(door, "remove", "9");
     assertEquals(2, stranger.exitCode());
-    assertTrue(stranger.err().contains("names no member"), stranger.err());
+    assertTrue(stranger.err().contains("unknown or ineligible member"), stranger.err());
 
     stop.set(true);
     assertEquals(0, first.get(30, TimeUnit.SECONDS).exitCode());
@@ -126,15 +126,15 @@ class RaftCommandsTest {
     var status = shell.type("raft-client", "--nodes", nobody, "status");
 
     assertEquals(1, said.exitCode());
-    assertTrue(said.err().startsWith("error: no answer in time"), said.err());
+    assertTrue(said.err().startsWith("error: request timed out"), said.err());
     assertEquals(1, status.exitCode());
     assertEquals(nobody + ": no response\n", status.out());
   }
 
   @ParameterizedTest
   @CsvSource({
-    "1, 1=127.0.0.1:7101, is no member; write ID=HOST:PORT/HOST:PORT",
-    "1, 1=127.0.0.1/127.0.0.1:1, is no address (it has no port)",
+    "1, 1=127.0.0.1:7101, is not a valid member; write ID=HOST:PORT/HOST:PORT",
+    "1, 1=127.0.0.1/127.0.0.1:1, is not a valid address (it has no port)",
     "2, 1=127.0.0.1:7101/127.0.0.1:7201, --id 2 does not match any --member",
     "0, 1=127.0.0.1:7101/127.0.0.1:7201, member id"
   })
@@ -152,7 +152,7 @@ class RaftCommandsTest {
   @CsvSource({
     "127.0.0.1:1, fetch, unknown operation or wrong number of arguments",
     "127.0.0.1:1, put, unknown operation or wrong number of arguments",
-    "127.0.0.1, status, is no address (it has no port)"
+    "127.0.0.1, status, is not a valid address (it has no port)"
   })
   void aRequestThatIsNotUnderstoodIsRefusedInASentence(String nodes, String word, String why) {
     var said = shell.type("raft-client", "--nodes", nodes, word, "colour");

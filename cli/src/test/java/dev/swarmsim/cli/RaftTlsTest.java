@@ -66,7 +66,7 @@ class RaftTlsTest {
     assertEquals(0, node.get(30, TimeUnit.SECONDS).exitCode());
     assertEquals(1, refused.exitCode());
     assertTrue(
-        refused.err().contains("TLS: the other side refused this side's certificate"),
+        refused.err().contains("TLS: the other side rejected this side's certificate"),
         refused.err());
     assertEquals(1, inTheClear.exitCode());
   }
@@ -89,7 +89,7 @@ class RaftTlsTest {
         incomplete.err());
     assertEquals(2, missing.exitCode());
     assertTrue(
-        missing.err().contains("private key, nowhere.pem, is not there or cannot be read"),
+        missing.err().contains("private key, nowhere.pem, is missing or unreadable"),
         missing.err());
   }
 

@@ -67,7 +67,7 @@ class ServeAndFaultTest {
               String.valueOf(taken.getLocalPort()));
 
       assertEquals(2, said.exitCode());
-      assertTrue(said.err().contains("cannot listen at"), said.err());
+      assertTrue(said.err().contains("cannot listen on"), said.err());
       assertTrue(said.err().contains("choose another --port"), said.err());
     }
   }
@@ -77,7 +77,7 @@ class ServeAndFaultTest {
     var said = shell.type("fault", "crash");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().startsWith("error: crash whom? name a target: m2"), said.err());
+    assertTrue(said.err().startsWith("error: crash: missing target, such as m2"), said.err());
   }
 
   @Test

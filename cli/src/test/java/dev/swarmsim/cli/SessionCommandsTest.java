@@ -126,7 +126,7 @@ class SessionCommandsTest {
     assertTrue(text.contains("<code id=\"repeat\">swarmsim replay " + session));
     assertTrue(text.matches("(?s).*<dt>virtual time</dt><dd>1:1\\d\\.\\d{3}</dd>.*"));
     assertTrue(text.matches("(?s).*<li> +0:1\\d\\.\\d{3} +m1, the leader, loses power</li>.*"));
-    assertTrue(elections.out().contains("had heard nothing from leader m1"), elections.out());
+    assertTrue(elections.out().contains("received no heartbeat from leader m1"), elections.out());
     assertTrue(before.out().startsWith("m1 at 0:03.000: up, manager"), before.out());
     assertTrue(after.out().startsWith("m1 at 1:1"), after.out());
     assertTrue(after.out().lines().findFirst().orElse("").contains("off"), after.out());
@@ -361,7 +361,8 @@ class SessionCommandsTest {
         new String[] {"live", "explain", "elections"});
     Shell.Said replayed = new Shell(new WorldSimulator()).type("replay", session.toString());
 
-    assertTrue(answers.get(2).out().contains("stands for term 3"), answers.get(2).out());
+    assertTrue(
+        answers.get(2).out().contains("starts an election for term 3"), answers.get(2).out());
     assertEquals(0, replayed.exitCode(), replayed.out());
   }
 
@@ -421,7 +422,7 @@ class SessionCommandsTest {
     var said = new Shell(new WorldSimulator()).type("replay", folder.toString());
 
     assertEquals(3, said.exitCode());
-    assertTrue(said.err().contains("line 1: this is no session"), said.err());
+    assertTrue(said.err().contains("line 1: not a session journal"), said.err());
   }
 
   @Test

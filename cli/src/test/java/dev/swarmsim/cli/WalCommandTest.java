@@ -68,7 +68,7 @@ class WalCommandTest {
 
     assertEquals(1, said.exitCode());
     assertTrue(
-        said.lastLine().startsWith("recovery would refuse this: raft/" + SEGMENT + ": byte 16: "),
+        said.lastLine().startsWith("recovery would reject this: raft/" + SEGMENT + ": byte 16: "),
         said.out());
   }
 

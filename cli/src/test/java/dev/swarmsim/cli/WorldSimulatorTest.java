@@ -18,7 +18,7 @@ class WorldSimulatorTest {
     var second = shell.type("run", Shell.STORIES + "/two.yaml", "--seed", "7", "-v");
 
     assertEquals(0, first.exitCode(), first.err());
-    assertTrue(first.out().contains("leads term"), first.out());
+    assertTrue(first.out().contains("becomes leader in term"), first.out());
     assertEquals(first.out(), second.out());
   }
 

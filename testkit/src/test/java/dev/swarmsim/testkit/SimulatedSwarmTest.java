@@ -44,7 +44,7 @@ class SimulatedSwarmTest {
     assertTrue(failure.getMessage().contains("running(web) is 0"), failure.getMessage());
     assertTrue(failure.getMessage().contains("seed 7"), failure.getMessage());
     assertTrue(
-        failure.getMessage().contains("web.1 waits: no suitable node"), failure.getMessage());
+        failure.getMessage().contains("web.1 is pending: no suitable node"), failure.getMessage());
   }
 
   @Test

@@ -61,9 +61,6 @@ final class LogLineGroup {
   }
 
   private static String plural(String text) {
-    if (text.startsWith("waits")) {
-      return "wait" + text.substring("waits".length());
-    }
     return text.startsWith("is ") ? "are " + text.substring(3) : text;
   }
 

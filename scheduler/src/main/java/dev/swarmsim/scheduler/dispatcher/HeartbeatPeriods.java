@@ -26,7 +26,10 @@ final class HeartbeatPeriods {
 
   long draw() {
     long period =
-        view.cluster().map(Defaults::heartbeatPeriodNanos).orElse(Defaults.HEARTBEAT_PERIOD_NANOS);
+        view.cluster()
+            .map(Defaults::heartbeatPeriodNanos)
+            .filter(nanos -> nanos > 0)
+            .orElse(Defaults.HEARTBEAT_PERIOD_NANOS);
     long offset = random.nextLong(-EPSILON_NANOS, EPSILON_NANOS + 1);
     return Math.max(SHORTEST_NANOS, period + offset);
   }

@@ -123,7 +123,7 @@ class ClientsTest {
 
     assertEquals(CheckResult.Outcome.BROKEN, history(result).outcome());
     assertTrue(
-        history(result).detail().contains("key key-1: no order explains the answer to client"),
+        history(result).detail().contains("key key-1: no order explains the response to client"),
         history(result)::detail);
   }
 

@@ -106,7 +106,7 @@ record CampaignBug(
         source(
             "T02",
             "heartbeats of a stale session are accepted",
-            "dispatcher.Sessions",
+            "dispatcher.AgentSessions",
             "return session.id().equals(sessionId)",
             "return !session.id().isEmpty()"),
         source(

@@ -114,7 +114,7 @@ final class ClockAndDatagramFaultTest {
             "{at: 80s, on: a-live-manager, docker: service ls, shows: 1/1}");
 
     assertTrue(told.effect("storm").endsWith(" lost"), told.toString());
-    assertTrue(told.effect("echo").endsWith(" doubled"), told.toString());
+    assertTrue(told.effect("echo").endsWith(" duplicated"), told.toString());
     assertTrue(told.effect("mess").endsWith(" held back"), told.toString());
     assertTrue(told.result().held(), told.toString());
   }

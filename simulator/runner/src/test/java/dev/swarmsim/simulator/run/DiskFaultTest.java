@@ -170,7 +170,7 @@ final class DiskFaultTest {
               "{at: 35s, on: a-live-manager, docker: service create -d --name db nginx, exit: 0}",
               "{at: 90s, on: a-live-manager, docker: service ls, shows: db}");
 
-      assertTrue(told.says("comes to " + point + ", time 3"), told.toString());
+      assertTrue(told.says("reaches " + point + ", occurrence 3"), told.toString());
       assertTrue(told.effect("trap").contains("m1 lost power"), told.toString());
       assertEquals(
           List.of(),

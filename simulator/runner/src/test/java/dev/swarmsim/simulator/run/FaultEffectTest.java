@@ -43,7 +43,7 @@ final class FaultEffectTest {
 
     assertFalse(told.effect("cut").isEmpty(), told.toString());
     assertTrue(told.effect("lag").contains("took longer"), told.toString());
-    assertTrue(told.says("m2 is as quick as before"), told.toString());
+    assertTrue(told.says("m2 is back to normal speed"), told.toString());
   }
 
   @Test
@@ -102,11 +102,11 @@ final class FaultEffectTest {
             "the disk of m2 is 20.0 times slower",
             "the disk of m2 is 5.0 times slower",
             "the disk of m2 is 20.0 times slower",
-            "the disk of m2 is as quick as before"),
+            "the disk of m2 is back to normal speed"),
         told.lines().stream().filter(line -> line.startsWith("the disk of m2 is")).toList());
     assertEquals(
-        List.of("new connections of m2 are taken again"),
-        told.lines().stream().filter(line -> line.endsWith("taken again")).toList());
+        List.of("new connections of m2 are accepted again"),
+        told.lines().stream().filter(line -> line.endsWith("accepted again")).toList());
   }
 
   @Test
@@ -128,8 +128,8 @@ final class FaultEffectTest {
             "{at: 25s, partition: [[m1], [m2, m3]], for: 5s}");
 
     assertEquals(
-        List.of("0 links whole again, 4 still cut or slow", "the network is whole again (4 links)"),
-        told.lines().stream().filter(line -> line.contains("whole again")).toList());
+        List.of("0 links healed, 4 still cut or slow", "the network is healed (4 links)"),
+        told.lines().stream().filter(line -> line.contains("healed")).toList());
   }
 
   @Test

@@ -88,7 +88,7 @@ final class GroupFaultTest {
             "{at: 7s, on: m1, docker: service create --detach --name b nginx}",
             "{at: 60s, on: m1, docker: node ls, lacks: Down}");
 
-    assertTrue(told.says("m2 comes to between-writes, time 1"), told.toString());
+    assertTrue(told.says("m2 reaches between-writes, occurrence 1"), told.toString());
     assertTrue(told.effect("trap").startsWith("m2 lost power, 1 write and "), told.toString());
     assertTrue(told.result().held(), told.toString());
   }

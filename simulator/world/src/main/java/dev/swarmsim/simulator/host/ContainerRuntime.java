@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.container.Life;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,26 +75,8 @@ public final class ContainerRuntime {
    * @throws dev.swarmsim.simulator.engine.EngineException if none or several match
    */
   public HostContainer find(String reference) {
-    List<Container> all = all();
-    String name = reference.startsWith("/") ? reference.substring(1) : reference;
-    return all.stream()
-        .filter(container -> container.id().equals(reference))
-        .findFirst()
-        .or(() -> all.stream().filter(container -> container.name().equals(name)).findFirst())
-        .or(() -> byIdPrefix(all, reference))
-        .flatMap(container -> withId(container.id()))
+    return withId(Lookup.CONTAINERS.find(all(), reference).id())
         .orElseThrow(() -> Refusals.noSuchContainer(reference));
-  }
-
-  private static Optional<Container> byIdPrefix(List<Container> all, String reference) {
-    List<Container> byIdPrefix =
-        reference.isEmpty()
-            ? List.of()
-            : all.stream().filter(container -> container.id().startsWith(reference)).toList();
-    if (byIdPrefix.size() > 1) {
-      throw ContainerRefusals.ambiguous(reference);
-    }
-    return byIdPrefix.stream().findFirst();
   }
 
   /** Detaches the daemon's listeners. */
