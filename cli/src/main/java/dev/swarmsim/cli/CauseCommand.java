@@ -4,9 +4,9 @@ import dev.swarmsim.cli.report.CauseReport;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
-import dev.swarmsim.simulator.cause.Causes;
-import dev.swarmsim.simulator.cause.Rerolled;
-import dev.swarmsim.simulator.picture.Camera;
+import dev.swarmsim.simulator.cause.CauseSearch;
+import dev.swarmsim.simulator.cause.ReseededRun;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.StoryLine;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
       "  swarmsim cause failing.yaml --seed 7 --rolls 100 --points 40 --wall 10m",
       "  swarmsim cause failing.yaml --format json"
     })
-final class CauseCommand extends Command {
+final class CauseCommand extends CliCommand {
   @Mixin private RunSelection selection;
   @Mixin private SearchOptions searchOptions;
 
@@ -73,9 +73,9 @@ final class CauseCommand extends Command {
   @Spec private CommandSpec spec;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  CauseCommand(Simulator simulator, Surroundings context) {
+  CauseCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -91,7 +91,7 @@ final class CauseCommand extends Command {
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var log = new ArrayList<StoryLine>();
-    var camera = new Camera(scenario);
+    var camera = new TimelineRecorder(scenario);
     RunOptions options = selection.options();
     RunResult failing =
         simulator.run(scenario, html.isPresent() ? camera.on(options) : options, log::add);
@@ -104,7 +104,7 @@ final class CauseCommand extends Command {
     }
     try (var pool = searchOptions.startPool(context)) {
       var causes =
-          new Causes(
+          new CauseSearch(
               reseeded(scenario, options), failing.failure().get(), pool.workers(), rolls, points);
       Cause cause = causes.find();
       report(scenario, cause, log);
@@ -113,14 +113,15 @@ final class CauseCommand extends Command {
     return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : ExitCode.CHECK_FAILED;
   }
 
-  private void write(Path page, Scenario scenario, RunResult failing, Camera camera, Cause cause) {
+  private void write(
+      Path page, Scenario scenario, RunResult failing, TimelineRecorder camera, Cause cause) {
     try (LineFeedWriter out = ReportSink.writer(page)) {
       new HtmlReportWriter(context, selection.notice().note(failing.traceHash()))
-          .write(selection.named(), scenario, failing, camera.film(), Optional.of(cause), out);
+          .write(selection.named(), scenario, failing, camera.timeline(), Optional.of(cause), out);
     }
   }
 
-  private Rerolled reseeded(Scenario scenario, RunOptions options) {
+  private ReseededRun reseeded(Scenario scenario, RunOptions options) {
     return reseed ->
         new WorldTrial(simulator::run, options.but().reroll(reseed).build())
             .run(scenario)

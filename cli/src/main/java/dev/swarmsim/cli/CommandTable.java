@@ -51,7 +51,7 @@ final class CommandTable {
   record Group(String heading, List<Row> rows) {}
 
   /** The name of a command and its constructor. */
-  record Row(String name, BiFunction<Simulator, Surroundings, Command> factory) {}
+  record Row(String name, BiFunction<Simulator, CliContext, CliCommand> factory) {}
 
   private CommandTable() {}
 

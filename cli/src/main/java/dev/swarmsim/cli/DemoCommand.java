@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim demo quorum-loss --no-pause  print all steps without waiting for Enter",
       "  swarmsim demo quorum-loss --seed 7    vary the timing and task placement"
     })
-final class DemoCommand extends Command {
+final class DemoCommand extends CliCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "DEMO",
@@ -46,9 +46,9 @@ final class DemoCommand extends Command {
   private boolean noPause;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  DemoCommand(Simulator simulator, Surroundings context) {
+  DemoCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -78,12 +78,12 @@ final class DemoCommand extends Command {
     return new Pauses(enabled, context.input(), context.interrupted(), this::print);
   }
 
-  private static MistakeException unknown(String name) {
+  private static UserErrorException unknown(String name) {
     List<String> known = Lesson.ALL.stream().map(Lesson::name).toList();
     String hint =
         Suggestions.nearest(name, known)
             .map(meant -> "\n  did you mean: " + meant)
             .orElse("\n  available: " + String.join(", ", known));
-    return new MistakeException(ExitCode.USAGE, "unknown demo \"" + name + "\"" + hint);
+    return new UserErrorException(ExitCode.USAGE, "unknown demo \"" + name + "\"" + hint);
   }
 }

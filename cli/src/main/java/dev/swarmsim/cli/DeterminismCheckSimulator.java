@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.record.Difference;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.StoryLine;
@@ -34,8 +34,8 @@ final class DeterminismCheckSimulator extends ForwardingSimulator {
 
   @Override
   public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
-    Tape first = Tape.whole();
-    Tape second = Tape.whole();
+    TraceBuffer first = TraceBuffer.whole();
+    TraceBuffer second = TraceBuffer.whole();
     RunResult result = super.run(scenario, options.watchedBy(first), log);
     RunOptions again = options.but().unwatched().seed(result.seed()).watchedBy(second).build();
     RunResult repeated = plain.run(scenario, again, line -> {});

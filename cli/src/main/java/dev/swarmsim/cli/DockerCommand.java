@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim docker --on w1 ps                          run the command on node w1",
       "  swarmsim docker stack deploy -c - shop < shop.yaml  pass a file on standard input"
     })
-final class DockerCommand extends Command {
+final class DockerCommand extends CliCommand {
   /** Arguments that make docker read standard input. */
   private static final Set<String> READING = Set.of("-", "-i", "--interactive", "unlock");
 
@@ -48,12 +48,12 @@ final class DockerCommand extends Command {
       description = "The docker command, with its options and arguments.")
   private List<String> words;
 
-  @Mixin private final ControlPort control;
+  @Mixin private final ControlPortClient control;
 
-  private final Surroundings context;
+  private final CliContext context;
 
-  DockerCommand(Surroundings context) {
-    this.control = new ControlPort(context);
+  DockerCommand(CliContext context) {
+    this.control = new ControlPortClient(context);
     this.context = context;
   }
 
@@ -65,7 +65,7 @@ final class DockerCommand extends Command {
 
   @Override
   public Integer call() throws InterruptedException {
-    String on = node.map(name -> "?on=" + ControlPort.urlEncode(name)).orElse("");
+    String on = node.map(name -> "?on=" + ControlPortClient.urlEncode(name)).orElse("");
     Map<?, ?> printed = (Map<?, ?>) Json.parse(control.post("/docker" + on, line()));
     printText(printed.get("out").toString());
     String err = printed.get("err").toString();
@@ -100,7 +100,7 @@ final class DockerCommand extends Command {
     try (Reader input = context.input()) {
       input.transferTo(text);
     } catch (IOException unreadable) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
     }
     return text.toString();

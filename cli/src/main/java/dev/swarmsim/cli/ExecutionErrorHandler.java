@@ -14,7 +14,7 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
   @Override
   public int handleExecutionException(Exception failure, CommandLine line, ParseResult parsed) {
     PrintWriter err = line.getErr();
-    if (failure instanceof MistakeException error) {
+    if (failure instanceof UserErrorException error) {
       err.println("error: " + error.getMessage());
       return error.exitCode();
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim explain scenarios/pending-for-memory.yaml db.1 --at 70s",
       "  swarmsim explain session1 elections                     from a recorded session"
     })
-final class ExplainCommand extends Command {
+final class ExplainCommand extends CliCommand {
   @Mixin private RunSelection selection;
 
   @Parameters(
@@ -43,9 +43,9 @@ final class ExplainCommand extends Command {
   private Optional<Long> at = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  ExplainCommand(Simulator simulator, Surroundings context) {
+  ExplainCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -58,7 +58,7 @@ final class ExplainCommand extends Command {
       try {
         accounts.of(subject).forEach(this::print);
       } catch (UnknownSubjectException unknown) {
-        throw new MistakeException(ExitCode.USAGE, unknown.getMessage());
+        throw new UserErrorException(ExitCode.USAGE, unknown.getMessage());
       }
     }
     return ExitCode.HELD;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.record.Recorder;
 import dev.swarmsim.simulator.record.Recording;
+import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -41,7 +41,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
   @Override
   public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
     kept = Optional.empty();
-    var recorder = new Recorder(scenario, options, TraceLevel.LAST);
+    var recorder = new RunRecorder(scenario, options, TraceLevel.LAST);
     List<StoryLine> lines = new ArrayList<>();
     RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
     if (!result.held()) {
@@ -58,7 +58,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
     try {
       RunDirectory.prepare(directory).write(recording, lines);
       return Optional.of(directory);
-    } catch (MistakeException unwritable) {
+    } catch (UserErrorException unwritable) {
       problems.accept(unwritable.getMessage() + "; use --failures DIR to save failures elsewhere");
       return Optional.empty();
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "  swarmsim list faults                       describe every fault",
       "Targets are the same as in scenarios: m1, leader, followers, workers, worker-of web.1, ..."
     })
-final class FaultCommand extends Command {
+final class FaultCommand extends CliCommand {
   @Parameters(
       index = "0",
       paramLabel = "FAULT",
@@ -53,10 +53,10 @@ final class FaultCommand extends Command {
 
   private final Map<String, OptionSpec> keys = new LinkedHashMap<>();
 
-  @Mixin private final ControlPort control;
+  @Mixin private final ControlPortClient control;
 
-  FaultCommand(Surroundings surroundings) {
-    this.control = new ControlPort(surroundings);
+  FaultCommand(CliContext surroundings) {
+    this.control = new ControlPortClient(surroundings);
   }
 
   /** Adds an option for every key in the fault catalogue; picocli calls it with the new model. */
@@ -124,8 +124,8 @@ final class FaultCommand extends Command {
     return targets.size() == 1 ? list(targets.getFirst()) : targets.toString();
   }
 
-  private static MistakeException error(String message) {
-    return new MistakeException(ExitCode.USAGE, message);
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
   }
 
   /** Converts {@code m1,m2} to a YAML list; returns any other value unchanged. */

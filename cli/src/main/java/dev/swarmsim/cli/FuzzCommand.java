@@ -35,7 +35,7 @@ import picocli.CommandLine.TypeConversionException;
       "  swarmsim fuzz my.yaml --shard 0/4 --out part0        run the first of four shards",
       "  swarmsim fuzz --merge part0 part1 part2 part3        combine the results of the shards"
     })
-final class FuzzCommand extends Command {
+final class FuzzCommand extends CliCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|DIR",
@@ -108,9 +108,9 @@ final class FuzzCommand extends Command {
   @Mixin private ReportOptions reporting;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  FuzzCommand(Simulator simulator, Surroundings context) {
+  FuzzCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -118,7 +118,7 @@ final class FuzzCommand extends Command {
   @Override
   public Integer call() {
     if (resume && out.isEmpty()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE, "--resume needs --out DIR, the directory with the saved results");
     }
     FuzzOutcome outcome;
@@ -146,14 +146,14 @@ final class FuzzCommand extends Command {
 
   private FuzzOutcome run() {
     if (jobs < 0) {
-      throw new MistakeException(ExitCode.USAGE, "--jobs must be 0 or more");
+      throw new UserErrorException(ExitCode.USAGE, "--jobs must be 0 or more");
     }
     if (failures < 1 || timeNanos.filter(time -> time == 0).isPresent()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE, "--failures must be at least 1 and --time longer than 0s");
     }
     List<Path> files =
-        named.isEmpty() ? List.of(Path.of(DefaultCampaign.NAME)) : ScenarioShelf.files(named);
+        named.isEmpty() ? List.of(Path.of(DefaultCampaign.NAME)) : ScenarioLoader.files(named);
     var progress =
         new FuzzProgress(context.errorsAreTerminal(), this::printError, System::nanoTime);
     var runner =
@@ -167,7 +167,7 @@ final class FuzzCommand extends Command {
                 out,
                 resume,
                 sameScenarios),
-            new ScenarioShelf(simulator.reader(), this::printError),
+            new ScenarioLoader(simulator.reader(), this::printError),
             context,
             progress);
     return runner.run(files);

@@ -1,11 +1,11 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.CampaignReport;
+import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunSet;
-import dev.swarmsim.simulator.campaign.Tally;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /** Merges the results of several campaigns; duplicate runs count once. */
 final class FuzzMerge {
-  private final Surroundings context;
+  private final CliContext context;
   private final boolean sameScenarios;
-  private final Tally tally = new Tally();
+  private final CampaignTotals tally = new CampaignTotals();
   private final StoredRuns stored = new StoredRuns();
   private final RunSet seen = new RunSet();
   private Optional<LogHeader> merged = Optional.empty();
@@ -25,7 +25,7 @@ final class FuzzMerge {
   /**
    * @param sameScenarios whether to assume that scenarios match if they cannot be compared
    */
-  FuzzMerge(Surroundings context, boolean sameScenarios) {
+  FuzzMerge(CliContext context, boolean sameScenarios) {
     this.context = context;
     this.sameScenarios = sameScenarios;
   }
@@ -33,7 +33,7 @@ final class FuzzMerge {
   /**
    * Reads and merges result directories or result files.
    *
-   * @throws MistakeException if one contains no results, or those of a different scenario
+   * @throws UserErrorException if one contains no results, or those of a different scenario
    */
   FuzzOutcome merge(List<Path> directories) {
     for (Path directory : directories) {
@@ -41,7 +41,7 @@ final class FuzzMerge {
       try {
         ResultLog.read(file, new Lines(file));
       } catch (IOException unreadable) {
-        throw new MistakeException(
+        throw new UserErrorException(
             ExitCode.USAGE,
             "cannot merge the results in \"" + file + "\": " + IoErrorText.of(unreadable));
       }
@@ -49,7 +49,7 @@ final class FuzzMerge {
     LogHeader header =
         merged.orElseThrow(
             () ->
-                new MistakeException(
+                new UserErrorException(
                     ExitCode.USAGE,
                     "--merge needs one or more result directories written by --out"));
     return FuzzOutcome.of(

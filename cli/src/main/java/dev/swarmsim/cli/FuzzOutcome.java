@@ -2,10 +2,10 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
-import dev.swarmsim.simulator.campaign.Tally;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ record FuzzOutcome(
     CampaignReport report,
     int exitCode,
     List<String> problems,
-    Optional<MistakeException> writeError) {
+    Optional<UserErrorException> writeError) {
 
   /**
    * @param tally all runs
@@ -32,11 +32,11 @@ record FuzzOutcome(
    * @param stored run counts by build, and damaged lines
    */
   static FuzzOutcome of(
-      Tally tally,
+      CampaignTotals tally,
       CampaignReport.Invocation session,
       Map<String, LogHeader.Source> sources,
       StoredRuns stored,
-      Surroundings context) {
+      CliContext context) {
     var sometimes = new TreeSet<String>();
     sources.values().forEach(source -> sometimes.addAll(source.sometimes()));
     Function<RunRecord, String> file = run -> sources.get(run.scenario()).file();
@@ -56,11 +56,11 @@ record FuzzOutcome(
   }
 
   /** Returns a copy with the write error that ended the campaign. */
-  FuzzOutcome withWriteError(Optional<MistakeException> error) {
+  FuzzOutcome withWriteError(Optional<UserErrorException> error) {
     return new FuzzOutcome(report, exitCode, problems, error);
   }
 
-  private static int exitCode(Tally tally, StoredRuns stored) {
+  private static int exitCode(CampaignTotals tally, StoredRuns stored) {
     if (tally.runs(Verdict.ERROR) > 0) {
       return ExitCode.OUR_ERROR;
     }

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.simulator.campaign.Tally;
+import dev.swarmsim.simulator.campaign.CampaignTotals;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -49,7 +49,7 @@ final class FuzzProgress {
    * @param tally all runs so far
    * @param fresh the runs of this invocation
    */
-  void ran(Tally tally, Tally fresh) {
+  void ran(CampaignTotals tally, CampaignTotals fresh) {
     long now = nanoClock.getAsLong();
     if (terminal && now - printedNanos >= EVERY_NANOS) {
       printedNanos = now;
@@ -57,7 +57,7 @@ final class FuzzProgress {
     }
   }
 
-  private String line(Tally tally, Tally fresh, long tookNanos) {
+  private String line(CampaignTotals tally, CampaignTotals fresh, long tookNanos) {
     double seconds = tookNanos / NANOS;
     double perSecond = fresh.runs() / seconds;
     double left = Math.min((runs - tally.runs()) / perSecond, (endNanos - tookNanos) / NANOS);

@@ -2,14 +2,14 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.simulator.campaign.Campaign;
-import dev.swarmsim.simulator.campaign.Ending;
+import dev.swarmsim.simulator.campaign.CampaignStopReason;
+import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
-import dev.swarmsim.simulator.campaign.Seeded;
+import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
-import dev.swarmsim.simulator.campaign.Tally;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -33,13 +33,13 @@ final class FuzzRunner {
   private static final SeedRange DEFAULT_SEEDS = new SeedRange(0, 9_999);
 
   private final Plan plan;
-  private final ScenarioShelf loader;
-  private final Surroundings context;
+  private final ScenarioLoader loader;
+  private final CliContext context;
   private final FuzzProgress progress;
-  private final Tally tally = new Tally();
-  private final Tally fresh = new Tally();
+  private final CampaignTotals tally = new CampaignTotals();
+  private final CampaignTotals fresh = new CampaignTotals();
   private final StoredRuns stored = new StoredRuns();
-  private final AtomicReference<MistakeException> writeError = new AtomicReference<>();
+  private final AtomicReference<UserErrorException> writeError = new AtomicReference<>();
   private final NavigableMap<String, LogHeader.Source> sources = new TreeMap<>();
 
   /**
@@ -64,7 +64,7 @@ final class FuzzRunner {
       boolean resume,
       boolean sameScenarios) {}
 
-  FuzzRunner(Plan plan, ScenarioShelf loader, Surroundings context, FuzzProgress progress) {
+  FuzzRunner(Plan plan, ScenarioLoader loader, CliContext context, FuzzProgress progress) {
     this.plan = plan;
     this.loader = loader;
     this.context = context;
@@ -74,7 +74,7 @@ final class FuzzRunner {
   /**
    * Runs the scenarios of these files.
    *
-   * @throws MistakeException if a scenario is invalid or the results cannot be saved
+   * @throws UserErrorException if a scenario is invalid or the results cannot be saved
    */
   FuzzOutcome run(List<Path> named) {
     List<Scenario> scenarios = scenarios(named);
@@ -86,7 +86,7 @@ final class FuzzRunner {
             RunOptions.DEFAULT,
             progress.nanoClock());
     long began = progress.nanoClock().getAsLong();
-    Ending ending =
+    CampaignStopReason ending =
         plan.out().isPresent() ? runAndSave(campaign, plan.out().get()) : play(campaign, run -> {});
     long wallNanos = progress.nanoClock().getAsLong() - began;
     stored.add(Version.build(), fresh.runs());
@@ -104,8 +104,9 @@ final class FuzzRunner {
     return writeError.get() != null || context.interrupted().getAsBoolean();
   }
 
-  private Seeded seeded(Scenario scenario) {
-    return new Seeded(scenario, plan.seeds().or(scenario::campaignSeeds).orElse(DEFAULT_SEEDS));
+  private SeededScenario seeded(Scenario scenario) {
+    return new SeededScenario(
+        scenario, plan.seeds().or(scenario::campaignSeeds).orElse(DEFAULT_SEEDS));
   }
 
   private List<Scenario> scenarios(List<Path> named) {
@@ -116,25 +117,25 @@ final class FuzzRunner {
         LogHeader.Source other =
             sources.putIfAbsent(scenario.name(), LogHeader.Source.of(file.toString(), scenario));
         if (other != null) {
-          throw new MistakeException(
+          throw new UserErrorException(
               ExitCode.INVALID_SCENARIO,
               "%s and %s are both named %s; rename one, because results are stored by name"
                   .formatted(other.file(), file, scenario.name()));
         }
         scenarios.add(scenario);
       } catch (ScenarioException invalid) {
-        throw new MistakeException(
+        throw new UserErrorException(
             ExitCode.INVALID_SCENARIO, invalid.problems().getFirst().render().stripTrailing());
       }
     }
     return scenarios;
   }
 
-  private Ending runAndSave(Campaign campaign, Path directory) {
+  private CampaignStopReason runAndSave(Campaign campaign, Path directory) {
     Path file = directory.resolve(ResultLog.FILE);
     boolean continues = Files.exists(file);
     if (continues && !plan.resume()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "\""
               + file
@@ -155,8 +156,8 @@ final class FuzzRunner {
     }
   }
 
-  private static MistakeException writeError(Path file, IOException failed) {
-    return new MistakeException(
+  private static UserErrorException writeError(Path file, IOException failed) {
+    return new UserErrorException(
         ExitCode.USAGE, "cannot save results in \"" + file + "\": " + IoErrorText.of(failed));
   }
 
@@ -192,7 +193,7 @@ final class FuzzRunner {
     }
   }
 
-  private Ending play(Campaign campaign, Consumer<RunRecord> kept) {
+  private CampaignStopReason play(Campaign campaign, Consumer<RunRecord> kept) {
     progress.start(campaign.size(), plan.timeNanos());
     ExecutorService threads = Executors.newFixedThreadPool(plan.jobs());
     try {
@@ -207,7 +208,7 @@ final class FuzzRunner {
           });
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      return Ending.INTERRUPTED;
+      return CampaignStopReason.INTERRUPTED;
     } finally {
       threads.shutdown();
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @picocli.CommandLine.Command(
     header = "Shows the help for a command.",
     footer = {"  swarmsim help", "  swarmsim help run"})
-final class HelpCommand extends Command {
+final class HelpCommand extends CliCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "COMMAND",

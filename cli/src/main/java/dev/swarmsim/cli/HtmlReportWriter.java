@@ -2,9 +2,9 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
-import dev.swarmsim.simulator.picture.Film;
 import dev.swarmsim.simulator.picture.Report;
 import dev.swarmsim.simulator.picture.ReportPage;
+import dev.swarmsim.simulator.picture.RunTimeline;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -14,17 +14,17 @@ import java.util.Optional;
 
 /** Writes HTML reports that include the command to reproduce the run. */
 final class HtmlReportWriter {
-  private final Surroundings context;
+  private final CliContext context;
   private final String note;
 
-  HtmlReportWriter(Surroundings context) {
+  HtmlReportWriter(CliContext context) {
     this(context, "");
   }
 
   /**
    * @param note a notice about the origin of the run; may be empty
    */
-  HtmlReportWriter(Surroundings context, String note) {
+  HtmlReportWriter(CliContext context, String note) {
     this.context = context;
     this.note = note;
   }
@@ -34,7 +34,7 @@ final class HtmlReportWriter {
    *
    * @param file the scenario path as given
    */
-  void write(Path file, Scenario scenario, RunResult result, Film frames, Appendable out) {
+  void write(Path file, Scenario scenario, RunResult result, RunTimeline frames, Appendable out) {
     write(file, scenario, result, frames, Optional.empty(), out);
   }
 
@@ -47,7 +47,7 @@ final class HtmlReportWriter {
       Path file,
       Scenario scenario,
       RunResult result,
-      Film frames,
+      RunTimeline frames,
       Optional<Cause> cause,
       Appendable out) {
     String repeat = command("run", file) + " --seed " + Seeds.format(result.seed());
@@ -60,7 +60,7 @@ final class HtmlReportWriter {
    * @param directory the session path as given
    */
   void writeSession(
-      Path directory, Scenario scenario, RunResult result, Film frames, Appendable out) {
+      Path directory, Scenario scenario, RunResult result, RunTimeline frames, Appendable out) {
     write(scenario, result, frames, command("replay", directory), Optional.empty(), out);
   }
 
@@ -74,7 +74,7 @@ final class HtmlReportWriter {
   private void write(
       Scenario scenario,
       RunResult result,
-      Film frames,
+      RunTimeline frames,
       String repeat,
       Optional<Cause> cause,
       Appendable out) {

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.PageText;
 import dev.swarmsim.simulator.inspect.PageTree;
 import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.record.Walk;
+import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "  swarmsim inspect session1 --at 75s                              a recorded session",
       "  swarmsim inspect default-campaign --seed 2096 --at 23s          a run found by fuzz"
     })
-final class InspectCommand extends Command {
+final class InspectCommand extends CliCommand {
   /** Output format. */
   enum OutputFormat {
     /** Human-readable text. */
@@ -70,9 +70,9 @@ final class InspectCommand extends Command {
   private OutputFormat format;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  InspectCommand(Simulator simulator, Surroundings context) {
+  InspectCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -91,7 +91,7 @@ final class InspectCommand extends Command {
 
   private List<NodePage> ofRun() throws ScenarioException {
     Scenario scenario = selection.scenario(simulator, this::printError);
-    var walk = new Walk(scenario, selection.options(), line -> {});
+    var walk = new RunStepper(scenario, selection.options(), line -> {});
     List<String> selectedNodes = selectedNodes(walk.nodes());
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
@@ -123,11 +123,11 @@ final class InspectCommand extends Command {
   /**
    * Checks that a node exists.
    *
-   * @throws MistakeException if it does not
+   * @throws UserErrorException if it does not
    */
   static void requireNode(String node, List<String> known) {
     if (!known.contains(node)) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "unknown node \"%s\"%s; available: %s"
               .formatted(

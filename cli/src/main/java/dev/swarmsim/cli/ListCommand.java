@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim list faults",
       "  swarmsim list scenarios --in my-scenarios"
     })
-final class ListCommand extends Command {
+final class ListCommand extends CliCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "WHAT",
@@ -32,9 +32,9 @@ final class ListCommand extends Command {
   private Path directory;
 
   private final Simulator simulator;
-  private final Surroundings surroundings;
+  private final CliContext surroundings;
 
-  ListCommand(Simulator simulator, Surroundings surroundings) {
+  ListCommand(Simulator simulator, CliContext surroundings) {
     this.simulator = simulator;
     this.surroundings = surroundings;
   }
@@ -69,7 +69,7 @@ final class ListCommand extends Command {
   private List<Entry> entries(Topic topic) {
     return switch (topic) {
       case SCENARIOS ->
-          new ScenarioShelf(simulator.reader()).entries(directory, surroundings.command());
+          new ScenarioLoader(simulator.reader()).entries(directory, surroundings.command());
       case FAULTS ->
           ScenarioCatalogue.actions().stream()
               .map(action -> new Entry(action.name(), action.description()))

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.server.DoorPlan;
+import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.http.Certificates;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -85,9 +85,9 @@ final class ListenerOptions {
    *
    * @param command the command that starts swarmsim
    * @param warnings receives a warning if other machines can connect
-   * @throws MistakeException if the options conflict
+   * @throws UserErrorException if the options conflict
    */
-  DoorPlan plan(String command, Consumer<String> warnings) {
+  ListenOptions plan(String command, Consumer<String> warnings) {
     Optional<Certificates> certificates = certificates();
     InetAddress address = address();
     if (!address.isLoopbackAddress()) {
@@ -100,7 +100,7 @@ final class ListenerOptions {
           "warning: other machines can connect to %s, %s"
               .formatted(host, tlsVerify ? "with a certificate" : "without any authentication"));
     }
-    return new DoorPlan(address, port, controlPort, certificates, sockets, publish, command);
+    return new ListenOptions(address, port, controlPort, certificates, sockets, publish, command);
   }
 
   private InetAddress address() {
@@ -133,7 +133,7 @@ final class ListenerOptions {
     }
   }
 
-  private static MistakeException error(String message) {
-    return new MistakeException(ExitCode.USAGE, message);
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
   }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim live speed 10       run ten times faster than real time",
       "  swarmsim live explain web.1  explain the placement of a task"
     })
-final class LiveCommand extends Command {
+final class LiveCommand extends CliCommand {
   private static final List<String> VERBS =
       List.of("nodes", "pause", "resume", "step", "speed", "explain");
 
@@ -41,10 +41,10 @@ final class LiveCommand extends Command {
               + " explain: a service, a task or elections.")
   private Optional<String> value = Optional.empty();
 
-  @Mixin private final ControlPort control;
+  @Mixin private final ControlPortClient control;
 
-  LiveCommand(Surroundings context) {
-    this.control = new ControlPort(context);
+  LiveCommand(CliContext context) {
+    this.control = new ControlPortClient(context);
   }
 
   @Override
@@ -57,15 +57,15 @@ final class LiveCommand extends Command {
           case "step" ->
               control.post(
                   value
-                      .map(time -> "/skip?for=" + ControlPort.urlEncode(time))
+                      .map(time -> "/skip?for=" + ControlPortClient.urlEncode(time))
                       .orElse("/skip?to=next"),
                   "");
           case "speed" ->
-              control.post("/speed?to=" + ControlPort.urlEncode(requireValue("10")), "");
+              control.post("/speed?to=" + ControlPortClient.urlEncode(requireValue("10")), "");
           case "explain" ->
-              control.get("/explain?what=" + ControlPort.urlEncode(requireValue("web.1")));
+              control.get("/explain?what=" + ControlPortClient.urlEncode(requireValue("web.1")));
           default ->
-              throw new MistakeException(
+              throw new UserErrorException(
                   ExitCode.USAGE,
                   "unknown action \"%s\"; expected one of: %s"
                       .formatted(verb, String.join(", ", VERBS)));
@@ -76,7 +76,7 @@ final class LiveCommand extends Command {
   private String requireValue(String example) {
     return value.orElseThrow(
         () ->
-            new MistakeException(
+            new UserErrorException(
                 ExitCode.USAGE,
                 "live %s needs a value, for example: live %s %s".formatted(verb, verb, example)));
   }

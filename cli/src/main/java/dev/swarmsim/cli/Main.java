@@ -30,7 +30,7 @@ public final class Main {
     Runtime.getRuntime().exit(exitCode);
   }
 
-  private static int execute(Surroundings context, String... arguments) {
+  private static int execute(CliContext context, String... arguments) {
     var output = new StandardOutput();
     LineFeedWriter err = writer(new FileOutputStream(FileDescriptor.err));
     int exitCode = new Swarmsim(simulator(), context).execute(writer(output), err, arguments);
@@ -44,10 +44,10 @@ public final class Main {
     return new WorldSimulator();
   }
 
-  private static Surroundings context(InterruptHandler interrupt) {
+  private static CliContext context(InterruptHandler interrupt) {
     // The launcher detects which streams are terminals; Java 21 cannot check them separately.
     List<String> terminals = List.of(System.getProperty("swarmsim.terminals", "").split(","));
-    return new Surroundings(
+    return new CliContext(
         new TreeMap<>(System.getenv()),
         terminals.contains("out"),
         terminals.contains("err"),

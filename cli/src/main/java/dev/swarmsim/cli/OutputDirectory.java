@@ -14,7 +14,7 @@ final class OutputDirectory {
    * Creates the directory, or deletes an earlier recording from it.
    *
    * @param ours the names of all files that a recording may have
-   * @throws MistakeException if it cannot be created or contains other files
+   * @throws UserErrorException if it cannot be created or contains other files
    */
   static void prepare(Path path, List<String> ours) {
     try {
@@ -46,7 +46,7 @@ final class OutputDirectory {
     }
   }
 
-  static MistakeException error(Path path, String reason) {
-    return new MistakeException(ExitCode.USAGE, "cannot record in \"" + path + "\": " + reason);
+  static UserErrorException error(Path path, String reason) {
+    return new UserErrorException(ExitCode.USAGE, "cannot record in \"" + path + "\": " + reason);
   }
 }

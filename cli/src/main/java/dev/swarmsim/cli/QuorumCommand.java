@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim quorum 5             show five managers in detail",
       "  swarmsim quorum --simulate 7  simulate all sizes up to seven"
     })
-final class QuorumCommand extends Command {
+final class QuorumCommand extends CliCommand {
   private static final int MAX_MANAGERS = 9;
 
   @Parameters(arity = "0..1", paramLabel = "N", description = "Number of managers, 1 to 9.")
@@ -37,9 +37,9 @@ final class QuorumCommand extends Command {
   private int simulate;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  QuorumCommand(Simulator simulator, Surroundings context) {
+  QuorumCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -78,7 +78,7 @@ final class QuorumCommand extends Command {
 
   private static void requireRange(String what, int value, int least) {
     if (value < least || value > MAX_MANAGERS) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "%s must be a number of managers from %d to %d, not %d"
               .formatted(what, least, MAX_MANAGERS, value));

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim raft-client --nodes 127.0.0.1:7201 cas colour red blue",
       "  swarmsim raft-client --nodes 127.0.0.1:7201,127.0.0.1:7202 status"
     })
-final class RaftClientCommand extends Command {
+final class RaftClientCommand extends CliCommand {
   @Option(
       names = "--nodes",
       required = true,
@@ -76,7 +76,7 @@ final class RaftClientCommand extends Command {
     try (var client = new KeyValueClient(nodes, Duration.ofSeconds(timeoutSeconds), sockets)) {
       return execute(client);
     } catch (UnavailableException | OutcomeUnknownException e) {
-      throw new MistakeException(ExitCode.CHECK_FAILED, e.getMessage());
+      throw new UserErrorException(ExitCode.CHECK_FAILED, e.getMessage());
     } catch (IllegalArgumentException e) {
       throw error(e.getMessage());
     }
@@ -144,7 +144,7 @@ final class RaftClientCommand extends Command {
     return ExitCode.HELD;
   }
 
-  private static MistakeException error(String what) {
-    return new MistakeException(ExitCode.USAGE, what);
+  private static UserErrorException error(String what) {
+    return new UserErrorException(ExitCode.USAGE, what);
   }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
       "    --member 2=127.0.0.1:7102/127.0.0.1:7202 \\",
       "    --member 3=127.0.0.1:7103/127.0.0.1:7203"
     })
-final class RaftNodeCommand extends Command {
+final class RaftNodeCommand extends CliCommand {
   private static final String CLUSTER = "swarmsim-raft-node";
   private static final int POLL_MILLIS = 100;
   private static final int POLLS_PER_CERTIFICATE_CHECK = 20;
@@ -91,9 +91,9 @@ final class RaftNodeCommand extends Command {
 
   @Mixin private RaftTlsOptions tls;
 
-  private final Surroundings context;
+  private final CliContext context;
 
-  RaftNodeCommand(Surroundings context) {
+  RaftNodeCommand(CliContext context) {
     this.context = context;
   }
 
@@ -126,7 +126,7 @@ final class RaftNodeCommand extends Command {
     try {
       return files.map(TcpWiring::new).orElseGet(TcpWiring::new);
     } catch (IllegalArgumentException e) {
-      throw new MistakeException(ExitCode.USAGE, e.getMessage());
+      throw new UserErrorException(ExitCode.USAGE, e.getMessage());
     }
   }
 
@@ -134,7 +134,7 @@ final class RaftNodeCommand extends Command {
   private KeyValueNode start(TcpWiring wiring) {
     try {
       return started(wiring);
-    } catch (MistakeException e) {
+    } catch (UserErrorException e) {
       wiring.close();
       throw e;
     }
@@ -163,9 +163,9 @@ final class RaftNodeCommand extends Command {
       print("node %d listens for clients on %s".formatted(id, self.name()));
       return node;
     } catch (IllegalArgumentException | CannotListenException e) {
-      throw new MistakeException(ExitCode.USAGE, e.getMessage());
+      throw new UserErrorException(ExitCode.USAGE, e.getMessage());
     } catch (DiskException | CorruptLogException e) {
-      throw new MistakeException(ExitCode.CHECK_FAILED, e.getMessage());
+      throw new UserErrorException(ExitCode.CHECK_FAILED, e.getMessage());
     }
   }
 

@@ -25,14 +25,14 @@ final class RaftTlsOptions {
   /**
    * Returns the TLS files, or empty for plaintext connections.
    *
-   * @throws MistakeException if only some of the options are given, or a file is missing
+   * @throws UserErrorException if only some of the options are given, or a file is missing
    */
   Optional<TlsFiles> files() {
     if (authority.isEmpty() && certificate.isEmpty() && key.isEmpty()) {
       return Optional.empty();
     }
     if (authority.isEmpty() || certificate.isEmpty() || key.isEmpty()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "TLS needs --tlscacert, --tlscert and --tlskey together: both sides present a"
               + " certificate");
@@ -40,7 +40,7 @@ final class RaftTlsOptions {
     try {
       return Optional.of(new TlsFiles(certificate.get(), key.get(), authority.get()));
     } catch (IllegalArgumentException e) {
-      throw new MistakeException(ExitCode.USAGE, e.getMessage());
+      throw new UserErrorException(ExitCode.USAGE, e.getMessage());
     }
   }
 }

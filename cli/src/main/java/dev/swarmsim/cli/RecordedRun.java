@@ -2,7 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.LockHeader;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -36,14 +36,14 @@ record RecordedRun(
    * Finds the files of a run.
    *
    * @param named a recording directory, a file, or the name of the built-in campaign
-   * @throws MistakeException if there is none
+   * @throws UserErrorException if there is none
    */
   static RecordedRun find(Path named) {
-    if (ScenarioShelf.isDefaultCampaign(named)) {
+    if (ScenarioLoader.isDefaultCampaign(named)) {
       return new RecordedRun(named, Optional.empty(), Optional.empty(), false);
     }
     if (SessionDirectory.isSession(named)) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.INVALID_SCENARIO,
           ("\"%s\" is a session of a served swarm, not a scenario run; use it with replay, report,"
                   + " inspect, explain or serve --resume")
@@ -51,13 +51,13 @@ record RecordedRun(
     }
     Path file = Files.isDirectory(named) ? named.resolve(RunDirectory.LOCK) : named;
     if (Files.isDirectory(named) && !Files.exists(file)) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.INVALID_SCENARIO,
           "directory \"%s\" contains no %s; name a scenario file, or record a run with: swarmsim run FILE --record DIR"
               .formatted(named, RunDirectory.LOCK));
     }
     if (!Files.exists(file)) {
-      throw ScenarioShelf.missing(named);
+      throw ScenarioLoader.missing(named);
     }
     try {
       byte[] bytes = Files.readAllBytes(file);
@@ -65,7 +65,7 @@ record RecordedRun(
       boolean changed = LockHeader.seal(bytes) == Checksum.Seal.BROKEN;
       return new RecordedRun(file, header, header.flatMap(known -> trace(file)), changed);
     } catch (IOException unreadable) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.INVALID_SCENARIO, "cannot read \"" + file + "\": " + IoErrorText.of(unreadable));
     }
   }
@@ -114,7 +114,7 @@ record RecordedRun(
   }
 
   /** Describes the first event at which another run diverges from this one. */
-  List<String> difference(Tape now) {
+  List<String> difference(TraceBuffer now) {
     if (trace.isEmpty()) {
       return List.of("cannot show the first difference: there is no recorded trace file");
     }

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.simulator.record.Recorder;
+import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class RecordingSimulator extends ForwardingSimulator {
   private final RunDirectories directories;
   private final TraceLevel level;
-  private final Surroundings context;
+  private final CliContext context;
   private final Consumer<String> progress;
   private Optional<Path> kept = Optional.empty();
 
@@ -28,7 +28,7 @@ final class RecordingSimulator extends ForwardingSimulator {
       Simulator delegate,
       RunDirectories directories,
       TraceLevel level,
-      Surroundings context,
+      CliContext context,
       Consumer<String> progress) {
     super(delegate);
     this.directories = directories;
@@ -45,7 +45,7 @@ final class RecordingSimulator extends ForwardingSimulator {
   @Override
   public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
     RunDirectory directory = directories.next(scenario.name());
-    var recorder = new Recorder(scenario, options, level);
+    var recorder = new RunRecorder(scenario, options, level);
     List<StoryLine> lines = new ArrayList<>();
     RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
     directory.write(recorder.recording(result), lines);

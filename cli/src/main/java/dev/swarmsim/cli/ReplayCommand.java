@@ -1,12 +1,12 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim replay failed.lock.yaml                          replay a lock file",
       "  swarmsim replay my.yaml --seed 7 --hash 5d4c0a6ee2dfe2c1  verify a trace hash"
     })
-final class ReplayCommand extends Command {
+final class ReplayCommand extends CliCommand {
   @Parameters(
       paramLabel = "DIR|FILE",
       description =
@@ -53,9 +53,9 @@ final class ReplayCommand extends Command {
   private Optional<String> hash = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  ReplayCommand(Simulator simulator, Surroundings context) {
+  ReplayCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -71,15 +71,15 @@ final class ReplayCommand extends Command {
     }
     String expectedHash = expectedHash(recorded);
     if (recorded.header().isPresent() && seed.isPresent() && hash.isEmpty()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "lock file \"%s\" has its own seed; omit --seed, or add the expected --hash"
               .formatted(recorded.scenario()));
     }
     Scenario scenario =
-        new ScenarioShelf(simulator.reader(), this::printError).read(recorded.scenario());
+        new ScenarioLoader(simulator.reader(), this::printError).read(recorded.scenario());
     recorded.otherProgram().ifPresent(this::print);
-    Tape events = Tape.whole();
+    TraceBuffer events = TraceBuffer.whole();
     RunResult result = simulator.run(scenario, options(recorded, events), line -> {});
     if (result.traceHash().equals(expectedHash)) {
       same(result, events);
@@ -97,7 +97,7 @@ final class ReplayCommand extends Command {
 
   private int session() {
     if (seed.isPresent() || hash.isPresent()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "--seed and --hash cannot be used with a recorded session, which has its own");
     }
@@ -108,10 +108,10 @@ final class ReplayCommand extends Command {
     return exitCode;
   }
 
-  private MistakeException changed(Path lock) {
+  private UserErrorException changed(Path lock) {
     String command = ShellQuoting.quote(context.command());
     String file = ShellQuoting.quote(lock.toString());
-    return new MistakeException(
+    return new UserErrorException(
         ExitCode.INVALID_SCENARIO,
         """
         lock file "%s" was edited or damaged after it was recorded: its checksum is wrong
@@ -126,25 +126,25 @@ final class ReplayCommand extends Command {
         hash.or(() -> recorded.header().map(header -> header.hash()))
             .orElseThrow(
                 () ->
-                    new MistakeException(
+                    new UserErrorException(
                         ExitCode.USAGE,
                         ("\"%s\" is not a lock file and has no trace hash; add --hash, or record"
                                 + " the run first with: swarmsim run FILE --record DIR")
                             .formatted(named)));
     if (!expectedHash.toLowerCase(Locale.ROOT).matches("[0-9a-f]{16}")) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "\"%s\" is not a trace hash; expected 16 hexadecimal digits".formatted(expectedHash));
     }
     return expectedHash.toLowerCase(Locale.ROOT);
   }
 
-  private RunOptions options(RecordedRun recorded, Tape events) {
+  private RunOptions options(RecordedRun recorded, TraceBuffer events) {
     RunOptions options = RunOptions.DEFAULT.watchedBy(events);
     return recorded.options(seed.isPresent() ? options.withSeed(seed.get()) : options);
   }
 
-  private void same(RunResult result, Tape events) {
+  private void same(RunResult result, TraceBuffer events) {
     print(
         String.format(
             Locale.ROOT,
@@ -153,11 +153,12 @@ final class ReplayCommand extends Command {
             result.scenario(),
             events.length(),
             result.traceHash(),
-            Times.clock(result.virtualNanos()),
+            VirtualTimes.clock(result.virtualNanos()),
             result.held() ? "held" : "broken"));
   }
 
-  private void differs(RunResult result, Tape events, String expectedHash, RecordedRun recorded) {
+  private void differs(
+      RunResult result, TraceBuffer events, String expectedHash, RecordedRun recorded) {
     print(
         "%s   %s: trace %s instead of %s"
             .formatted(

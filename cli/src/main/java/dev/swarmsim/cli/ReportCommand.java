@@ -5,15 +5,15 @@ import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.server.RequestReel;
+import dev.swarmsim.server.RequestReporter;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.picture.Camera;
 import dev.swarmsim.simulator.picture.RingDrawing;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
       "  swarmsim report scenarios/quorum-loss.yaml --frame 2m -o ring.svg  the swarm at 2:00",
       "  swarmsim report session1 -o session.html                           a recorded session"
     })
-final class ReportCommand extends Command {
+final class ReportCommand extends CliCommand {
   @Mixin private RunSelection selection;
 
   @Option(
@@ -50,9 +50,9 @@ final class ReportCommand extends Command {
   private Optional<Long> frame = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  ReportCommand(Simulator simulator, Surroundings context) {
+  ReportCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -69,7 +69,7 @@ final class ReportCommand extends Command {
     frame.ifPresent(time -> requireWithinRun(time, scenario));
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
-    var camera = new Camera(scenario);
+    var camera = new TimelineRecorder(scenario);
     RunOptions options = frame.map(selection.options()::until).orElseGet(selection::options);
     RunResult result;
     try (LineFeedWriter out = ReportSink.writer(output)) {
@@ -78,7 +78,7 @@ final class ReportCommand extends Command {
         return writeFrame(scenario, camera, out);
       }
       new HtmlReportWriter(context, notice.note(result.traceHash()))
-          .write(selection.named(), scenario, result, camera.film(), out);
+          .write(selection.named(), scenario, result, camera.timeline(), out);
     }
     notice.printComparison(result.traceHash(), this::printError);
     var outcome =
@@ -95,8 +95,8 @@ final class ReportCommand extends Command {
   }
 
   private int ofSession(Session session) {
-    var camera = new Camera(session.scenario(), session.header().beginsNanos());
-    var requests = new RequestReel(camera);
+    var camera = new TimelineRecorder(session.scenario(), session.header().beginsNanos());
+    var requests = new RequestReporter(camera);
     ReportSink.requireWritable(output);
     SessionWorld world =
         session.replay(
@@ -112,16 +112,16 @@ final class ReportCommand extends Command {
         return writeFrame(session.scenario(), camera, out);
       }
       new HtmlReportWriter(context)
-          .writeSession(selection.named(), session.scenario(), result, camera.film(), out);
+          .writeSession(selection.named(), session.scenario(), result, camera.timeline(), out);
     }
     printSummary(result, result.held() ? "held" : "broken");
     return result.held() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
   }
 
-  private int writeFrame(Scenario scenario, Camera camera, LineFeedWriter out) {
+  private int writeFrame(Scenario scenario, TimelineRecorder camera, LineFeedWriter out) {
     long time = frame.orElseThrow();
-    out.write(RingDrawing.svg(camera.film(), time));
-    print(output + ": " + scenario.name() + " at " + Times.clock(time));
+    out.write(RingDrawing.svg(camera.timeline(), time));
+    print(output + ": " + scenario.name() + " at " + VirtualTimes.clock(time));
     return ExitCode.HELD;
   }
 
@@ -147,12 +147,12 @@ final class ReportCommand extends Command {
 
   private static void requireWithinRun(long time, Scenario scenario) {
     if (time > scenario.endsNanos()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "--frame "
-              + Times.clock(time)
+              + VirtualTimes.clock(time)
               + " is after the end of the run, "
-              + Times.clock(scenario.endsNanos()));
+              + VirtualTimes.clock(scenario.endsNanos()));
     }
   }
 }

@@ -35,7 +35,7 @@ final class ReportFile extends LineFeedWriter {
   /**
    * {@inheritDoc}
    *
-   * @throws MistakeException if not all of it could be written
+   * @throws UserErrorException if not all of it could be written
    */
   @Override
   public void close() {

@@ -27,9 +27,9 @@ final class ReportOptions {
   /**
    * Opens the destination of the report.
    *
-   * @throws MistakeException if the file cannot be written
+   * @throws UserErrorException if the file cannot be written
    */
-  ReportSink open(Command command) {
+  ReportSink open(CliCommand command) {
     return ReportSink.open(output, command);
   }
 }

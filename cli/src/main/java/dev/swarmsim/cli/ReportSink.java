@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 
 /** Destination of a report: standard output or a UTF-8 file. */
 final class ReportSink implements AutoCloseable {
-  private final Command command;
+  private final CliCommand command;
   private final Optional<LineFeedWriter> file;
 
-  private ReportSink(Command command, Optional<LineFeedWriter> file) {
+  private ReportSink(CliCommand command, Optional<LineFeedWriter> file) {
     this.command = command;
     this.file = file;
   }
@@ -23,9 +23,9 @@ final class ReportSink implements AutoCloseable {
   /**
    * Opens the file, or uses the command's output if none is given.
    *
-   * @throws MistakeException if the file cannot be written
+   * @throws UserErrorException if the file cannot be written
    */
-  static ReportSink open(Optional<Path> file, Command command) {
+  static ReportSink open(Optional<Path> file, CliCommand command) {
     return new ReportSink(command, file.map(ReportSink::writer));
   }
 
@@ -36,8 +36,8 @@ final class ReportSink implements AutoCloseable {
   }
 
   /** Returns the colours to use; a file is coloured only with {@code --color always}. */
-  Paint paint(Surroundings context) {
-    return file.isPresent() ? command.paint(Surroundings.none()) : command.paint(context);
+  Paint paint(CliContext context) {
+    return file.isPresent() ? command.paint(CliContext.none()) : command.paint(context);
   }
 
   @Override
@@ -49,7 +49,7 @@ final class ReportSink implements AutoCloseable {
    * Opens a UTF-8 file for writing.
    *
    * @return a writer that throws on close if a write failed
-   * @throws MistakeException if it cannot be opened
+   * @throws UserErrorException if it cannot be opened
    */
   static LineFeedWriter writer(Path path) {
     try {
@@ -64,7 +64,7 @@ final class ReportSink implements AutoCloseable {
   /**
    * Checks before a run that its report can be written, without leaving a file behind.
    *
-   * @throws MistakeException if it cannot
+   * @throws UserErrorException if it cannot
    */
   static void requireWritable(Path path) {
     boolean there = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
@@ -78,7 +78,8 @@ final class ReportSink implements AutoCloseable {
     }
   }
 
-  static MistakeException error(Path path, String reason) {
-    return new MistakeException(ExitCode.USAGE, "cannot write report \"" + path + "\": " + reason);
+  static UserErrorException error(Path path, String reason) {
+    return new UserErrorException(
+        ExitCode.USAGE, "cannot write report \"" + path + "\": " + reason);
   }
 }

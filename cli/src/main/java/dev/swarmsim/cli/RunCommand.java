@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim run scenarios/quorum-loss.yaml --check-determinism",
       "  swarmsim run scenarios/stale-read-from-a-cut-off-leader.yaml --history seen.html"
     })
-final class RunCommand extends Command {
+final class RunCommand extends CliCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE|DIR",
@@ -71,22 +71,22 @@ final class RunCommand extends Command {
   @Mixin private RunRecordingOptions recording;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  RunCommand(Simulator simulator, Surroundings context) {
+  RunCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
 
   @Override
   public Integer call() {
-    List<Path> files = ScenarioShelf.files(named);
+    List<Path> files = ScenarioLoader.files(named);
     if (files.size() > 1 && (columns || html.isPresent() || history.isPresent())) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE, "--columns, --html and --history need a single scenario file");
     }
     if (columns && reporting.format() != ReportFormat.TEXT) {
-      throw new MistakeException(ExitCode.USAGE, "--columns works only with --format text");
+      throw new UserErrorException(ExitCode.USAGE, "--columns works only with --format text");
     }
     recording.check();
     RunOptions options =

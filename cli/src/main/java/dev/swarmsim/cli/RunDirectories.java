@@ -22,7 +22,7 @@ final class RunDirectories {
    * Returns an existing, empty directory for the next run.
    *
    * @param name the scenario name; duplicates get a numeric suffix
-   * @throws MistakeException if the directory contains unrelated files
+   * @throws UserErrorException if the directory contains unrelated files
    */
   RunDirectory next(String name) {
     if (single) {

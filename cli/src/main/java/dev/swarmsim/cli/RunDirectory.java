@@ -44,7 +44,7 @@ final class RunDirectory {
   /**
    * Creates the directory, or deletes an earlier recording from it.
    *
-   * @throws MistakeException if it cannot be created or contains other files
+   * @throws UserErrorException if it cannot be created or contains other files
    */
   static RunDirectory prepare(Path path) {
     OutputDirectory.prepare(path, FILE_NAMES);
@@ -60,11 +60,11 @@ final class RunDirectory {
     var header =
         new LockHeader(
             recording.result().traceHash(),
-            recording.tape().length(),
+            recording.trace().length(),
             Version.build(),
             recording.untilNanos());
     long lines =
-        recording.tape().length() - recording.tape().firstKept() + recording.remarks().size();
+        recording.trace().length() - recording.trace().firstKept() + recording.remarks().size();
     String trace = lines > MAX_UNCOMPRESSED_LINES ? COMPRESSED_TRACE : TRACE;
     try {
       Files.writeString(path.resolve(LOCK), header.over(recording.lock()));

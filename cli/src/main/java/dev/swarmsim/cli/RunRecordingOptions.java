@@ -59,11 +59,11 @@ final class RunRecordingOptions {
   /**
    * Validates the combination of options.
    *
-   * @throws MistakeException if it is invalid
+   * @throws UserErrorException if it is invalid
    */
   void check() {
     if (level.isPresent() && record.isEmpty()) {
-      throw new MistakeException(ExitCode.USAGE, "--trace needs --record DIR");
+      throw new UserErrorException(ExitCode.USAGE, "--trace needs --record DIR");
     }
   }
 
@@ -73,7 +73,7 @@ final class RunRecordingOptions {
    * @param single whether only one scenario is run
    */
   Simulator wrap(
-      Simulator simulator, boolean single, Surroundings context, Consumer<String> progress) {
+      Simulator simulator, boolean single, CliContext context, Consumer<String> progress) {
     Simulator keeping = keeping(simulator, single, context, progress);
     if (twice) {
       compared = Optional.of(new DeterminismCheckSimulator(keeping, simulator, progress));
@@ -83,7 +83,7 @@ final class RunRecordingOptions {
   }
 
   private Simulator keeping(
-      Simulator simulator, boolean single, Surroundings context, Consumer<String> progress) {
+      Simulator simulator, boolean single, CliContext context, Consumer<String> progress) {
     if (record.isPresent()) {
       var directories = new RunDirectories(record.get(), single);
       TraceLevel kept = level.orElse(TraceLevel.LAST);

@@ -38,14 +38,14 @@ final class RunSelection {
    * Returns the recorded session, or empty if the path is not a session.
    *
    * @param at virtual nanoseconds since its start at which to stop; empty for its end
-   * @throws MistakeException if it cannot be read
+   * @throws UserErrorException if it cannot be read
    */
   Optional<Session> session(Simulator simulator, Optional<Long> at) {
     if (!SessionDirectory.isSession(named)) {
       return Optional.empty();
     }
     if (seed.isPresent()) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE, "--seed cannot be used with a recorded session, which has its own seed");
     }
     return Optional.of(Session.read(SessionDirectory.of(named), at, simulator.reader()));
@@ -62,11 +62,11 @@ final class RunSelection {
    * Reads the scenario and applies {@code --seed}.
    *
    * @param warnings receives a line if it is a lock file that was changed
-   * @throws MistakeException if the file is missing or unreadable
+   * @throws UserErrorException if the file is missing or unreadable
    * @throws ScenarioException if it is not a scenario
    */
   Scenario scenario(Simulator simulator, Consumer<String> warnings) throws ScenarioException {
-    Scenario scenario = new ScenarioShelf(simulator.reader(), warnings).read(found().scenario());
+    Scenario scenario = new ScenarioLoader(simulator.reader(), warnings).read(found().scenario());
     return seed.map(value -> scenario.but().seed(value).build()).orElse(scenario);
   }
 

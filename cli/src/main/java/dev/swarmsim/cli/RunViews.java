@@ -3,7 +3,7 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.report.ColumnLog;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.picture.Camera;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.ClientLog;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 
 /** Optional views of a run: HTML report, client history and column log. */
 final class RunViews {
-  private final Surroundings context;
+  private final CliContext context;
   private final Optional<Path> html;
   private final Optional<Path> history;
   private final boolean columns;
   private final ClientLog clients = new ClientLog();
-  private Optional<Camera> camera = Optional.empty();
+  private Optional<TimelineRecorder> camera = Optional.empty();
   private Optional<ColumnLog> log = Optional.empty();
 
   /**
@@ -29,7 +29,7 @@ final class RunViews {
    * @param history file for the client history
    * @param columns whether to print the log in columns
    */
-  RunViews(Surroundings context, Optional<Path> html, Optional<Path> history, boolean columns) {
+  RunViews(CliContext context, Optional<Path> html, Optional<Path> history, boolean columns) {
     this.context = context;
     this.html = html;
     this.history = history;
@@ -47,7 +47,7 @@ final class RunViews {
     history.ifPresent(ReportSink::requireWritable);
     RunOptions watched = options;
     if (html.isPresent()) {
-      camera = Optional.of(new Camera(scenario));
+      camera = Optional.of(new TimelineRecorder(scenario));
       watched = camera.get().on(watched);
     }
     if (history.isPresent()) {
@@ -77,7 +77,7 @@ final class RunViews {
     }
     if (html.isPresent() && camera.isPresent()) {
       try (LineFeedWriter out = ReportSink.writer(html.get())) {
-        new HtmlReportWriter(context).write(file, scenario, result, camera.get().film(), out);
+        new HtmlReportWriter(context).write(file, scenario, result, camera.get().timeline(), out);
       }
     }
   }

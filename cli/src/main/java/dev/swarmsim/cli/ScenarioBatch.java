@@ -24,10 +24,10 @@ import java.util.function.Supplier;
 /** Runs scenario files in order until all are done or the user interrupts. */
 final class ScenarioBatch {
   private final Simulator simulator;
-  private final ScenarioShelf loader;
+  private final ScenarioLoader loader;
   private final RunOptions options;
   private final boolean verbose;
-  private final Surroundings context;
+  private final CliContext context;
   private final Paint paint;
   private final RunViews views;
   private final Supplier<Optional<Path>> kept;
@@ -41,13 +41,13 @@ final class ScenarioBatch {
       Simulator simulator,
       RunOptions options,
       boolean verbose,
-      Surroundings context,
+      CliContext context,
       Paint paint,
       RunViews views,
       Supplier<Optional<Path>> kept,
       Consumer<String> progress) {
     this.simulator = simulator;
-    this.loader = new ScenarioShelf(simulator.reader(), progress);
+    this.loader = new ScenarioLoader(simulator.reader(), progress);
     this.options = options;
     this.verbose = verbose;
     this.context = context;

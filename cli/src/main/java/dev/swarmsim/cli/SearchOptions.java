@@ -23,11 +23,11 @@ final class SearchOptions {
   /**
    * Starts the thread pool; the time limit counts from now.
    *
-   * @throws MistakeException if {@code --jobs} is negative
+   * @throws UserErrorException if {@code --jobs} is negative
    */
-  SearchPool startPool(Surroundings context) {
+  SearchPool startPool(CliContext context) {
     if (jobs < 0) {
-      throw new MistakeException(ExitCode.USAGE, "--jobs must be 0 or more");
+      throw new UserErrorException(ExitCode.USAGE, "--jobs must be 0 or more");
     }
     return new SearchPool(jobs, wallNanos, context);
   }

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.simulator.shrink.Limit;
-import dev.swarmsim.simulator.shrink.Workers;
+import dev.swarmsim.simulator.shrink.OrderedExecutor;
+import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 /** Thread pool that executes the runs of a search concurrently, within a wall-clock limit. */
 final class SearchPool implements AutoCloseable {
   private final ExecutorService pool;
-  private final Workers workers;
+  private final OrderedExecutor workers;
   private final long beganNanos = System.nanoTime();
 
   /**
    * @param jobs number of threads; 0 or less for one per processor
    * @param wallNanos time limit in wall-clock nanoseconds
    */
-  SearchPool(int jobs, long wallNanos, Surroundings context) {
+  SearchPool(int jobs, long wallNanos, CliContext context) {
     int threads = jobs <= 0 ? Runtime.getRuntime().availableProcessors() : jobs;
     this.pool =
         Executors.newFixedThreadPool(
@@ -28,10 +28,13 @@ final class SearchPool implements AutoCloseable {
               return thread;
             });
     this.workers =
-        new Workers(pool, threads, Limit.after(System::nanoTime, wallNanos, context.interrupted()));
+        new OrderedExecutor(
+            pool,
+            threads,
+            ShrinkDeadline.after(System::nanoTime, wallNanos, context.interrupted()));
   }
 
-  Workers workers() {
+  OrderedExecutor workers() {
     return workers;
   }
 

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.server.DoorPlan;
-import dev.swarmsim.server.EngineHouse;
+import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
       "  swarmsim serve --resume DIR               continue where it ended",
       "  swarmsim serve --resume DIR --at 5m       continue from an earlier time"
     })
-final class ServeCommand extends Command {
+final class ServeCommand extends CliCommand {
   private static final long POLL_MILLIS = 100;
   private static final long SHUTDOWN_SECONDS = 10;
 
@@ -68,16 +68,16 @@ final class ServeCommand extends Command {
   private boolean stopOnBreach;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  ServeCommand(Simulator simulator, Surroundings context) {
+  ServeCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
 
   @Override
   public Integer call() throws InterruptedException, ScenarioException {
-    DoorPlan plan = listeners.plan(command(), this::printError);
+    ListenOptions plan = listeners.plan(command(), this::printError);
     Optional<Session> resumed = recording.resumed(simulator.reader());
     if (resumed.isPresent() && fresh.areGiven()) {
       throw error(
@@ -106,15 +106,15 @@ final class ServeCommand extends Command {
       SessionWorld world,
       Session session,
       long sinceNanos,
-      DoorPlan plan,
+      ListenOptions plan,
       SessionRecording recorder,
       List<String> notes)
       throws InterruptedException {
     ClusterPlan cluster = session.scenario().cluster();
     try (LiveWorld live = world.live();
-        EngineHouse server = EngineHouse.open(world, cluster.names(), plan)) {
+        EngineServer server = EngineServer.open(world, cluster.names(), plan)) {
       if (stopOnBreach) {
-        live.stopAtBreach();
+        live.stopAtViolation();
       }
       Optional<Path> replaced = recorder.settle(!notes.isEmpty());
       live.start(System::nanoTime, sinceNanos);
@@ -153,7 +153,7 @@ final class ServeCommand extends Command {
       Thread.sleep(POLL_MILLIS);
     }
     CompletableFuture<?> ended =
-        world.ask(
+        world.submit(
             now -> {
               recorder.end(now);
               // Stop serving now: later requests would be missing from the recording.
@@ -168,7 +168,7 @@ final class ServeCommand extends Command {
     return ExitCode.INTERRUPTED;
   }
 
-  private void printAddresses(ClusterPlan cluster, EngineHouse server) {
+  private void printAddresses(ClusterPlan cluster, EngineServer server) {
     Map<String, InetSocketAddress> addresses = server.addresses();
     cluster.nodes().forEach(node -> print(line(node, server)));
     print("");
@@ -181,7 +181,7 @@ final class ServeCommand extends Command {
     print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 
-  private static String line(NodePlan node, EngineHouse server) {
+  private static String line(NodePlan node, EngineServer server) {
     String part =
         switch (node.part()) {
           case MANAGER -> "manager";
@@ -210,7 +210,7 @@ final class ServeCommand extends Command {
     return ShellQuoting.quote(context.command());
   }
 
-  private static MistakeException error(String message) {
-    return new MistakeException(ExitCode.USAGE, message);
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
   }
 }

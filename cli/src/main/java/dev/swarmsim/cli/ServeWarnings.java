@@ -2,7 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.check.Violation;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -28,12 +28,14 @@ final class ServeWarnings {
 
   /** Prints the warnings that are new since the last call. */
   void poll() {
-    List<Violation> breaches = world.breaches().first();
+    List<Violation> breaches = world.violations().first();
     for (Violation breach : breaches.subList(reported, breaches.size())) {
       errors.accept(
           "check broken at %s: %s: %s"
               .formatted(
-                  Times.clock(breach.timeNanos() - beganNanos), breach.check(), breach.text()));
+                  VirtualTimes.clock(breach.timeNanos() - beganNanos),
+                  breach.check(),
+                  breach.text()));
     }
     reported = breaches.size();
     if (!stopReported && session.stopped().isPresent()) {

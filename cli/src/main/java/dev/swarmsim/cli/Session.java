@@ -1,8 +1,8 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.server.EngineHouse;
+import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.session.Journal;
-import dev.swarmsim.server.session.Relived;
+import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
@@ -17,7 +17,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
   /**
    * Reads a whole recorded session.
    *
-   * @throws MistakeException if it is missing or a line was changed
+   * @throws UserErrorException if it is missing or a line was changed
    */
   static Session read(SessionDirectory directory, ScenarioReader reader) {
     return read(directory, Optional.empty(), reader);
@@ -58,7 +58,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
    * Reads a recorded session up to a virtual time, ignoring damage after that time.
    *
    * @param at the virtual time since it began; empty for its end
-   * @throws MistakeException if there is none, it ends before that, or a line up to there was
+   * @throws UserErrorException if there is none, it ends before that, or a line up to there was
    *     changed
    */
   static Session read(SessionDirectory directory, Optional<Long> at, ScenarioReader reader) {
@@ -79,7 +79,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
 
   private static Session readIntactPart(SessionDirectory directory, ScenarioReader reader) {
     try {
-      SessionFile past = SessionFile.readSoundPart(directory.journal());
+      SessionFile past = SessionFile.readIntactPart(directory.journal());
       String text = past.header().scenario();
       return new Session(past, reader.read(directory.journal().toString(), text), past.endNanos());
     } catch (IOException unreadable) {
@@ -95,14 +95,15 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
    * Returns this session cut off at a virtual time.
    *
    * @param nanos the virtual time since it began
-   * @throws MistakeException if the session ends earlier
+   * @throws UserErrorException if the session ends earlier
    */
   private Session until(long nanos) {
     long began = past.header().beginsNanos();
     if (nanos > untilNanos - began) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
-          "the session ends at %s, before %s".formatted(clock(untilNanos), Times.clock(nanos)));
+          "the session ends at %s, before %s"
+              .formatted(clock(untilNanos), VirtualTimes.clock(nanos)));
     }
     return new Session(past, scenario, began + nanos);
   }
@@ -119,7 +120,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
    * @param journal receives every request
    * @param interrupted whether Ctrl-C was pressed
    * @param notes receives lines about what differs, if another build recorded it
-   * @throws MistakeException if the simulation fails during the replay, or on Ctrl-C
+   * @throws UserErrorException if the simulation fails during the replay, or on Ctrl-C
    */
   SessionWorld replay(
       RunOptions options,
@@ -129,14 +130,18 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
       Consumer<String> notes) {
     SessionWorld world =
         SessionWorld.open(
-            header(), scenario, options, EngineHouse.doors(scenario.cluster(), reader), journal);
+            header(),
+            scenario,
+            options,
+            EngineServer.handlers(scenario.cluster(), reader),
+            journal);
     try {
-      Relived relived = world.relive(past, untilNanos, interrupted);
+      RestoreResult relived = world.restore(past, untilNanos, interrupted);
       new SessionBuildNotice(past.header()).notes(relived).forEach(notes);
     } catch (CancellationException enough) {
       throw interrupted();
     } catch (RuntimeException | AssertionError failure) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.OUR_ERROR,
           "the simulation fails at %s in this session: %s\n  use --at with an earlier time"
               .formatted(clock(world.stage().nowNanos()), failure.getMessage()));
@@ -147,7 +152,7 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
   /** Returns the result so far, with the first violation of each invariant. */
   RunResult result(SessionWorld world) {
     long began = past.header().beginsNanos();
-    SortedMap<String, Violation> breaches = world.live().breaches().firstOfEach();
+    SortedMap<String, Violation> breaches = world.live().violations().firstOfEach();
     List<CheckResult> checks =
         Checks.names().stream()
             .map(
@@ -189,15 +194,15 @@ record Session(SessionFile past, Scenario scenario, long untilNanos) {
   }
 
   private String clock(long nanos) {
-    return Times.clock(nanos - past.header().beginsNanos());
+    return VirtualTimes.clock(nanos - past.header().beginsNanos());
   }
 
   /** Returns the error for Ctrl-C during the replay. */
-  static MistakeException interrupted() {
-    return new MistakeException(ExitCode.INTERRUPTED, "interrupted; the recording is unchanged");
+  static UserErrorException interrupted() {
+    return new UserErrorException(ExitCode.INTERRUPTED, "interrupted; the recording is unchanged");
   }
 
-  private static MistakeException error(String message) {
-    return new MistakeException(ExitCode.INVALID_SCENARIO, message);
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.INVALID_SCENARIO, message);
   }
 }

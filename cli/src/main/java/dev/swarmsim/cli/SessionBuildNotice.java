@@ -1,8 +1,8 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.server.session.Relived;
+import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import dev.swarmsim.simulator.stored.Build;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ record SessionBuildNotice(SessionHeader header) {
   }
 
   /** Describes how the replayed requests compare with the recording; empty if nothing differs. */
-  List<String> notes(Relived relived) {
+  List<String> notes(RestoreResult relived) {
     var notes = new ArrayList<>(line());
     String requests = String.format(Locale.ROOT, "%,d requests", relived.requests());
     if (relived.same()) {
@@ -45,17 +45,17 @@ record SessionBuildNotice(SessionHeader header) {
                 requests,
                 relived
                     .diverged()
-                    .map(mark -> Times.clock(mark.atNanos() - header.beginsNanos()))
+                    .map(mark -> VirtualTimes.clock(mark.atNanos() - header.beginsNanos()))
                     .map("the events diverge before %s"::formatted)
                     .orElse("the events are identical")));
-    notes.addAll(responses(relived.otherAnswers()));
-    if (relived.otherTexts() > 0) {
+    notes.addAll(responses(relived.differingResponses()));
+    if (relived.differingBodies() > 0) {
       notes.add(
           String.format(
               Locale.ROOT,
               "%,d responses have the recorded status but a different body, such as other IDs or"
                   + " times",
-              relived.otherTexts()));
+              relived.differingBodies()));
     }
     return notes;
   }

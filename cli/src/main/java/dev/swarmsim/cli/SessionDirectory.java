@@ -37,7 +37,7 @@ record SessionDirectory(Path path, boolean kept, int number) {
   /**
    * Creates the directory for a new session.
    *
-   * @throws MistakeException if it cannot be created, is not empty, or is in use
+   * @throws UserErrorException if it cannot be created, is not empty, or is in use
    */
   static SessionDirectory prepare(Path path) {
     if (isSession(path)) {
@@ -53,7 +53,7 @@ record SessionDirectory(Path path, boolean kept, int number) {
   /**
    * Opens the directory of a session to resume.
    *
-   * @throws MistakeException if its swarm is still served
+   * @throws UserErrorException if its swarm is still served
    */
   static SessionDirectory resume(Path named) {
     SessionDirectory directory = of(named);
@@ -77,13 +77,13 @@ record SessionDirectory(Path path, boolean kept, int number) {
   /**
    * Creates a temporary directory that only this user can access.
    *
-   * @throws MistakeException if it cannot be created
+   * @throws UserErrorException if it cannot be created
    */
   static SessionDirectory temporary() {
     try {
       return new SessionDirectory(Files.createTempDirectory("swarmsim-session-"), false);
     } catch (IOException unwritable) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "cannot record in the temporary directory (%s); use --record DIR or --no-record"
               .formatted(IoErrorText.of(unwritable)));

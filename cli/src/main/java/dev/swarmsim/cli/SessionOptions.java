@@ -40,7 +40,7 @@ final class SessionOptions {
   /**
    * Reads the session to resume; empty for a new session.
    *
-   * @throws MistakeException if it is missing or ends before {@code --at}
+   * @throws UserErrorException if it is missing or ends before {@code --at}
    */
   Optional<Session> resumed(ScenarioReader reader) {
     if (resumed.isEmpty()) {
@@ -50,10 +50,10 @@ final class SessionOptions {
       return Optional.empty();
     }
     if (!Files.exists(resumed.get())) {
-      throw ScenarioShelf.missing(resumed.get());
+      throw ScenarioLoader.missing(resumed.get());
     }
     if (!SessionDirectory.isSession(resumed.get())) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.INVALID_SCENARIO,
           "\"%s\" is not a recorded session; record one with: swarmsim serve --record DIR"
               .formatted(resumed.get()));
@@ -64,7 +64,7 @@ final class SessionOptions {
   /**
    * Returns the directory to record in; empty if recording is off.
    *
-   * @throws MistakeException if the options conflict or the directory is unusable
+   * @throws UserErrorException if the options conflict or the directory is unusable
    */
   Optional<SessionDirectory> directory() {
     if (noRecord && record.isPresent()) {
@@ -85,7 +85,7 @@ final class SessionOptions {
         record.map(SessionDirectory::prepare).orElseGet(SessionDirectory::temporary));
   }
 
-  private static MistakeException usage(String message) {
-    return new MistakeException(ExitCode.USAGE, message);
+  private static UserErrorException usage(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
   }
 }

@@ -37,7 +37,7 @@ final class SessionRecording implements AutoCloseable {
    *
    * @param directory where to record; empty to record nothing
    * @param header the initial state of the session
-   * @throws MistakeException if the directory is not writable
+   * @throws UserErrorException if the directory is not writable
    */
   static SessionRecording begin(Optional<SessionDirectory> directory, SessionHeader header) {
     if (directory.isEmpty()) {
@@ -60,7 +60,7 @@ final class SessionRecording implements AutoCloseable {
    *
    * @param keepReplaced whether to back up the replaced recording because it differs
    * @return the path of the backup, if any
-   * @throws MistakeException if the move fails or the recording is incomplete
+   * @throws UserErrorException if the move fails or the recording is incomplete
    */
   Optional<Path> settle(boolean keepReplaced) {
     if (directory.filter(SessionDirectory::kept).isPresent() && stopped().isPresent()) {

@@ -1,19 +1,19 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.server.EngineHouse;
-import dev.swarmsim.server.session.Mark;
-import dev.swarmsim.server.session.Replayed;
+import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionReplay;
+import dev.swarmsim.server.session.SessionReplayResult;
+import dev.swarmsim.server.session.TracePosition;
 import dev.swarmsim.simulator.record.Difference;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,12 +31,12 @@ final class SessionReplayReport {
 
   private final SessionDirectory directory;
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
   private final Paint paint;
   private final List<String> lines = new ArrayList<>();
 
   SessionReplayReport(
-      SessionDirectory directory, Simulator simulator, Surroundings context, Paint paint) {
+      SessionDirectory directory, Simulator simulator, CliContext context, Paint paint) {
     this.directory = directory;
     this.simulator = simulator;
     this.context = context;
@@ -52,58 +52,58 @@ final class SessionReplayReport {
    * Replays the session.
    *
    * @return the exit code
-   * @throws MistakeException if the session cannot be read, or on Ctrl-C
+   * @throws UserErrorException if the session cannot be read, or on Ctrl-C
    */
   int run() {
     Session session = Session.read(directory, simulator.reader());
     var other = new SessionBuildNotice(session.past().header());
     lines.addAll(other.line());
-    Replayed replayed;
+    SessionReplayResult replayed;
     try {
       replayed =
           SessionReplay.run(
               session.past(),
               session.scenario(),
               RunOptions.DEFAULT,
-              EngineHouse.doors(session.scenario().cluster(), simulator.reader()),
-              Files.exists(directory.trace()) ? Tape.whole() : Tape.lastOf(RING),
+              EngineServer.handlers(session.scenario().cluster(), simulator.reader()),
+              Files.exists(directory.trace()) ? TraceBuffer.whole() : TraceBuffer.lastOf(RING),
               !other.isOther(),
               context.interrupted());
     } catch (CancellationException enough) {
       throw Session.interrupted();
     }
     verdict(session.scenario().name(), replayed);
-    replayed.parted().ifPresent(stretch -> addDivergence(stretch, replayed));
-    SessionBuildNotice.responses(replayed.otherAnswers()).forEach(this::add);
+    replayed.diverged().ifPresent(stretch -> addDivergence(stretch, replayed));
+    SessionBuildNotice.responses(replayed.differingResponses()).forEach(this::add);
     if (!replayed.failure().isEmpty()) {
       add("the simulation failed: " + replayed.failure());
     }
     replayed
-        .breaches()
+        .violations()
         .forEach(
             breach ->
                 add(
                     "check broken at %s: %s: %s"
                         .formatted(
-                            Times.clock(breach.timeNanos() - replayed.beganNanos()),
+                            VirtualTimes.clock(breach.timeNanos() - replayed.beganNanos()),
                             breach.check(),
                             breach.text())));
     addEnding(session.past(), replayed);
     return replayed.same() ? ExitCode.HELD : ExitCode.REPLAY_DIFFERED;
   }
 
-  private void verdict(String name, Replayed replayed) {
-    Mark reached = replayed.reached();
+  private void verdict(String name, SessionReplayResult replayed) {
+    TracePosition reached = replayed.reached();
     String what =
         String.format(
             Locale.ROOT,
             "%s: %,d requests, %,d responses, %,d events, trace %s, %s virtual",
             name,
             replayed.calls(),
-            replayed.answers(),
+            replayed.responses(),
             reached.events(),
             reached.hash(),
-            Times.clock(reached.atNanos() - replayed.beganNanos()));
+            VirtualTimes.clock(reached.atNanos() - replayed.beganNanos()));
     lines.add(
         replayed.same()
             ? paint.good("replayed") + "  " + what + ": all identical"
@@ -111,9 +111,9 @@ final class SessionReplayReport {
   }
 
   /** Reports how the recording ended, unless it ended cleanly. */
-  private void addEnding(SessionFile file, Replayed replayed) {
+  private void addEnding(SessionFile file, SessionReplayResult replayed) {
     String end = file.lines().isEmpty() ? CUT : end(file.lines().getLast());
-    if (!end.isEmpty() && replayed.parted().isEmpty()) {
+    if (!end.isEmpty() && replayed.diverged().isEmpty()) {
       add(end + (file.torn() ? "; its incomplete last line is ignored" : ""));
     }
   }
@@ -124,17 +124,17 @@ final class SessionReplayReport {
       case SessionLine.Failed failed -> "the recording ends with a failure: " + failed.text();
       case SessionLine.Full full -> "the recording reached its size limit before the session ended";
       case SessionLine.Call call -> CUT;
-      case SessionLine.Answered response -> CUT;
+      case SessionLine.Response response -> CUT;
       case SessionLine.Opened opened -> CUT;
       case SessionLine.Sent sent -> CUT;
       case SessionLine.Ended ended -> CUT;
-      case SessionLine.Gone gone -> CUT;
-      case SessionLine.Passed passed -> CUT;
+      case SessionLine.Disconnected gone -> CUT;
+      case SessionLine.Checkpoint passed -> CUT;
     };
   }
 
-  private void addDivergence(Replayed.Stretch stretch, Replayed replayed) {
-    Optional<Difference> exact = exact(replayed.tape());
+  private void addDivergence(SessionReplayResult.EventRange stretch, SessionReplayResult replayed) {
+    Optional<Difference> exact = exact(replayed.events());
     if (exact.isPresent()) {
       exact.get().lines("recorded", "now").forEach(this::add);
       return;
@@ -146,13 +146,13 @@ final class SessionReplayReport {
             stretch.equal() + 1,
             stretch.differsBy(),
             stretch.equal()));
-    List<TraceRecord> now = replayed.tape().from(stretch.equal() + 1);
+    List<TraceRecord> now = replayed.events().from(stretch.equal() + 1);
     add("events in this replay:");
     now.stream().limit(MAX_EVENTS).forEach(record -> add("  " + text(record, replayed)));
     add("the original events were not recorded, or were lost when the process was killed");
   }
 
-  private static String text(TraceRecord record, Replayed replayed) {
+  private static String text(TraceRecord record, SessionReplayResult replayed) {
     return new TraceRecord(
             record.number(),
             record.timeNanos() - replayed.beganNanos(),
@@ -164,12 +164,12 @@ final class SessionReplayReport {
   }
 
   /** Returns the first event that differs, if the recorded trace contains it. */
-  private Optional<Difference> exact(Tape now) {
+  private Optional<Difference> exact(TraceBuffer now) {
     if (!Files.exists(directory.trace())) {
       return Optional.empty();
     }
     try (BufferedReader reader = Files.newBufferedReader(directory.trace())) {
-      TraceFile recorded = TraceFile.readAsFarAsItGoes(reader.lines());
+      TraceFile recorded = TraceFile.readPartial(reader.lines());
       return Difference.between(recorded, now)
           .filter(found -> found.exact() && found.one().isPresent());
     } catch (IOException unreadable) {

@@ -5,9 +5,9 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
-import dev.swarmsim.simulator.shrink.Concrete;
+import dev.swarmsim.simulator.shrink.ResolvedScenarios;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.Shrunk;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
       "  swarmsim shrink failing.yaml --seed 7 -o small.yaml",
       "  swarmsim shrink failing.yaml --wall 10m --jobs 1"
     })
-final class ShrinkCommand extends Command {
+final class ShrinkCommand extends CliCommand {
   @Mixin private RunSelection selection;
   @Mixin private SearchOptions searchOptions;
 
@@ -40,9 +40,9 @@ final class ShrinkCommand extends Command {
   private Optional<Path> output = Optional.empty();
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  ShrinkCommand(Simulator simulator, Surroundings context) {
+  ShrinkCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -56,7 +56,7 @@ final class ShrinkCommand extends Command {
       var shrinker =
           new Shrinker(
               new WorldTrial(simulator::run, options),
-              from -> Concrete.of(from, simulator::run, options),
+              from -> ResolvedScenarios.of(from, simulator::run, options),
               simulator.reader(),
               pool.workers(),
               progress ->
@@ -67,7 +67,7 @@ final class ShrinkCommand extends Command {
                           pool.seconds(),
                           progress.what(),
                           progress.after())));
-      Optional<Shrunk> shrunk = shrinker.shrink(scenario);
+      Optional<ShrinkResult> shrunk = shrinker.shrink(scenario);
       if (shrunk.isEmpty()) {
         print(
             "%s holds with seed %s: there is nothing to shrink"
@@ -94,13 +94,13 @@ final class ShrinkCommand extends Command {
   private void write(String scenario) {
     try (var sink = ReportSink.open(output, this)) {
       sink.line(scenario);
-    } catch (MistakeException unwritable) {
+    } catch (UserErrorException unwritable) {
       print(scenario);
       throw unwritable;
     }
   }
 
-  private void printSummary(Shrunk shrunk, double seconds) {
+  private void printSummary(ShrinkResult shrunk, double seconds) {
     printError("");
     printError("before  " + shrunk.before());
     printError("after   " + shrunk.after());
@@ -130,7 +130,7 @@ final class ShrinkCommand extends Command {
                 output.isPresent() ? "" : "     (save the scenario above as SCENARIO first)"));
   }
 
-  private int exitCode(Shrunk shrunk) {
+  private int exitCode(ShrinkResult shrunk) {
     if (context.interrupted().getAsBoolean()) {
       return ExitCode.INTERRUPTED;
     }

@@ -16,13 +16,13 @@ import picocli.CommandLine.Mixin;
       "  swarmsim step run1                         a recorded run",
       "  printf 'to 60s\\nfind election\\nshow m2\\n' | swarmsim step scenarios/leader-crash.yaml"
     })
-final class StepCommand extends Command {
+final class StepCommand extends CliCommand {
   @Mixin private RunSelection selection;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  StepCommand(Simulator simulator, Surroundings context) {
+  StepCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -45,7 +45,7 @@ final class StepCommand extends Command {
         shell.type(line);
       }
     } catch (IOException unreadable) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
     }
     shell.endHash().ifPresent(hash -> notice.printComparison(hash, this::printError));

@@ -7,13 +7,13 @@ import picocli.CommandLine;
 /** Parses a command line and executes the matching command from {@link CommandTable}. */
 public final class Swarmsim {
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
   /**
    * @param simulator runs the scenarios
    * @param context the terminal and environment of the process
    */
-  public Swarmsim(Simulator simulator, Surroundings context) {
+  public Swarmsim(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -44,7 +44,7 @@ public final class Swarmsim {
   private CommandLine commandLine(String... arguments) {
     var line = new CommandLine(new RootCommand());
     for (CommandTable.Row row : CommandTable.neededFor(arguments)) {
-      Command command = row.factory().apply(simulator, context);
+      CliCommand command = row.factory().apply(simulator, context);
       var parser = new CommandLine(command);
       command.configure(parser);
       line.addSubcommand(row.name(), parser);

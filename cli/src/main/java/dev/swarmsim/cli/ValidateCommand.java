@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     header = "Checks scenario files for errors without running them.",
     footer = {"  swarmsim validate scenarios/quorum-loss.yaml", "  swarmsim validate scenarios/"})
-final class ValidateCommand extends Command {
+final class ValidateCommand extends CliCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE|DIR",
@@ -18,9 +18,9 @@ final class ValidateCommand extends Command {
   private List<Path> named;
 
   private final Simulator simulator;
-  private final Surroundings context;
+  private final CliContext context;
 
-  ValidateCommand(Simulator simulator, Surroundings context) {
+  ValidateCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
   }
@@ -28,8 +28,8 @@ final class ValidateCommand extends Command {
   @Override
   public Integer call() {
     Paint paint = paint(context);
-    var loader = new ScenarioShelf(simulator.reader(), this::printError);
-    List<Path> files = ScenarioShelf.files(named);
+    var loader = new ScenarioLoader(simulator.reader(), this::printError);
+    List<Path> files = ScenarioLoader.files(named);
     int invalid = 0;
     for (Path file : files) {
       try {

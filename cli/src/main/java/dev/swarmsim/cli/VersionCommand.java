@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
     header = "Shows the swarmsim version, JDK and platform.",
     footer = {"  swarmsim version", "  swarmsim version --json"})
-final class VersionCommand extends Command {
+final class VersionCommand extends CliCommand {
   @Option(names = "--json", description = "Print as JSON.")
   private boolean json;
 

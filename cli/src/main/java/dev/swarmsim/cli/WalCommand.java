@@ -23,22 +23,22 @@ import picocli.CommandLine.Parameters;
       "  swarmsim wal /var/lib/member1       the member's data directory",
       "  swarmsim wal /var/lib/member1/raft  or the log directory inside it"
     })
-final class WalCommand extends Command {
+final class WalCommand extends CliCommand {
   private static final String LOG_DIRECTORY = "raft";
 
   @Parameters(paramLabel = "DIR", description = "Data directory or log directory of a member.")
   private Path directory;
 
-  private final Surroundings context;
+  private final CliContext context;
 
-  WalCommand(Surroundings context) {
+  WalCommand(CliContext context) {
     this.context = context;
   }
 
   @Override
   public Integer call() {
     if (!Files.isDirectory(directory)) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           "no such directory \"%s\"; specify the member's data directory".formatted(directory));
     }
@@ -46,7 +46,7 @@ final class WalCommand extends Command {
       boolean member = Files.isDirectory(directory.resolve(LOG_DIRECTORY));
       return show(new ReadingDisk(directory), member ? LOG_DIRECTORY : ".");
     } catch (DiskException unreadable) {
-      throw new MistakeException(
+      throw new UserErrorException(
           ExitCode.USAGE,
           ("cannot read the log in \"%s\" (%s); check the permissions, or retry if the"
                   + " member is running and has just removed a file")
@@ -59,7 +59,7 @@ final class WalCommand extends Command {
     Verdict verdict = Verdict.of(disk, logPath);
     return switch (verdict) {
       case Verdict.Absent absent ->
-          throw new MistakeException(
+          throw new UserErrorException(
               ExitCode.USAGE,
               ("no log in \"%s\" (no log-*.wal there or in its subdirectory \"%s\");"
                       + " specify the member's data directory")

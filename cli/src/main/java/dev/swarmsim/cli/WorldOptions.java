@@ -76,7 +76,7 @@ final class WorldOptions {
   /**
    * Creates a session that starts now. Its virtual clock starts at today's date.
    *
-   * @throws MistakeException if the options contradict each other
+   * @throws UserErrorException if the options contradict each other
    * @throws ScenarioException if the file is not a scenario
    */
   Session begin(ScenarioReader reader) throws ScenarioException {
@@ -104,7 +104,7 @@ final class WorldOptions {
       if (isSized()) {
         throw error("the scenario defines its nodes; omit --managers, --workers and --nodes");
       }
-      return new ScenarioShelf(reader).read(file.get());
+      return new ScenarioLoader(reader).read(file.get());
     }
     return reader
         .read("serve", "scenario: 1\nname: serve\ncluster: {managers: 1}\n")
@@ -132,7 +132,7 @@ final class WorldOptions {
     }
   }
 
-  private static MistakeException error(String message) {
-    return new MistakeException(ExitCode.USAGE, message);
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
   }
 }

@@ -4,9 +4,9 @@
  * simulation logic here.
  *
  * <p>Start at {@link dev.swarmsim.cli.CommandTable}, which lists the commands; {@link
- * dev.swarmsim.cli.Command} explains how to add one. Commands run scenarios through {@link
+ * dev.swarmsim.cli.CliCommand} explains how to add one. Commands run scenarios through {@link
  * dev.swarmsim.cli.Simulator}, and reach the terminal, environment and Ctrl-C through {@link
- * dev.swarmsim.cli.Surroundings}, so tests can replace both. Results go to standard output;
- * progress and problems go to standard error.
+ * dev.swarmsim.cli.CliContext}, so tests can replace both. Results go to standard output; progress
+ * and problems go to standard error.
  */
 package dev.swarmsim.cli;

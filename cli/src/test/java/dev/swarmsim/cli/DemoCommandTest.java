@@ -24,7 +24,7 @@ class DemoCommandTest {
 
   @Test
   void withoutATerminalTheLessonRunsToItsEndAndNeverWaits() {
-    int exitCode = run(Surroundings.none(), "demo", "quorum-loss");
+    int exitCode = run(CliContext.none(), "demo", "quorum-loss");
 
     assertEquals(ExitCode.HELD, exitCode, err.toString());
     assertTrue(out.toString().contains("== 7/7  What to remember"));
@@ -34,7 +34,7 @@ class DemoCommandTest {
 
   @Test
   void dockersWholeRefusalIsShown() {
-    run(Surroundings.none(), "demo", "quorum-loss");
+    run(CliContext.none(), "demo", "quorum-loss");
 
     String words = out.toString().replaceAll("\\s+", " ");
     assertTrue(
@@ -52,7 +52,7 @@ class DemoCommandTest {
   @MethodSource("lessons")
   void aLessonComesToItsEndWithAnyDiceInNarrowLines(String lesson) {
     for (String seed : List.of("7", "8", "9")) {
-      int exitCode = run(Surroundings.none(), "demo", lesson, "--seed", seed);
+      int exitCode = run(CliContext.none(), "demo", lesson, "--seed", seed);
 
       assertEquals(ExitCode.HELD, exitCode, err.toString());
     }
@@ -67,7 +67,7 @@ class DemoCommandTest {
 
   @Test
   void withoutANameTheLessonsAreListed() {
-    run(Surroundings.none(), "demo");
+    run(CliContext.none(), "demo");
 
     assertEquals(
         lessons(), out.toString().lines().map(line -> line.replaceFirst(" .*", "")).toList());
@@ -75,7 +75,7 @@ class DemoCommandTest {
 
   @Test
   void aLeaderThatThawsStandsBesideItsSuccessorForAMoment() {
-    run(Surroundings.none(), "demo", "leader-election");
+    run(CliContext.none(), "demo", "leader-election");
 
     List<Long> leaders =
         out.toString()
@@ -88,7 +88,7 @@ class DemoCommandTest {
 
   @Test
   void aWorkerThatReturnsGetsNoTaskUntilTheServiceIsUpdated() {
-    run(Surroundings.none(), "demo", "lost-worker");
+    run(CliContext.none(), "demo", "lost-worker");
 
     String[] steps = out.toString().split("\n== ", -1);
     assertTrue(steps[3].contains("| no task "), steps[3]);
@@ -97,7 +97,7 @@ class DemoCommandTest {
 
   @Test
   void aSwarmThatWasForcedHasThreeManagersAgain() {
-    run(Surroundings.none(), "demo", "force-new-cluster");
+    run(CliContext.none(), "demo", "force-new-cluster");
 
     String[] steps = out.toString().split("\n== ", -1);
     assertTrue(steps[2].contains("\n1 manager: majority 1/2 rounded down, + 1 = 1. Alive: 1.\n"));
@@ -107,11 +107,11 @@ class DemoCommandTest {
 
   @Test
   void equalSeedsTellEqualStories() {
-    run(Surroundings.none(), "demo", "quorum-loss", "--seed", "0x5");
+    run(CliContext.none(), "demo", "quorum-loss", "--seed", "0x5");
     String first = out.toString();
     out.getBuffer().setLength(0);
 
-    run(Surroundings.none(), "demo", "quorum-loss", "--seed", "5");
+    run(CliContext.none(), "demo", "quorum-loss", "--seed", "5");
 
     assertEquals(first, out.toString());
   }
@@ -143,7 +143,7 @@ class DemoCommandTest {
 
   @Test
   void anUnknownDemoIsRefusedWithASuggestion() {
-    int exitCode = run(Surroundings.none(), "demo", "quorum-los");
+    int exitCode = run(CliContext.none(), "demo", "quorum-los");
 
     assertEquals(ExitCode.USAGE, exitCode);
     assertEquals(
@@ -153,20 +153,20 @@ class DemoCommandTest {
 
   @Test
   void helpBeginsWithExamples() {
-    run(Surroundings.none(), "demo", "--help");
+    run(CliContext.none(), "demo", "--help");
 
     assertTrue(out.toString().contains("swarmsim demo quorum-loss --no-pause"));
   }
 
-  private int run(Surroundings surroundings, String... arguments) {
+  private int run(CliContext surroundings, String... arguments) {
     return new Swarmsim(new WorldSimulator(), surroundings)
         .execute(new PrintWriter(out), new PrintWriter(err), arguments);
   }
 
-  private static Surroundings terminal(boolean output, String typed, BooleanSupplier interrupted) {
+  private static CliContext terminal(boolean output, String typed, BooleanSupplier interrupted) {
     var environment = new TreeMap<String, String>();
     environment.put("NO_COLOR", "1");
-    return new Surroundings(
+    return new CliContext(
         environment, output, output, true, new StringReader(typed), interrupted, "swarmsim");
   }
 }

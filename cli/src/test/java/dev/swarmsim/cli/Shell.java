@@ -60,7 +60,7 @@ final class Shell {
     var out = new StringWriter();
     var err = new StringWriter();
     var surroundings =
-        new Surroundings(
+        new CliContext(
             environment,
             terminal,
             terminal,

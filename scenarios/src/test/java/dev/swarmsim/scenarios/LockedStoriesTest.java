@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.swarmsim.simulator.record.LockHeader;
-import dev.swarmsim.simulator.record.Recorder;
 import dev.swarmsim.simulator.record.Recording;
+import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -35,7 +35,8 @@ class LockedStoriesTest {
 
   private static void repeats(Path story, Path folder) throws IOException, ScenarioException {
     Recording recording =
-        Recorder.record(ScenarioRunner.reader().read(story), OPTIONS, TraceLevel.OFF, line -> {});
+        RunRecorder.record(
+            ScenarioRunner.reader().read(story), OPTIONS, TraceLevel.OFF, line -> {});
     RunResult recorded = recording.result();
     var header =
         new LockHeader(

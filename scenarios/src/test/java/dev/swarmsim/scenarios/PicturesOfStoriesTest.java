@@ -3,9 +3,9 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.picture.Camera;
 import dev.swarmsim.simulator.picture.Report;
 import dev.swarmsim.simulator.picture.ReportPage;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -41,13 +41,13 @@ class PicturesOfStoriesTest {
 
   private static void draw(Path file, boolean compared) throws IOException {
     Scenario scenario = ScenarioTests.read(file);
-    var camera = new Camera(scenario);
+    var camera = new TimelineRecorder(scenario);
     RunResult result = ScenarioRunner.run(scenario, camera.on(QUICK), line -> {});
     var page = new StringBuilder();
 
     ReportPage.write(
         new Report(
-            scenario, result, camera.film(), "swarmsim run", "1", "test", "", Optional.empty()),
+            scenario, result, camera.timeline(), "swarmsim run", "1", "test", "", Optional.empty()),
         page);
 
     assertTrue(page.length() < LARGEST_PAGE, page.length() + " characters");

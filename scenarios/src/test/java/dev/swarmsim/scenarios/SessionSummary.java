@@ -3,9 +3,9 @@ package dev.swarmsim.scenarios;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.server.EngineHouse;
+import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.session.Journal;
-import dev.swarmsim.server.session.Relived;
+import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.check.Checks;
@@ -40,11 +40,11 @@ public final class SessionSummary implements Function<String, List<String>> {
               past.header(),
               scenario,
               RunOptions.DEFAULT,
-              EngineHouse.doors(scenario.cluster(), reader),
+              EngineServer.handlers(scenario.cluster(), reader),
               Journal.NONE);
-      Relived relived = world.relive(past, past.endNanos(), () -> false);
+      RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
       var lines = new ArrayList<String>();
-      lines.add("same %s, other status %s".formatted(relived.same(), relived.otherAnswers()));
+      lines.add("same %s, other status %s".formatted(relived.same(), relived.differingResponses()));
       lines.addAll(objects(world.stage()));
       return lines;
     } catch (Exception e) {

@@ -1,7 +1,7 @@
 package dev.swarmsim.server;
 
-import dev.swarmsim.server.api.ControlApi;
 import dev.swarmsim.server.api.EngineApi;
+import dev.swarmsim.server.api.SimulationControlApi;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
@@ -54,7 +54,7 @@ final class EndpointName {
   static HttpHandler handler(
       String endpoint, LiveWorld world, ClusterPlan nodes, ScenarioReader reader) {
     if (endpoint.equals(CONTROL)) {
-      return new ControlApi(world, nodes, reader);
+      return new SimulationControlApi(world, nodes, reader);
     }
     if (endpoint.startsWith(ENGINE)) {
       return EngineApi.of(world, known(endpoint.substring(ENGINE.length()), nodes));

@@ -1,8 +1,8 @@
 package dev.swarmsim.server;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpListener;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
@@ -108,16 +108,16 @@ final class PublishedPorts {
   /** Returns the handler for a published port of a node. */
   static HttpHandler handler(LiveWorld world, String node, int port) {
     return request ->
-        world.ask(
+        world.submit(
             stage ->
                 switch (stage.request(node, port)) {
                   case Answer.Served served ->
-                      HttpAnswer.text(
+                      HttpResponse.text(
                           200,
                           "%s on %s, from image %s\n"
                               .formatted(served.task(), served.node(), served.image()));
-                  case Answer.Refused rejected -> HttpAnswer.hangUp();
-                  case Answer.Silent silent -> HttpAnswer.hangUp();
+                  case Answer.Refused rejected -> HttpResponse.hangUp();
+                  case Answer.Silent silent -> HttpResponse.hangUp();
                 });
   }
 }

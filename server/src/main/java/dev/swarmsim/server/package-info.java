@@ -1,6 +1,6 @@
 /**
- * Serves a simulated swarm to real clients. Start at {@link dev.swarmsim.server.EngineHouse}, which
- * opens the listeners.
+ * Serves a simulated swarm to real clients. Start at {@link dev.swarmsim.server.EngineServer},
+ * which opens the listeners.
  *
  * <p>A request passes through {@code http} (Netty), {@code session} (the journal) and {@code api}
  * (one Engine API per node, and the control API). {@code live} runs the world in real time, and

@@ -3,8 +3,8 @@ package dev.swarmsim.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpLimits;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +34,7 @@ class HttpServerTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 request ->
                     CompletableFuture.completedFuture(
-                        HttpAnswer.text(200, request.method() + " " + request.body())))
+                        HttpResponse.text(200, request.method() + " " + request.body())))
             .address();
   }
 

@@ -40,7 +40,7 @@ class ListenersTest {
   void aClientWithACertificateOfTheAuthorityIsServedAndNoOther() throws Exception {
     X509Bundle authority = authority();
     X509Bundle server = issued(authority, "localhost");
-    DoorPlan doors = DoorPlan.free().with(written(server, Optional.of(authority)));
+    ListenOptions doors = ListenOptions.free().with(written(server, Optional.of(authority)));
     try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
       SSLContext known = context(authority, Optional.of(issued(authority, "client")));
       SSLContext stranger = context(authority, Optional.empty());
@@ -54,8 +54,8 @@ class ListenersTest {
   @Test
   void withoutAnAuthorityEveryClientIsServedOverTls() throws Exception {
     X509Bundle authority = authority();
-    DoorPlan doors =
-        DoorPlan.free().with(written(issued(authority, "localhost"), Optional.empty()));
+    ListenOptions doors =
+        ListenOptions.free().with(written(issued(authority, "localhost"), Optional.empty()));
     try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
 
       assertEquals("OK", ping(swarm, context(authority, Optional.empty())).body());
@@ -65,8 +65,8 @@ class ListenersTest {
   @Test
   void anEngineThatStartsAgainNeedsTheFilesOfItsCertificateNoMore() throws Exception {
     X509Bundle authority = authority();
-    DoorPlan doors =
-        DoorPlan.free().with(written(issued(authority, "localhost"), Optional.empty()));
+    ListenOptions doors =
+        ListenOptions.free().with(written(issued(authority, "localhost"), Optional.empty()));
     try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
       Files.delete(folder.resolve("cert.pem"));
 
@@ -95,7 +95,7 @@ class ListenersTest {
   @Test
   void eachEngineHasASocketOfItsOwnForItsOwnerOnly() throws IOException {
     Path socket;
-    try (Served swarm = Served.swarm(1, 1, 0, SPEED, DoorPlan.free().withSocketsIn(folder))) {
+    try (Served swarm = Served.swarm(1, 1, 0, SPEED, ListenOptions.free().withSocketsIn(folder))) {
       socket = swarm.server().sockets().get("w1");
 
       assertTrue(over(socket, "/info").contains("\"Name\":\"w1\""));
@@ -113,7 +113,7 @@ class ListenersTest {
     try (var left = java.nio.channels.ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       left.bind(UnixDomainSocketAddress.of(socket));
     }
-    DoorPlan doors = DoorPlan.free().withSocketsIn(folder);
+    ListenOptions doors = ListenOptions.free().withSocketsIn(folder);
 
     try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
       assertTrue(over(swarm.server().sockets().get("m1"), "/_ping").endsWith("OK"));
@@ -126,7 +126,7 @@ class ListenersTest {
 
   @Test
   void aPublishedPortIsAnsweredByTheTasksInTurnOnEveryNode() throws Exception {
-    try (Served swarm = Served.swarm(1, 2, 0, SPEED, DoorPlan.free().publishing())) {
+    try (Served swarm = Served.swarm(1, 2, 0, SPEED, ListenOptions.free().publishing())) {
       int port = LoopbackPorts.free();
       swarm.post("m1", "/services/create", service(port));
       swarm.pass(20);
@@ -146,7 +146,7 @@ class ListenersTest {
 
   @Test
   void aPortBeyondTheLastIsPublishedByNoTaskAndTheWorldGoesOn() {
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED, DoorPlan.free().publishing())) {
+    try (Served swarm = Served.swarm(1, 0, 0, SPEED, ListenOptions.free().publishing())) {
       String onHosts =
           service(70_000).replace("\"Protocol\"", "\"PublishMode\": \"host\", \"Protocol\"");
 

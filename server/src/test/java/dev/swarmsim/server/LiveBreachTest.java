@@ -30,8 +30,8 @@ class LiveBreachTest {
 
       create(world, "late");
 
-      assertEquals("services-are-whole", world.breaches().first().getFirst().check());
-      assertTrue(world.breaches().counts().get("services-are-whole") >= 1);
+      assertEquals("services-are-whole", world.violations().first().getFirst().check());
+      assertTrue(world.violations().counts().get("services-are-whole") >= 1);
       assertNull(world.failure());
     }
   }
@@ -39,7 +39,7 @@ class LiveBreachTest {
   @Test
   void orStopsIt() throws ScenarioException {
     try (LiveWorld world = broken()) {
-      world.stopAtBreach();
+      world.stopAtViolation();
       world.start(System::nanoTime);
       create(world, "web");
       world.skip(TimeUnit.MINUTES.toNanos(3)).join();
@@ -52,7 +52,7 @@ class LiveBreachTest {
 
   private static void create(LiveWorld world, String service) {
     var typed =
-        world.await(
+        world.submitAsync(
             stage -> stage.type("m1", "service create -d --name " + service + " nginx", NEVER));
     world.skip(TimeUnit.SECONDS.toNanos(10)).join();
     Printed printed = typed.join();

@@ -60,7 +60,7 @@ class LiveFaultsTest {
       var told =
           assertThrows(
               ExecutionException.class,
-              () -> swarm.world().ask(stage -> "here").get(10, TimeUnit.SECONDS));
+              () -> swarm.world().submit(stage -> "here").get(10, TimeUnit.SECONDS));
 
       assertEquals(fault, told.getCause());
       assertTrue(swarm.get("m1", "/info").body().contains("an onlooker fell"));

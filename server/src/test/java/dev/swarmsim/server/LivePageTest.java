@@ -167,7 +167,7 @@ class LivePageTest {
         Json.parse(
             swarm
                 .world()
-                .ask(stage -> LiveState.json(swarm.world(), stage, "", "./swarmsim"))
+                .submit(stage -> LiveState.json(swarm.world(), stage, "", "./swarmsim"))
                 .join());
   }
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.picture.Camera;
-import dev.swarmsim.simulator.picture.Film;
+import dev.swarmsim.simulator.picture.RunTimeline;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -29,14 +29,14 @@ class RequestReporterTest {
       """;
 
   private final Scenario scenario = scenario();
-  private final Camera camera = new Camera(scenario, BEGINS);
-  private final RequestReel reel = new RequestReel(camera);
+  private final TimelineRecorder camera = new TimelineRecorder(scenario, BEGINS);
+  private final RequestReporter reel = new RequestReporter(camera);
   private final SessionWorld world =
       SessionWorld.open(
           new SessionHeader(42, BEGINS, 1, false, Served.BUILD, TEXT),
           scenario,
           camera.on(RunOptions.DEFAULT),
-          EngineHouse.doors(scenario.cluster(), Served.reader()),
+          EngineServer.handlers(scenario.cluster(), Served.reader()),
           reel);
 
   @Test
@@ -54,7 +54,7 @@ class RequestReporterTest {
         shown());
     assertEquals(
         List.of("POST /services/create web"),
-        camera.film().story().stream()
+        camera.timeline().logLines().stream()
             .filter(line -> line.kind() == StoryLine.Kind.COMMAND)
             .map(StoryLine::text)
             .toList());
@@ -74,14 +74,14 @@ class RequestReporterTest {
   void whatIsChangedIsCalledByItsName() {
     ask("engine m1", "POST", "/v1.41/services/412kv5ldkbdrablyvj7mfq201/update", WEB);
 
-    assertEquals("POST /services/web/update", camera.film().requests().getFirst().line());
+    assertEquals("POST /services/web/update", camera.timeline().requests().getFirst().line());
   }
 
   @Test
   void idsAreAsShortAsDockerPrintsThem() {
     ask("engine m1", "DELETE", "/services/412kv5ldkbdrablyvj7mfq201", "");
 
-    assertEquals("DELETE /services/412kv5ldkbdr", camera.film().requests().getFirst().line());
+    assertEquals("DELETE /services/412kv5ldkbdr", camera.timeline().requests().getFirst().line());
   }
 
   private static Scenario scenario() {
@@ -100,12 +100,12 @@ class RequestReporterTest {
   }
 
   private List<String> shown() {
-    return camera.film().requests().stream().map(RequestReporterTest::text).toList();
+    return camera.timeline().requests().stream().map(RequestReporterTest::text).toList();
   }
 
-  private static String text(Film.Request request) {
-    String fate = request.answeredNanos().isPresent() ? "" + request.status() : "open";
-    String why = request.answer().isEmpty() ? "" : ": " + request.answer();
+  private static String text(RunTimeline.Request request) {
+    String fate = request.responseNanos().isPresent() ? "" + request.status() : "open";
+    String why = request.error().isEmpty() ? "" : ": " + request.error();
     return "%s %s, %s%s".formatted(request.node(), request.line(), fate, why);
   }
 }

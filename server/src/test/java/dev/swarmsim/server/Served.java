@@ -41,11 +41,11 @@ final class Served implements AutoCloseable {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final LiveWorld world;
-  private final EngineHouse server;
+  private final EngineServer server;
 
   private final Optional<SessionJournal> journal;
 
-  private Served(LiveWorld world, EngineHouse server, Optional<SessionJournal> journal) {
+  private Served(LiveWorld world, EngineServer server, Optional<SessionJournal> journal) {
     this.world = world;
     this.server = server;
     this.journal = journal;
@@ -57,23 +57,24 @@ final class Served implements AutoCloseable {
    * @param speed virtual seconds for each real one; 0 lets time pass by {@link #pass} only
    */
   static Served swarm(int managers, int workers, int spares, double speed) {
-    return swarm(managers, workers, spares, speed, DoorPlan.free());
+    return swarm(managers, workers, spares, speed, ListenOptions.free());
   }
 
   /** The same with other doors. */
-  static Served swarm(int managers, int workers, int spares, double speed, DoorPlan listenOptions) {
+  static Served swarm(
+      int managers, int workers, int spares, double speed, ListenOptions listenOptions) {
     return swarm(managers, workers, spares, speed, listenOptions, Optional.empty());
   }
 
   /** The same, written down in a journal. */
   static Served recorded(
-      int managers, int workers, double speed, DoorPlan listenOptions, Path journal) {
+      int managers, int workers, double speed, ListenOptions listenOptions, Path journal) {
     return swarm(managers, workers, 0, speed, listenOptions, Optional.of(journal));
   }
 
   /** The same with spare nodes, at free ports. */
   static Served recorded(int managers, int workers, int spares, double speed, Path journal) {
-    return swarm(managers, workers, spares, speed, DoorPlan.free(), Optional.of(journal));
+    return swarm(managers, workers, spares, speed, ListenOptions.free(), Optional.of(journal));
   }
 
   private static Served swarm(
@@ -81,7 +82,7 @@ final class Served implements AutoCloseable {
       int workers,
       int spares,
       double speed,
-      DoorPlan listenOptions,
+      ListenOptions listenOptions,
       Optional<Path> recording) {
     try {
       Scenario scenario =
@@ -114,11 +115,11 @@ final class Served implements AutoCloseable {
    * @param recording where all of it is written down
    */
   static Served resumed(SessionFile past, long untilNanos, Path recording) {
-    return served(past, untilNanos, DoorPlan.free(), Optional.of(recording));
+    return served(past, untilNanos, ListenOptions.free(), Optional.of(recording));
   }
 
   private static Served served(
-      SessionFile past, long untilNanos, DoorPlan listenOptions, Optional<Path> recording) {
+      SessionFile past, long untilNanos, ListenOptions listenOptions, Optional<Path> recording) {
     try {
       Scenario scenario = reader().read("served", past.header().scenario());
       Optional<SessionJournal> journal = Optional.empty();
@@ -132,10 +133,10 @@ final class Served implements AutoCloseable {
               past.header(),
               scenario,
               options,
-              EngineHouse.doors(scenario.cluster(), reader()),
+              EngineServer.handlers(scenario.cluster(), reader()),
               journal.<Journal>map(kept -> kept).orElse(Journal.NONE));
-      assertTrue(world.relive(past, untilNanos, () -> false).same());
-      EngineHouse server = EngineHouse.open(world, scenario.cluster().names(), listenOptions);
+      assertTrue(world.restore(past, untilNanos, () -> false).same());
+      EngineServer server = EngineServer.open(world, scenario.cluster().names(), listenOptions);
       world.live().start(System::nanoTime);
       return new Served(world.live(), server, journal);
     } catch (ScenarioException | IOException failure) {
@@ -155,7 +156,7 @@ final class Served implements AutoCloseable {
   /** Ends the recording in good order. */
   void endRecording() {
     world
-        .ask(
+        .submit(
             stage -> {
               journal.orElseThrow().end(stage);
               return null;
@@ -164,7 +165,7 @@ final class Served implements AutoCloseable {
   }
 
   /** All doors. */
-  EngineHouse server() {
+  EngineServer server() {
     return server;
   }
 

@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.server.session.Replayed;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionReplay;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.server.session.SessionReplayResult;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -53,7 +53,7 @@ class SessionTest {
   @Test
   void aSessionWithFaultsAndManyClientsIsRepeatedToTheSameHash() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 2, SPEED, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(3, 2, SPEED, ListenOptions.free(), journal)) {
       assertEquals(201, swarm.post("m1", "/v1.41/services/create", WEB).statusCode());
       var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
       for (int i = 0; i < 20; i++) {
@@ -73,12 +73,12 @@ class SessionTest {
     }
 
     SessionFile file = SessionFile.read(journal);
-    Replayed replayed = replay(file);
+    SessionReplayResult replayed = replay(file);
 
     assertTrue(replayed.same(), replayed.toString());
     assertEquals("", replayed.failure());
     assertEquals(49, replayed.calls());
-    assertEquals(49, replayed.answers());
+    assertEquals(49, replayed.responses());
     var end = (SessionLine.Closed) file.lines().getLast();
     assertEquals(end.mark(), replayed.reached());
   }
@@ -86,17 +86,17 @@ class SessionTest {
   @Test
   void aSessionThatStoodStillAndWentOnIsRepeatedToTheSameAnswers() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 2.5, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 0, 2.5, ListenOptions.free(), journal)) {
       swarm.control("POST", "/pause");
       assertEquals(
           "2.5 virtual seconds for each real one\n", swarm.control("POST", "/resume").body());
       swarm.endRecording();
     }
 
-    Replayed replayed = replay(SessionFile.read(journal));
+    SessionReplayResult replayed = replay(SessionFile.read(journal));
 
-    assertEquals(List.of(), replayed.otherAnswers());
-    assertEquals(2, replayed.answers());
+    assertEquals(List.of(), replayed.differingResponses());
+    assertEquals(2, replayed.responses());
   }
 
   @Test
@@ -105,16 +105,16 @@ class SessionTest {
     List<ApiTour.Answer> answers = ApiTour.answers(Served.recorded(3, 2, 2, 20, journal));
 
     SessionFile file = SessionFile.read(journal);
-    Replayed replayed = replay(file);
+    SessionReplayResult replayed = replay(file);
 
-    assertTrue(replayed.same(), String.join("\n", replayed.otherAnswers()));
-    assertTrue(replayed.answers() >= answers.size(), replayed.toString());
+    assertTrue(replayed.same(), String.join("\n", replayed.differingResponses()));
+    assertTrue(replayed.responses() >= answers.size(), replayed.toString());
   }
 
   @Test
   void streamsAndTheirReadersThatLeaveArePartOfTheSession() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 1, SPEED, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=10s");
       swarm.get("m1", "/events?since=0&until=1");
@@ -125,7 +125,7 @@ class SessionTest {
     }
 
     SessionFile file = SessionFile.read(journal);
-    Replayed replayed = replay(file);
+    SessionReplayResult replayed = replay(file);
 
     assertTrue(replayed.same(), replayed.toString());
     assertEquals(3, file.lines().stream().filter(SessionLine.Opened.class::isInstance).count());
@@ -135,7 +135,7 @@ class SessionTest {
   void aSessionGoesOnWhereItEndedAndIsRepeatedAsOne() throws Exception {
     Path first = folder.resolve("first.jsonl");
     Path both = folder.resolve("both.jsonl");
-    try (Served swarm = Served.recorded(3, 1, SPEED, DoorPlan.free(), first)) {
+    try (Served swarm = Served.recorded(3, 1, SPEED, ListenOptions.free(), first)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.step("{crash: m2}");
       swarm.pass(40);
@@ -156,10 +156,10 @@ class SessionTest {
     }
 
     SessionFile whole = SessionFile.read(both);
-    Replayed replayed = replay(whole);
+    SessionReplayResult replayed = replay(whole);
     assertTrue(replayed.same(), replayed.toString());
     assertEquals(past.calls() + 4, replayed.calls());
-    long gone = whole.lines().stream().filter(SessionLine.Gone.class::isInstance).count();
+    long gone = whole.lines().stream().filter(SessionLine.Disconnected.class::isInstance).count();
     assertEquals(2, gone, "who read a stream when the program ended is gone");
   }
 
@@ -167,7 +167,7 @@ class SessionTest {
   void orFromAnEarlierMomentAsIfNothingHadComeLater() throws Exception {
     Path first = folder.resolve("first.jsonl");
     long before;
-    try (Served swarm = Served.recorded(1, 1, SPEED, DoorPlan.free(), first)) {
+    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), first)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.pass(20);
       before = swarm.world().nowNanos();
@@ -189,7 +189,7 @@ class SessionTest {
   @Test
   void aJournalKnowsWhetherItsWorldStillLives() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 0, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 0, 0, ListenOptions.free(), journal)) {
       assertTrue(SessionJournal.isBeingWritten(journal));
       swarm.endRecording();
     }
@@ -214,7 +214,7 @@ class SessionTest {
   void aMomentThatWasSkippedIsGoneOnFrom() throws Exception {
     Path first = folder.resolve("first.jsonl");
     Path other = folder.resolve("other.jsonl");
-    try (Served swarm = Served.recorded(1, 1, 0, DoorPlan.free(), first)) {
+    try (Served swarm = Served.recorded(1, 1, 0, ListenOptions.free(), first)) {
       swarm.control("POST", "/skip?for=10s");
       swarm.control("POST", "/skip?for=1h");
     }
@@ -243,7 +243,7 @@ class SessionTest {
           };
       // The end itself is one of several requests that wait.
       world
-          .ask(
+          .submit(
               stage -> {
                 askElsewhere(world, ending, end);
                 return null;
@@ -260,13 +260,13 @@ class SessionTest {
       LiveWorld world,
       Function<WorldStage, Long> question,
       AtomicReference<CompletableFuture<Long>> answer) {
-    CompletableFuture.runAsync(() -> answer.set(world.ask(question))).join();
+    CompletableFuture.runAsync(() -> answer.set(world.submit(question))).join();
   }
 
   @Test
   void aJournalThatIsBeingWrittenIsNotBegunAnew() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 0, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 0, 0, ListenOptions.free(), journal)) {
       SessionHeader header = SessionFile.read(journal).header();
 
       assertThrows(IOException.class, () -> SessionJournal.begin(journal, header, Long.MAX_VALUE));
@@ -280,11 +280,11 @@ class SessionTest {
   void onlyRequestsThatAreInAFullJournalAreCounted() throws Exception {
     Path full = folder.resolve("full.jsonl");
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 0, DoorPlan.free(), journal);
+    try (Served swarm = Served.recorded(1, 0, 0, ListenOptions.free(), journal);
         SessionJournal small = SessionJournal.begin(full, SessionFile.read(journal).header(), 0)) {
       var request = new HttpRequest("POST", "/pause", Map.of(), Map.of(), "");
       for (int i = 0; i < 3; i++) {
-        swarm.world().ask(stage -> small.called(stage, "control", request)).join();
+        swarm.world().submit(stage -> small.called(stage, "control", request)).join();
       }
 
       assertEquals(1, small.calls());
@@ -299,7 +299,7 @@ class SessionTest {
   @Test
   void publishedPortsAndTypedCommandsArePartOfTheSession() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 1, SPEED, DoorPlan.free().publishing(), journal)) {
+    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free().publishing(), journal)) {
       swarm.type("m1", "docker service create --name web --replicas 2 --publish 18081:80 nginx");
       swarm.control("POST", "/skip?for=1s");
       String one = swarm.published("m1", 18081);
@@ -308,7 +308,7 @@ class SessionTest {
       swarm.endRecording();
     }
 
-    Replayed replayed = replay(SessionFile.read(journal));
+    SessionReplayResult replayed = replay(SessionFile.read(journal));
 
     assertTrue(replayed.same(), replayed.toString());
     assertEquals(4, replayed.calls());
@@ -321,7 +321,7 @@ class SessionTest {
     Path torn = Files.writeString(folder.resolve("torn.jsonl"), text.substring(0, cut + 20));
 
     SessionFile file = SessionFile.read(torn);
-    Replayed replayed = replay(file);
+    SessionReplayResult replayed = replay(file);
 
     assertTrue(file.torn());
     assertTrue(replayed.same(), replayed.toString());
@@ -339,7 +339,7 @@ class SessionTest {
         StandardCharsets.UTF_8);
 
     SessionFile file = SessionFile.read(changed);
-    Replayed replayed = replay(file);
+    SessionReplayResult replayed = replay(file);
 
     assertFalse(replayed.same());
     long createdAt =
@@ -350,7 +350,7 @@ class SessionTest {
                     .orElseThrow())
             .mark()
             .events();
-    assertTrue(replayed.parted().orElseThrow().equal() >= createdAt, replayed.toString());
+    assertTrue(replayed.diverged().orElseThrow().equal() >= createdAt, replayed.toString());
   }
 
   @Test
@@ -368,10 +368,10 @@ class SessionTest {
               return new RaftNode(id, config, durable, dice, nowNanos);
             });
 
-    Replayed replayed = replay(file, otherwise);
+    SessionReplayResult replayed = replay(file, otherwise);
 
     assertFalse(replayed.same());
-    Replayed.Stretch stretch = replayed.parted().orElseThrow();
+    SessionReplayResult.EventRange stretch = replayed.diverged().orElseThrow();
     assertTrue(stretch.equal() < stretch.differsBy(), stretch.toString());
   }
 
@@ -381,10 +381,10 @@ class SessionTest {
     Path changed = folder.resolve("changed.jsonl");
     Files.writeString(changed, unsealed(text).replaceFirst("\"status\":201", "\"status\":409"));
 
-    Replayed replayed = replay(SessionFile.read(changed));
+    SessionReplayResult replayed = replay(SessionFile.read(changed));
 
-    assertTrue(replayed.parted().isEmpty(), "the events are the same");
-    String named = replayed.otherAnswers().getFirst();
+    assertTrue(replayed.diverged().isEmpty(), "the events are the same");
+    String named = replayed.differingResponses().getFirst();
     assertTrue(named.contains("call 1, POST /services/create at engine m1"), named);
     assertTrue(named.contains("recorded:") && named.contains("409"), named);
     assertTrue(named.contains("now:") && named.contains("201"), named);
@@ -422,7 +422,7 @@ class SessionTest {
 
   private String recordedText() throws Exception {
     Path journal = folder.resolve("some.jsonl");
-    try (Served swarm = Served.recorded(1, 1, SPEED, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=30s");
       swarm.get("m1", "/tasks");
@@ -431,18 +431,18 @@ class SessionTest {
     return Files.readString(journal);
   }
 
-  private static Replayed replay(SessionFile file) throws Exception {
+  private static SessionReplayResult replay(SessionFile file) throws Exception {
     return replay(file, RunOptions.DEFAULT);
   }
 
-  private static Replayed replay(SessionFile file, RunOptions options) throws Exception {
+  private static SessionReplayResult replay(SessionFile file, RunOptions options) throws Exception {
     Scenario scenario = Served.reader().read("session", file.header().scenario());
     return SessionReplay.run(
         file,
         scenario,
         options,
-        EngineHouse.doors(scenario.cluster(), Served.reader()),
-        Tape.lastOf(0),
+        EngineServer.handlers(scenario.cluster(), Served.reader()),
+        TraceBuffer.lastOf(0),
         true,
         () -> false);
   }

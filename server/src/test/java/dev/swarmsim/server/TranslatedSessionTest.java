@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.session.Journal;
-import dev.swarmsim.server.session.Relived;
+import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
@@ -44,7 +44,7 @@ class TranslatedSessionTest {
     String task;
     String container;
     String token;
-    try (Served swarm = Served.recorded(1, 1, 20, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 1, 20, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=20s");
       node = id(swarm.get("m1", "/nodes/w1").body());
@@ -86,15 +86,15 @@ class TranslatedSessionTest {
   @Test
   void aStepIsRecordedWithTheMachineThatItHit() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 0, 20, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(3, 0, 20, ListenOptions.free(), journal)) {
       swarm.step("{crash: leader}");
       swarm.endRecording();
     }
 
     List<String> steps =
         SessionFile.read(journal).lines().stream()
-            .filter(SessionLine.Answered.class::isInstance)
-            .map(line -> ((SessionLine.Answered) line).step().orElse(""))
+            .filter(SessionLine.Response.class::isInstance)
+            .map(line -> ((SessionLine.Response) line).step().orElse(""))
             .toList();
 
     assertEquals(1, steps.size());
@@ -104,7 +104,7 @@ class TranslatedSessionTest {
   @Test
   void aWorldWithOtherIdsIsToldTheSame() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 1, 20, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(3, 1, 20, ListenOptions.free(), journal)) {
       String service = id(swarm.post("m1", "/services/create", WEB).body());
       swarm.control("POST", "/skip?for=20s");
       String version = value(swarm.get("m1", "/services/web").body(), "Index");
@@ -129,10 +129,10 @@ class TranslatedSessionTest {
             RunOptions.DEFAULT,
             (live, door) -> EndpointName.handler(door, live, scenario.cluster(), Served.reader()),
             Journal.NONE);
-    Relived relived = world.relive(past, past.endNanos(), () -> false);
+    RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 
     assertTrue(relived.diverged().isPresent(), "it is another world");
-    assertEquals(List.of(), relived.otherAnswers());
+    assertEquals(List.of(), relived.differingResponses());
     assertEquals(
         5, world.stage().facts().running(Optional.of("web"), Optional.empty()), "" + relived);
   }
@@ -140,7 +140,7 @@ class TranslatedSessionTest {
   @Test
   void changesThatFindNoQuorumAreRepeatedAndTheLastUpdateStays() throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 2, 5, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(3, 2, 5, ListenOptions.free(), journal)) {
       swarm.control("POST", "/skip?for=20s");
       String service = id(swarm.post("m1", "/services/create", WEB).body());
       for (int replicas : List.of(3, 5)) {
@@ -170,7 +170,7 @@ class TranslatedSessionTest {
             RunOptions.DEFAULT,
             (live, door) -> EndpointName.handler(door, live, scenario.cluster(), Served.reader()),
             Journal.NONE);
-    Relived relived = world.relive(past, past.endNanos(), () -> false);
+    RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 
     assertTrue(relived.diverged().isPresent(), "there is no quorum for a while");
     assertEquals(
@@ -181,7 +181,7 @@ class TranslatedSessionTest {
   @ValueSource(longs = {1, 2, 3})
   void noChangedByteIsReadAsAnotherSession(long seed) throws Exception {
     Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 20, DoorPlan.free(), journal)) {
+    try (Served swarm = Served.recorded(1, 0, 20, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=10s");
       swarm.get("m1", "/services");

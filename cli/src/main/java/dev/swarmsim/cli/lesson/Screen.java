@@ -3,7 +3,7 @@ package dev.swarmsim.cli.lesson;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.Stage.Printed;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -30,7 +30,7 @@ public final class Screen {
   /** Prints the heading of a step. */
   void heading(String number, String title, long timeNanos) {
     String left = "== " + number + "  " + title + " ";
-    String right = " " + Times.clock(timeNanos) + " ==";
+    String right = " " + VirtualTimes.clock(timeNanos) + " ==";
     int gap = Math.max(2, WIDTH - left.length() - right.length());
     lines.accept(paint.strong(left + "=".repeat(gap) + right));
   }
@@ -68,7 +68,7 @@ public final class Screen {
 
   /** Prints a docker command, with shell continuation lines if it is long. */
   void typed(long timeNanos, String node, String command) {
-    String prompt = Times.clock(timeNanos) + "  " + node + "  $ docker ";
+    String prompt = VirtualTimes.clock(timeNanos) + "  " + node + "  $ docker ";
     lines.accept("");
     WordWrap.wrapCommand(prompt + command, WIDTH, COMMAND_HANG)
         .forEach(line -> lines.accept(paint.typed(line)));

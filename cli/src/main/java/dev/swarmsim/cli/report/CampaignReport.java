@@ -2,10 +2,10 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.campaign.Ending;
+import dev.swarmsim.simulator.campaign.CampaignStopReason;
+import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
-import dev.swarmsim.simulator.campaign.Tally;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.stored.Build;
@@ -33,7 +33,7 @@ import javax.xml.stream.XMLStreamException;
  * @param file the file of a run's scenario
  */
 public record CampaignReport(
-    Tally tally,
+    CampaignTotals tally,
     Invocation invocation,
     Map<Build, Long> builds,
     long damagedLines,
@@ -50,7 +50,8 @@ public record CampaignReport(
    * @param wallNanos how long it took, in real nanoseconds
    * @param ending why it stopped; empty if it only merged results
    */
-  public record Invocation(Tally runs, long wallNanos, Optional<Ending> ending) {}
+  public record Invocation(
+      CampaignTotals runs, long wallNanos, Optional<CampaignStopReason> ending) {}
 
   /**
    * Returns the report as lines of text.
@@ -65,7 +66,7 @@ public record CampaignReport(
     if (builds.keySet().stream().anyMatch(build::isOtherThan)) {
       lines.add(otherBuilds(build));
     }
-    for (Tally.Group group : tally.groups()) {
+    for (CampaignTotals.Group group : tally.groups()) {
       RunRecord run = group.quickest();
       lines.add("");
       lines.add(format("%,d x %s", group.runs(), group.signature()));
@@ -94,7 +95,7 @@ public record CampaignReport(
 
   private String speed() {
     double seconds = Math.max(invocation.wallNanos(), 1) / NANOS;
-    Tally runs = invocation.runs();
+    CampaignTotals runs = invocation.runs();
     return format(
         "%,d runs in %.1f s: %,.1f runs/s, %,.0f virtual s/s, %,.0f events/s",
         runs.runs(),
@@ -118,7 +119,7 @@ public record CampaignReport(
   }
 
   /** Returns the reason if the campaign stopped before the last seed. */
-  private Optional<String> early(Ending ending) {
+  private Optional<String> early(CampaignStopReason ending) {
     return switch (ending) {
       case SEEDS -> Optional.empty();
       case FAILURES ->
@@ -207,7 +208,7 @@ public record CampaignReport(
         .build();
   }
 
-  private Map<String, Object> json(Tally.Group group) {
+  private Map<String, Object> json(CampaignTotals.Group group) {
     RunRecord run = group.quickest();
     return new JsonObject()
         .put("signature", group.signature())
@@ -229,7 +230,7 @@ public record CampaignReport(
       var out = new IndentedXml(XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text));
       out.declaration();
       out.open("testsuites", "name", "swarmsim " + build.version());
-      List<Tally.Group> groups = tally.groups();
+      List<CampaignTotals.Group> groups = tally.groups();
       out.open(
           "testsuite",
           "name",
@@ -249,7 +250,7 @@ public record CampaignReport(
       out.close();
       out.open("testcase", "name", format("%d runs", tally.runs()), "classname", "campaign");
       out.close();
-      for (Tally.Group group : groups) {
+      for (CampaignTotals.Group group : groups) {
         RunRecord run = group.quickest();
         out.open(
             "testcase",

@@ -4,11 +4,11 @@ import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
-import dev.swarmsim.simulator.cause.Point;
+import dev.swarmsim.simulator.cause.CauseSample;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import dev.swarmsim.simulator.stored.Build;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +57,7 @@ public final class CauseReport {
     lines.accept("  " + cause.failure().text().lines().findFirst().orElse(""));
     lines.accept("");
     lines.accept("reseeded at  runs with the same failure");
-    for (Point point : cause.points()) {
+    for (CauseSample point : cause.points()) {
       lines.accept(line(point, paint));
     }
     lines.accept("");
@@ -76,46 +76,46 @@ public final class CauseReport {
             cause.finished() ? "" : "; stopped early: raise --wall for a more precise result"));
   }
 
-  private String line(Point point, Paint paint) {
+  private String line(CauseSample point, Paint paint) {
     String mark = "";
     if (point.timeNanos() == cause.failure().timeNanos()) {
       mark = "  the failure";
     } else if (point.timeNanos() == cause.inevitableNanos()) {
       mark = "  inevitable";
-    } else if (point.timeNanos() == cause.lastChanceNanos().orElse(-1)) {
+    } else if (point.timeNanos() == cause.lastAvoidableNanos().orElse(-1)) {
       mark = "  still avoidable";
     }
-    int length = point.rolls() == 0 ? 0 : point.failed() * BAR / point.rolls();
+    int length = point.runs() == 0 ? 0 : point.failed() * BAR / point.runs();
     String bar = (point.failed() > 0 && length == 0 ? "▏" : "█".repeat(length));
     return String.format(
         Locale.ROOT,
         "%11s  %3d of %-3d  %s%s",
-        Times.clock(point.timeNanos()),
+        VirtualTimes.clock(point.timeNanos()),
         point.failed(),
-        point.rolls(),
+        point.runs(),
         bar,
         mark.isEmpty() ? "" : paint.strong(mark));
   }
 
   private String sentence() {
-    if (cause.lastChanceNanos().isEmpty() && cause.inevitableNanos() > 0) {
+    if (cause.lastAvoidableNanos().isEmpty() && cause.inevitableNanos() > 0) {
       return "The search stopped too early to determine whether the failure was avoidable.";
     }
-    if (cause.lastChanceNanos().isEmpty()) {
+    if (cause.lastAvoidableNanos().isEmpty()) {
       return "The failure occurred in every reseeded run: the scenario alone causes it.";
     }
     long warning = cause.failure().timeNanos() - cause.inevitableNanos();
     return String.format(
         Locale.ROOT,
         "The failure was avoidable until %s and inevitable from %s, %s before it was detected.",
-        Times.clock(cause.lastChanceNanos().getAsLong()),
-        Times.clock(cause.inevitableNanos()),
-        Times.clock(warning));
+        VirtualTimes.clock(cause.lastAvoidableNanos().getAsLong()),
+        VirtualTimes.clock(cause.inevitableNanos()),
+        VirtualTimes.clock(warning));
   }
 
   /** Returns a bounded excerpt of the log around the critical interval. */
   private List<StoryLine> around() {
-    long from = cause.lastChanceNanos().orElse(0);
+    long from = cause.lastAvoidableNanos().orElse(0);
     int first = 0;
     while (first < log.size() && log.get(first).timeNanos() < from) {
       first++;
@@ -137,7 +137,7 @@ public final class CauseReport {
             .put("seed", Seeds.format(scenario.seed()))
             .put("failure", JsonReport.failure(cause.failure()))
             .put("inevitableNanos", cause.inevitableNanos());
-    cause.lastChanceNanos().ifPresent(nanos -> json.put("lastChanceNanos", nanos));
+    cause.lastAvoidableNanos().ifPresent(nanos -> json.put("lastChanceNanos", nanos));
     return JsonOutput.text(
         json.put("runs", cause.runs())
             .put("finished", cause.finished())
@@ -145,10 +145,10 @@ public final class CauseReport {
             .put("story", JsonReport.log(around())));
   }
 
-  private static Map<String, Object> json(Point point) {
+  private static Map<String, Object> json(CauseSample point) {
     return new JsonObject()
         .put("timeNanos", point.timeNanos())
-        .put("rolls", point.rolls())
+        .put("rolls", point.runs())
         .put("failed", point.failed())
         .put("failedOtherwise", point.failedOtherwise())
         .build();

@@ -2,7 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ final class ColumnTable {
    * @param text details; may be empty
    */
   void line(long timeNanos, char event, String node, String text) {
-    String time = Times.clock(timeNanos);
+    String time = VirtualTimes.clock(timeNanos);
     var line = new StringBuilder();
     line.append(" ".repeat(Math.max(0, TIME_WIDTH - time.length()))).append(paint.faint(time));
     line.append("  ").append(sign(event)).append(' ').append(padded(node)).append(' ');

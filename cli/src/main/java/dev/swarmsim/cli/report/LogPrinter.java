@@ -2,7 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.StoryLine;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.function.Consumer;
 
 /**
@@ -40,7 +40,7 @@ public final class LogPrinter {
   }
 
   private String full(StoryLine line, String text) {
-    String time = Times.clock(line.timeNanos());
+    String time = VirtualTimes.clock(line.timeNanos());
     String node = line.node();
     return " ".repeat(Math.max(0, TIME_WIDTH - time.length()))
         + paint.faint(time)

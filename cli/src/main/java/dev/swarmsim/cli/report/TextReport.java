@@ -5,7 +5,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -38,7 +38,7 @@ public final class TextReport {
             "seed %s, trace %s, %s virtual, %,d events",
             Seeds.format(result.seed()),
             result.traceHash(),
-            Times.clock(result.virtualNanos()),
+            VirtualTimes.clock(result.virtualNanos()),
             result.events()));
     if (!result.held()) {
       ran.followUp().lines().forEach(lines);
@@ -58,7 +58,7 @@ public final class TextReport {
                         + ", seed "
                         + Seeds.format(ran.result().seed())
                         + ", "
-                        + Times.clock(ran.result().virtualNanos())
+                        + VirtualTimes.clock(ran.result().virtualNanos())
                         + " virtual"));
         if (!ran.result().held()) {
           ran.result().checks().stream()
@@ -103,7 +103,8 @@ public final class TextReport {
     switch (check.outcome()) {
       case HELD -> lines.accept(head + paint.faint(aside(check.detail())));
       case BROKEN -> {
-        String when = check.timeNanos().map(Times::clock).map(time -> "  at " + time).orElse("");
+        String when =
+            check.timeNanos().map(VirtualTimes::clock).map(time -> "  at " + time).orElse("");
         lines.accept(head + paint.faint(when));
         details(check);
       }

@@ -4,15 +4,15 @@ import dev.swarmsim.cli.report.LogCondenser;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.inspect.PageText;
+import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.record.TraceRecord;
-import dev.swarmsim.simulator.record.Walk;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.scenario.text.Suggestions;
 import dev.swarmsim.simulator.scenario.text.TextException;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ public final class StepShell {
   private static final int MAX_EVENTS = 20;
   private static final long SLOW_RERUN_NANOS = 100_000_000;
 
-  private final Walk walk;
+  private final RunStepper walk;
   private final Consumer<String> lines;
   private final LongSupplier realNanos;
   private final LogPrinter printer;
@@ -82,7 +82,7 @@ public final class StepShell {
     this.realNanos = realNanos;
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
     this.printer = new LogPrinter(width, Paint.PLAIN, lines);
-    this.walk = new Walk(scenario, options, this::printLog);
+    this.walk = new RunStepper(scenario, options, this::printLog);
   }
 
   /** Returns true until the user enters {@code quit}. */
@@ -102,7 +102,7 @@ public final class StepShell {
 
   /** Returns the prompt, such as {@code #1234 0:30.125> }. */
   public String prompt() {
-    return "#" + walk.event() + " " + Times.clock(walk.nowNanos()) + "> ";
+    return "#" + walk.event() + " " + VirtualTimes.clock(walk.nowNanos()) + "> ";
   }
 
   /** Executes a command; an empty line means {@code next}. */
@@ -176,9 +176,9 @@ public final class StepShell {
     String what = word(words, "find election");
     boolean found =
         switch (what) {
-          case "fault" -> walk.toNext(Walk.Sign.FAULT);
-          case "election" -> walk.toNext(Walk.Sign.ELECTION);
-          case "violation" -> walk.toNext(Walk.Sign.VIOLATION);
+          case "fault" -> walk.toNext(RunStepper.Breakpoint.FAULT);
+          case "election" -> walk.toNext(RunStepper.Breakpoint.ELECTION);
+          case "violation" -> walk.toNext(RunStepper.Breakpoint.VIOLATION);
           case "node" -> walk.toNext(on(words));
           default -> walk.toNext(record -> record.what().equalsIgnoreCase(what));
         };
@@ -242,7 +242,7 @@ public final class StepShell {
         .subList(left, events.size())
         .forEach(event -> lines.accept("#" + event.number() + "  " + event.text()));
     if (walk.over()) {
-      lines.accept("the run ended at " + Times.clock(walk.nowNanos()));
+      lines.accept("the run ended at " + VirtualTimes.clock(walk.nowNanos()));
     }
   }
 

@@ -15,7 +15,7 @@ final class HostPortFilter implements Filter {
 
   @Override
   public Optional<Predicate<NodeUsage>> forTask(Task task) {
-    List<HostPort> requested = HostPort.of(task);
+    List<HostModePort> requested = HostModePort.of(task);
     if (requested.isEmpty()) {
       return Optional.empty();
     }
@@ -24,7 +24,7 @@ final class HostPortFilter implements Filter {
 
   @Override
   public String detail(Task task, NodeUsage info) {
-    return HostPort.of(task).stream()
+    return HostModePort.of(task).stream()
         .filter(info::usesHostPort)
         .map(port -> "host port " + port + " is taken")
         .collect(Collectors.joining("; "));

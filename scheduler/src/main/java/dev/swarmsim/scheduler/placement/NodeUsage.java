@@ -33,7 +33,7 @@ public final class NodeUsage {
   private final AvailableResources available;
   // Used only for lookups. Many nodes have no host ports, so that map is created lazily.
   private final Map<String, Integer> activeByService = new LinkedHashMap<>(4);
-  private Map<HostPort, Integer> hostPorts = Map.of();
+  private Map<HostModePort, Integer> hostPorts = Map.of();
   private int active;
   private int charged;
 
@@ -97,7 +97,7 @@ public final class NodeUsage {
   }
 
   /** Returns whether one of its tasks publishes that port in host mode. */
-  public boolean usesHostPort(HostPort port) {
+  public boolean usesHostPort(HostModePort port) {
     return hostPorts.containsKey(port);
   }
 
@@ -179,7 +179,7 @@ public final class NodeUsage {
         available.release(task.getSpec().getReservations(), units);
       }
     }
-    for (HostPort port : HostPort.of(task)) {
+    for (HostModePort port : HostModePort.of(task)) {
       countPort(port, sign);
     }
     if (isActive(task)) {
@@ -188,7 +188,7 @@ public final class NodeUsage {
     }
   }
 
-  private void countPort(HostPort port, int change) {
+  private void countPort(HostModePort port, int change) {
     if (hostPorts.isEmpty()) {
       hostPorts = new LinkedHashMap<>(4);
     }

@@ -53,7 +53,7 @@ public record NodeVerdict(
    * @param port the port
    * @param taskId the task that publishes it on the node
    */
-  public record PortHolder(HostPort port, String taskId) {}
+  public record PortHolder(HostModePort port, String taskId) {}
 
   /** Returns whether the node can run the task. */
   public boolean passes() {

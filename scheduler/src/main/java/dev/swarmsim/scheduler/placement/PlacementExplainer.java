@@ -98,11 +98,11 @@ public final class PlacementExplainer {
 
   private List<PortHolder> holders(Task task, NodeUsage info) {
     List<PortHolder> holders = new ArrayList<>();
-    for (HostPort port : HostPort.of(task)) {
+    for (HostModePort port : HostModePort.of(task)) {
       if (info.usesHostPort(port)) {
         view.tasksOfNode(info.id()).stream()
             .filter(other -> !other.getId().equals(task.getId()) && NodeUsage.isCharged(other))
-            .filter(other -> HostPort.of(other).contains(port))
+            .filter(other -> HostModePort.of(other).contains(port))
             .forEach(other -> holders.add(new PortHolder(port, other.getId())));
       }
     }

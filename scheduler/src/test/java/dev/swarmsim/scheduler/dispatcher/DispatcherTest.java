@@ -417,7 +417,7 @@ class DispatcherTest {
     var request = SwarmMessage.newBuilder();
     request.getSessionRequestBuilder().setNodeId("n1");
 
-    var answer = NotLeading.answer(request.build(), Optional.of("m2:2377")).orElseThrow();
+    var answer = FollowerReplies.response(request.build(), Optional.of("m2:2377")).orElseThrow();
 
     assertEquals("m2:2377", answer.getSessionReply().getLeaderAddress());
     assertTrue(answer.getSessionReply().hasError());

@@ -47,7 +47,7 @@ final class NodeSetProperties {
         line.append(" ").append(info.activeTasksOf("s" + service));
       }
       for (int port = 80; port < 82; port++) {
-        line.append(" ").append(info.usesHostPort(new HostPort(PortConfig.Protocol.TCP, port)));
+        line.append(" ").append(info.usesHostPort(new HostModePort(PortConfig.Protocol.TCP, port)));
       }
       AvailableResources left = info.available();
       line.append(" ").append(left.nanoCpus()).append(" ").append(left.generic("gpu"));

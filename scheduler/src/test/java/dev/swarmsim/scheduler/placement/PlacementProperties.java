@@ -170,7 +170,7 @@ final class PlacementProperties {
       assertEquals(
           before.get(info.id()) - given * sample.getSpec().getReservations().getNanoCpus(),
           info.available().nanoCpus());
-      assertTrue(HostPort.of(sample).isEmpty() || given == 1);
+      assertTrue(HostModePort.of(sample).isEmpty() || given == 1);
       assertTrue(most == 0 || info.activeTasksOf("s0") <= most);
     }
   }

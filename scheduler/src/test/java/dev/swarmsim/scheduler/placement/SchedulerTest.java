@@ -253,13 +253,13 @@ class SchedulerTest {
     info.remove(task.build());
     info.add(task.setDesiredState(TaskState.SHUTDOWN).build());
     assertEquals(0, info.activeTasks());
-    assertTrue(info.usesHostPort(new HostPort(PortConfig.Protocol.TCP, 80)));
+    assertTrue(info.usesHostPort(new HostModePort(PortConfig.Protocol.TCP, 80)));
     assertEquals(3 * CPU, info.available().nanoCpus());
     info.remove(task.build());
 
     assertEquals(4 * CPU, info.available().nanoCpus());
     assertEquals(0, info.available().generic("gpu"));
-    assertFalse(info.usesHostPort(new HostPort(PortConfig.Protocol.TCP, 80)));
+    assertFalse(info.usesHostPort(new HostModePort(PortConfig.Protocol.TCP, 80)));
     assertEquals(0, info.activeTasks());
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.json.Json;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,13 +10,13 @@ final class Answers {
   private Answers() {}
 
   /** 200 with a tree of JSON. */
-  static HttpAnswer ok(Object tree) {
-    return HttpAnswer.json(200, Json.compact(tree));
+  static HttpResponse ok(Object tree) {
+    return HttpResponse.json(200, Json.compact(tree));
   }
 
   /** 201 with the id of what was made. */
-  static HttpAnswer created(String id) {
-    return HttpAnswer.json(201, Json.compact(Map.of("ID", id)));
+  static HttpResponse created(String id) {
+    return HttpResponse.json(201, Json.compact(Map.of("ID", id)));
   }
 
   /**
@@ -28,17 +28,17 @@ final class Answers {
   }
 
   /** 200 with nothing. */
-  static HttpAnswer done() {
-    return HttpAnswer.empty(200);
+  static HttpResponse done() {
+    return HttpResponse.empty(200);
   }
 
   /** 204. */
-  static HttpAnswer gone() {
-    return HttpAnswer.empty(204);
+  static HttpResponse gone() {
+    return HttpResponse.empty(204);
   }
 
   /** A refusal in the Engine's form. */
-  static HttpAnswer refusal(int status, String message) {
-    return HttpAnswer.json(status, Json.compact(Map.of("message", message)));
+  static HttpResponse refusal(int status, String message) {
+    return HttpResponse.json(status, Json.compact(Map.of("message", message)));
   }
 }

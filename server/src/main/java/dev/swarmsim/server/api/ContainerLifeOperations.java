@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
@@ -69,33 +69,33 @@ final class ContainerLifeOperations {
         call.node().await(engine -> what.apply(call, engine)).thenApply(done -> Answers.gone());
   }
 
-  private static CompletableFuture<HttpAnswer> create(EngineCall call) {
+  private static CompletableFuture<HttpResponse> create(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     Object body = call.body();
     return call.await(daemon -> daemon.containers().create(name, body))
         .thenApply(
             id ->
-                HttpAnswer.json(
+                HttpResponse.json(
                     201,
                     Json.escaped(
                         new JsonObject().put("Id", id).put("Warnings", List.of()).build())));
   }
 
-  private static CompletableFuture<HttpAnswer> start(EngineCall call) {
+  private static CompletableFuture<HttpResponse> start(EngineCall call) {
     return call.node()
         .await(engine -> engine.life().start(call.argument()))
         .thenApply(ContainerLifeOperations::changed);
   }
 
-  private static CompletableFuture<HttpAnswer> stop(EngineCall call) {
+  private static CompletableFuture<HttpResponse> stop(EngineCall call) {
     return call.node()
         .await(engine -> engine.life().stop(call.argument(), grace(call)))
         .thenApply(ContainerLifeOperations::changed);
   }
 
   /** 304 for what was so already. */
-  private static HttpAnswer changed(boolean changed) {
-    return changed ? Answers.gone() : HttpAnswer.empty(NOT_MODIFIED);
+  private static HttpResponse changed(boolean changed) {
+    return changed ? Answers.gone() : HttpResponse.empty(NOT_MODIFIED);
   }
 
   /** Whole seconds; -1 waits as long as it takes. */
@@ -112,13 +112,13 @@ final class ContainerLifeOperations {
     }
   }
 
-  private static CompletableFuture<HttpAnswer> rename(EngineCall call) {
+  private static CompletableFuture<HttpResponse> rename(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     return call.await(daemon -> daemon.containers().rename(call.argument(), name))
         .thenApply(done -> Answers.gone());
   }
 
-  private static CompletableFuture<HttpAnswer> update(EngineCall call) {
+  private static CompletableFuture<HttpResponse> update(EngineCall call) {
     if (!(call.body() instanceof Map<?, ?> body)) {
       throw new ApiException(BAD_REQUEST, "invalid JSON: an object is wanted");
     }
@@ -126,7 +126,7 @@ final class ContainerLifeOperations {
         .thenApply(done -> Answers.ok(new JsonObject().put("Warnings", null).build()));
   }
 
-  private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
+  private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     return call.await(daemon -> daemon.containers().prune(call.filters()))
         .thenApply(
             ids ->
@@ -138,7 +138,7 @@ final class ContainerLifeOperations {
   }
 
   /** The head of the answer comes at once: clients wait for it before they start the container. */
-  private static CompletableFuture<HttpAnswer> await(EngineCall call) {
+  private static CompletableFuture<HttpResponse> await(EngineCall call) {
     Until until =
         switch (call.request().parameter("condition").orElse("")) {
           case "", "not-running" -> Until.NOT_RUNNING;
@@ -154,8 +154,8 @@ final class ContainerLifeOperations {
         .ask(engine -> waiting(engine.life().end(engine.life().find(call.argument()).id(), until)));
   }
 
-  private static HttpAnswer waiting(CompletableFuture<Integer> end) {
-    return new HttpAnswer.Pieces(
+  private static HttpResponse waiting(CompletableFuture<Integer> end) {
+    return new HttpResponse.Streamed(
         200,
         "application/json",
         outlet ->

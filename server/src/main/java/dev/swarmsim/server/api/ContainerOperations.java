@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ContainerFilter;
 import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +16,12 @@ final class ContainerOperations {
         .add("GET", "/containers/{}/json", ContainerOperations::inspect);
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new ContainerFilter(call.filters());
     boolean all = call.request().flag("all");
     return call.node()
         .world()
-        .ask(
+        .submit(
             stage ->
                 Answers.ok(
                     call.node().daemon(stage).containers().list(filter, all, limit(call)).stream()
@@ -38,7 +38,7 @@ final class ContainerOperations {
         .orElse(0);
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.ask(
         daemon -> Answers.ok(ContainerJson.inspected(daemon.containers().find(call.argument()))));
   }

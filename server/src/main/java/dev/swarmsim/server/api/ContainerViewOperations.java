@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Typing;
@@ -30,7 +30,7 @@ final class ContainerViewOperations {
         .add("POST", "/containers/{}/resize", ContainerViewOperations::resize);
   }
 
-  private static CompletableFuture<HttpAnswer> top(EngineCall call) {
+  private static CompletableFuture<HttpResponse> top(EngineCall call) {
     String options = call.request().parameter("ps_args").orElse("").strip();
     return call.node()
         .ask(
@@ -48,7 +48,7 @@ final class ContainerViewOperations {
             });
   }
 
-  private static CompletableFuture<HttpAnswer> changes(EngineCall call) {
+  private static CompletableFuture<HttpResponse> changes(EngineCall call) {
     return call.node()
         .ask(
             engine -> {
@@ -64,7 +64,7 @@ final class ContainerViewOperations {
             });
   }
 
-  private static CompletableFuture<HttpAnswer> resize(EngineCall call) {
+  private static CompletableFuture<HttpResponse> resize(EngineCall call) {
     return call.node()
         .ask(
             engine -> {
@@ -75,25 +75,25 @@ final class ContainerViewOperations {
 
   // ---- Figures
 
-  private static CompletableFuture<HttpAnswer> stats(EngineCall call) {
+  private static CompletableFuture<HttpResponse> stats(EngineCall call) {
     boolean once = call.request().parameter("stream").isPresent() && !call.request().flag("stream");
     return call.node()
         .world()
-        .ask(
+        .submit(
             stage -> {
               var engine = call.node().engine(stage);
               Container container = engine.life().find(call.argument());
               if (once) {
                 return Answers.ok(statsJson(call, stage, container));
               }
-              return new HttpAnswer.Pieces(
+              return new HttpResponse.Streamed(
                   200,
                   "application/json",
                   outlet ->
                       Answers.letGo(
                           call.node()
                               .world()
-                              .ask(
+                              .submit(
                                   world -> {
                                     new Figures(call, container.id(), outlet).begin(world);
                                     return null;
@@ -111,13 +111,14 @@ final class ContainerViewOperations {
   }
 
   /** One client that is told figures each virtual second. */
-  private record Figures(EngineCall call, String id, HttpAnswer.Outlet outlet, AtomicBoolean gone) {
-    Figures(EngineCall call, String id, HttpAnswer.Outlet outlet) {
+  private record Figures(
+      EngineCall call, String id, HttpResponse.BodyWriter outlet, AtomicBoolean gone) {
+    Figures(EngineCall call, String id, HttpResponse.BodyWriter outlet) {
       this(call, id, outlet, new AtomicBoolean());
     }
 
     void begin(WorldStage stage) {
-      outlet.whenClosed(() -> gone.set(true));
+      outlet.onClose(() -> gone.set(true));
       tell(stage);
     }
 
@@ -139,7 +140,7 @@ final class ContainerViewOperations {
   // ---- Input and output
 
   /** The same for a process that reads what the client sends. */
-  private static HttpAnswer typed(EngineCall call, Container container) {
+  private static HttpResponse typed(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     return LogStream.hijacked(
         call,
@@ -156,14 +157,13 @@ final class ContainerViewOperations {
                                   call.request().flag("stdout"),
                                   call.request().flag("stderr"));
                           Typing typing = engine.life().attach(container.id(), reader);
-                          outlet.whenSent(
-                              new TypedInput(outlet, reader, typing::type, typing::end));
+                          outlet.onInput(new TypedInput(outlet, reader, typing::type, typing::end));
                           return typing;
                         })));
   }
 
   /** What it prints from now on, over a connection that is no longer HTTP. */
-  private static CompletableFuture<HttpAnswer> attach(EngineCall call) {
+  private static CompletableFuture<HttpResponse> attach(EngineCall call) {
     return call.node()
         .ask(
             engine -> {

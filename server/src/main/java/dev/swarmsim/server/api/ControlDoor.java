@@ -1,8 +1,8 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +34,11 @@ public final class ControlDoor implements HttpHandler {
   }
 
   @Override
-  public CompletableFuture<HttpAnswer> handle(HttpRequest request) {
+  public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     Optional<String> refusal = refusal(request);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(
-          HttpAnswer.text(FORBIDDEN, refusal.get() + "\n").with(CAREFUL));
+          HttpResponse.text(FORBIDDEN, refusal.get() + "\n").with(CAREFUL));
     }
     return (isLook(request) ? looking : acting)
         .handle(request)

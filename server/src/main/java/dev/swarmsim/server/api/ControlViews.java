@@ -1,8 +1,8 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.LiveState;
 import dev.swarmsim.server.page.PageFiles;
@@ -54,14 +54,14 @@ final class ControlViews implements HttpHandler {
   }
 
   @Override
-  public CompletableFuture<HttpAnswer> handle(HttpRequest request) {
+  public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     return switch (request.path()) {
-      case "/nodes" -> world.ask(stage -> text(200, nodes(stage.nodes())));
+      case "/nodes" -> world.submit(stage -> text(200, nodes(stage.nodes())));
       case "/explain" -> {
         String what = request.parameter("what").orElse("");
-        yield world.ask(stage -> explain(stage, what));
+        yield world.submit(stage -> explain(stage, what));
       }
-      case "/metrics" -> world.ask(this::metrics);
+      case "/metrics" -> world.submit(this::metrics);
       case "/state" -> state();
       default ->
           CompletableFuture.completedFuture(
@@ -70,12 +70,12 @@ final class ControlViews implements HttpHandler {
   }
 
   /** However many look, and however large the swarm: the world is asked now and then. */
-  private CompletableFuture<HttpAnswer> state() {
+  private CompletableFuture<HttpResponse> state() {
     if (isFresh()) {
       return CompletableFuture.completedFuture(json(made.json()));
     }
     return world
-        .ask(
+        .submit(
             stage -> {
               if (!isFresh()) {
                 long began = world.realNanos();
@@ -98,11 +98,11 @@ final class ControlViews implements HttpHandler {
     return Json.compact(Map.of("failure", text));
   }
 
-  private static HttpAnswer json(String json) {
-    return HttpAnswer.json(200, json);
+  private static HttpResponse json(String json) {
+    return HttpResponse.json(200, json);
   }
 
-  private static HttpAnswer explain(WorldStage stage, String what) {
+  private static HttpResponse explain(WorldStage stage, String what) {
     try {
       return text(200, String.join("\n", stage.accounts().of(what)));
     } catch (UnknownSubjectException unknown) {
@@ -110,8 +110,9 @@ final class ControlViews implements HttpHandler {
     }
   }
 
-  private HttpAnswer metrics(WorldStage stage) {
-    return new HttpAnswer.Whole(200, Exposition.CONTENT_TYPE, Map.of(), Metrics.of(world, stage));
+  private HttpResponse metrics(WorldStage stage) {
+    return new HttpResponse.Complete(
+        200, Exposition.CONTENT_TYPE, Map.of(), Metrics.of(world, stage));
   }
 
   private static String nodes(List<NodeView> nodes) {
@@ -129,7 +130,7 @@ final class ControlViews implements HttpHandler {
     return lines.toString().stripTrailing();
   }
 
-  private static HttpAnswer text(int status, String text) {
-    return HttpAnswer.text(status, text + "\n");
+  private static HttpResponse text(int status, String text) {
+    return HttpResponse.text(status, text + "\n");
   }
 }

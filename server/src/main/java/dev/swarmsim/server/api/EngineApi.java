@@ -1,8 +1,8 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
@@ -64,12 +64,12 @@ public final class EngineApi implements HttpHandler {
   }
 
   @Override
-  public CompletableFuture<HttpAnswer> handle(HttpRequest request) {
+  public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     return answered(request)
         .thenApply(answer -> answer.with(EngineHeaders.given(node.world().nowNanos())));
   }
 
-  private CompletableFuture<HttpAnswer> answered(HttpRequest request) {
+  private CompletableFuture<HttpResponse> answered(HttpRequest request) {
     try {
       return call(request)
           .exceptionally(EngineApi::refusal)
@@ -84,7 +84,7 @@ public final class EngineApi implements HttpHandler {
     }
   }
 
-  private CompletableFuture<HttpAnswer> call(HttpRequest request) {
+  private CompletableFuture<HttpResponse> call(HttpRequest request) {
     String path = request.path();
     ApiVersion version = ApiVersion.NEWEST;
     Matcher versioned = VERSIONED.matcher(path);
@@ -121,7 +121,7 @@ public final class EngineApi implements HttpHandler {
     return version;
   }
 
-  private static HttpAnswer refusal(Throwable failure) {
+  private static HttpResponse refusal(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
@@ -130,7 +130,7 @@ public final class EngineApi implements HttpHandler {
       case ApiException refused -> Answers.refusal(refused.status(), refused.getMessage());
       case EngineException refused -> Answers.refusal(refused.status(), refused.getMessage());
       case JsonException malformed -> Answers.refusal(400, malformed.getMessage());
-      case EngineLostException lost -> HttpAnswer.hangUp();
+      case EngineLostException lost -> HttpResponse.hangUp();
       case StackOverflowError deep -> Answers.refusal(400, "the request is nested too deeply");
       default -> Answers.refusal(500, "the simulation itself failed: " + cause);
     };

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.EventFilter;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.json.EventJson;
@@ -19,32 +19,33 @@ final class EventOperations {
     routes.add("GET", "/events", EventOperations::events);
   }
 
-  private static CompletableFuture<HttpAnswer> events(EngineCall call) {
+  private static CompletableFuture<HttpResponse> events(EngineCall call) {
     var subscription =
         new Subscription(
             call.node(),
             new EventFilter(call.filters()),
             Moments.parameter(call, "since"),
             Moments.parameter(call, "until"));
-    return call.ask(daemon -> new HttpAnswer.Pieces(200, "application/json", subscription::open));
+    return call.ask(
+        daemon -> new HttpResponse.Streamed(200, "application/json", subscription::open));
   }
 
   /** The event stream of one client. */
   private record Subscription(
       NodePort node, EventFilter filter, Optional<Long> since, Optional<Long> until) {
-    void open(HttpAnswer.Outlet outlet) {
+    void open(HttpResponse.BodyWriter outlet) {
       inWorld(
           stage ->
               node.daemon(stage)
                   .system()
                   .events(filter, since, until, event -> outlet.write(line(event)), outlet::end)
-                  .ifPresent(stop -> outlet.whenClosed(() -> inWorld(later -> stop.run()))));
+                  .ifPresent(stop -> outlet.onClose(() -> inWorld(later -> stop.run()))));
     }
 
     private void inWorld(Consumer<WorldStage> action) {
       Answers.letGo(
           node.world()
-              .ask(
+              .submit(
                   stage -> {
                     action.accept(stage);
                     return null;

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineExecs;
@@ -47,7 +47,7 @@ final class ExecOperations {
     };
   }
 
-  private static CompletableFuture<HttpAnswer> create(EngineCall call) {
+  private static CompletableFuture<HttpResponse> create(EngineCall call) {
     Map<?, ?> body = body(call);
     List<String> command = words(body.get("Cmd"));
     if (command.isEmpty()) {
@@ -65,10 +65,10 @@ final class ExecOperations {
             flag(body, "Privileged"));
     return call.node()
         .await(engine -> engine.execs().create(call.argument(), plan))
-        .thenApply(id -> HttpAnswer.json(CREATED, Json.compact(Map.of("Id", id))));
+        .thenApply(id -> HttpResponse.json(CREATED, Json.compact(Map.of("Id", id))));
   }
 
-  private static CompletableFuture<HttpAnswer> start(EngineCall call) {
+  private static CompletableFuture<HttpResponse> start(EngineCall call) {
     boolean detached = !call.request().body().isBlank() && flag(body(call), "Detach");
     if (detached) {
       return call.node()
@@ -87,7 +87,7 @@ final class ExecOperations {
   }
 
   /** What it prints, over a connection that is no longer HTTP if the client wants it so. */
-  private static HttpAnswer attached(EngineCall call, Exec exec) {
+  private static HttpResponse attached(EngineCall call, Exec exec) {
     return LogStream.hijacked(
         call,
         exec.plan().terminal(),
@@ -95,7 +95,7 @@ final class ExecOperations {
   }
 
   private static CompletableFuture<Void> begin(
-      EngineExecs execs, Exec exec, HttpAnswer.Outlet outlet) {
+      EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet) {
     ExecPlan plan = exec.plan();
     var reader = new StreamReader(outlet, plan.terminal(), plan.output(), plan.errors());
     return execs
@@ -112,9 +112,9 @@ final class ExecOperations {
   }
 
   private static void listen(
-      EngineExecs execs, String id, HttpAnswer.Outlet outlet, ExecReader reader) {
-    outlet.whenClosed(() -> execs.endInput(id));
-    outlet.whenSent(
+      EngineExecs execs, String id, HttpResponse.BodyWriter outlet, ExecReader reader) {
+    outlet.onClose(() -> execs.endInput(id));
+    outlet.onInput(
         new TypedInput(outlet, reader, text -> execs.type(id, text), () -> execs.endInput(id)));
   }
 
@@ -129,7 +129,7 @@ final class ExecOperations {
         : exec.plan().user();
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.node()
         .ask(
             engine -> {
@@ -162,7 +162,7 @@ final class ExecOperations {
   }
 
   /** Nothing here depends on how large a terminal is. */
-  private static CompletableFuture<HttpAnswer> resize(EngineCall call) {
+  private static CompletableFuture<HttpResponse> resize(EngineCall call) {
     for (String side : new String[] {"h", "w"}) {
       String size = call.request().parameter(side).orElse("");
       if (!size.matches("\\d{1,5}")) {

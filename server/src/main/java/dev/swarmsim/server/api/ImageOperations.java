@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ImageFilter;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineImages;
@@ -31,35 +31,35 @@ final class ImageOperations {
         .add("GET", "/distribution/{}/json", ImageOperations::distribution);
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new ImageFilter(call.filters());
     return call.ask(
         daemon ->
             Answers.ok(daemon.images().list(filter).stream().map(ImageJson::listed).toList()));
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.ask(
         daemon -> Answers.ok(ImageJson.inspected(daemon.images().find(call.argument()))));
   }
 
-  private static CompletableFuture<HttpAnswer> history(EngineCall call) {
+  private static CompletableFuture<HttpResponse> history(EngineCall call) {
     return call.ask(
         daemon -> Answers.ok(List.of(ImageJson.layer(daemon.images().find(call.argument())))));
   }
 
-  private static CompletableFuture<HttpAnswer> tag(EngineCall call) {
+  private static CompletableFuture<HttpResponse> tag(EngineCall call) {
     String repository = call.request().parameter("repo").orElse("");
     String tag = call.request().parameter("tag").filter(t -> !t.isEmpty()).orElse("latest");
     return call.node()
         .ask(
             engine -> {
               engine.images().tag(call.argument(), repository + ":" + tag);
-              return HttpAnswer.empty(CREATED);
+              return HttpResponse.empty(CREATED);
             });
   }
 
-  private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
+  private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
         .ask(
             engine ->
@@ -73,7 +73,7 @@ final class ImageOperations {
     return Map.of(removal.what(), removal.name());
   }
 
-  private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
+  private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     return call.ask(
         daemon -> {
           List<Map<String, Object>> removed =
@@ -87,7 +87,7 @@ final class ImageOperations {
   }
 
   /** Nothing was ever built here. */
-  private static CompletableFuture<HttpAnswer> pruneBuilds(EngineCall call) {
+  private static CompletableFuture<HttpResponse> pruneBuilds(EngineCall call) {
     return call.node()
         .ask(
             engine ->
@@ -95,12 +95,12 @@ final class ImageOperations {
                     new JsonObject().put("CachesDeleted", null).put("SpaceReclaimed", 0).build()));
   }
 
-  private static CompletableFuture<HttpAnswer> distribution(EngineCall call) {
+  private static CompletableFuture<HttpResponse> distribution(EngineCall call) {
     return call.await(daemon -> daemon.images().digest(call.argument()))
         .thenApply(digest -> Answers.ok(ImageJson.distribution(digest)));
   }
 
-  private static CompletableFuture<HttpAnswer> search(EngineCall call) {
+  private static CompletableFuture<HttpResponse> search(EngineCall call) {
     String term = call.request().parameter("term").orElse("");
     return call.await(daemon -> daemon.images().search(term, call.filters()))
         .thenApply(
@@ -110,7 +110,7 @@ final class ImageOperations {
 
   // ---- Pulling
 
-  private static CompletableFuture<HttpAnswer> pull(EngineCall call) {
+  private static CompletableFuture<HttpResponse> pull(EngineCall call) {
     Optional<String> from = call.request().parameter("fromImage").filter(name -> !name.isEmpty());
     if (from.isEmpty()) {
       throw ContainerRefusals.unsimulated(

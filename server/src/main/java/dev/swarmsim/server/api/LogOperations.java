@@ -1,7 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
@@ -28,14 +28,14 @@ final class LogOperations {
         .add("GET", "/tasks/{}/logs", LogOperations::ofTask);
   }
 
-  private static CompletableFuture<HttpAnswer> ofContainer(EngineCall call) {
+  private static CompletableFuture<HttpResponse> ofContainer(EngineCall call) {
     if (!call.request().flag("stdout") && !call.request().flag("stderr")) {
       throw new ApiException(BAD_REQUEST, "Bad parameters: you must choose at least one stream");
     }
     return call.node().ask(engine -> LogStream.of(call, engine.life().find(call.argument())));
   }
 
-  private static CompletableFuture<HttpAnswer> ofService(EngineCall call) {
+  private static CompletableFuture<HttpResponse> ofService(EngineCall call) {
     return call.await(daemon -> daemon.services().find(call.argument()))
         .thenApply(
             service ->
@@ -45,7 +45,7 @@ final class LogOperations {
                         sources(call, stage, task -> task.getServiceId().equals(service.getId()))));
   }
 
-  private static CompletableFuture<HttpAnswer> ofTask(EngineCall call) {
+  private static CompletableFuture<HttpResponse> ofTask(EngineCall call) {
     return call.await(daemon -> daemon.tasks().find(call.argument()))
         .thenApply(
             task ->

@@ -1,10 +1,10 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -64,15 +64,15 @@ final class LogStream {
   }
 
   /** The logs of many containers; with {@code follow} until the client goes away. */
-  static HttpAnswer of(EngineCall call, Function<WorldStage, List<Source>> sources) {
+  static HttpResponse of(EngineCall call, Function<WorldStage, List<Source>> sources) {
     boolean follows = call.request().flag("follow");
     var stream =
         new LogStream(call, sources, new Manner(true, follows, LOOK_NANOS, stage -> false));
-    return new HttpAnswer.Pieces(200, MULTIPLEXED, stream::begin);
+    return new HttpResponse.Streamed(200, MULTIPLEXED, stream::begin);
   }
 
   /** The logs of one container; with {@code follow} until it ends. */
-  static HttpAnswer of(EngineCall call, Container container) {
+  static HttpResponse of(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     var manner =
         new Manner(
@@ -81,7 +81,7 @@ final class LogStream {
             ONE_LOOK_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
     var stream = new LogStream(call, stage -> List.of(source(call, container)), manner);
-    return new HttpAnswer.Pieces(200, terminal ? RAW : MULTIPLEXED, stream::begin);
+    return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
   /**
@@ -90,7 +90,7 @@ final class LogStream {
    *
    * @param printed how many lines it has printed so far
    */
-  static HttpAnswer attached(EngineCall call, Container container, int printed) {
+  static HttpResponse attached(EngineCall call, Container container, int printed) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     var manner =
         new Manner(
@@ -117,10 +117,10 @@ final class LogStream {
    *
    * @param terminal whether it comes as it is, not in frames
    */
-  static HttpAnswer hijacked(
-      EngineCall call, boolean terminal, Consumer<HttpAnswer.Outlet> source) {
+  static HttpResponse hijacked(
+      EngineCall call, boolean terminal, Consumer<HttpResponse.BodyWriter> source) {
     boolean upgrades = call.request().header("upgrade").filter("tcp"::equalsIgnoreCase).isPresent();
-    return new HttpAnswer.Pieces(
+    return new HttpResponse.Streamed(
         upgrades ? 101 : 200,
         terminal || !call.version().atLeast(42) ? RAW : MULTIPLEXED,
         upgrades ? Map.of("Connection", "Upgrade", "Upgrade", "tcp") : Map.of(),
@@ -141,20 +141,20 @@ final class LogStream {
                     .findFirst());
   }
 
-  private void begin(HttpAnswer.Outlet outlet) {
+  private void begin(HttpResponse.BodyWriter outlet) {
     Answers.letGo(
         call.node()
             .world()
-            .ask(
+            .submit(
                 stage -> {
-                  outlet.whenClosed(() -> gone = true);
+                  outlet.onClose(() -> gone = true);
                   look(stage, outlet);
                   return null;
                 }));
   }
 
   /** On the world's thread. */
-  private void look(WorldStage stage, HttpAnswer.Outlet outlet) {
+  private void look(WorldStage stage, HttpResponse.BodyWriter outlet) {
     boolean over = manner.over().test(stage);
     for (Source source : sources.apply(stage)) {
       List<LogLine> lines =
@@ -183,7 +183,7 @@ final class LogStream {
   private byte[] piece(Source source, LogLine line) {
     var text = new StringBuilder();
     if (call.request().flag("timestamps")) {
-      text.append(Times.text(line.timeNanos())).append(' ');
+      text.append(Rfc3339.text(line.timeNanos())).append(' ');
     }
     if (call.request().flag("details") && !source.details().isEmpty()) {
       text.append(source.details()).append(' ');

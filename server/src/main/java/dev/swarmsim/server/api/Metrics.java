@@ -73,7 +73,7 @@ final class Metrics {
   private void checks() {
     String name = "swarmsim_check_breaches_total";
     out.family(name, "counter", "How often each check was broken.");
-    SortedMap<String, Long> counts = world.breaches().counts();
+    SortedMap<String, Long> counts = world.violations().counts();
     for (String check : Checks.names()) {
       out.line(name, label("check", check), counts.getOrDefault(check, 0L));
     }

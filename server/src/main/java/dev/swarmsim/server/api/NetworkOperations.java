@@ -1,7 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.NetworkSpec;
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.NetworkFilter;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
@@ -27,13 +27,13 @@ final class NetworkOperations {
         .add("DELETE", "/networks/{}", NetworkOperations::remove);
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new NetworkFilter(call.filters());
     return call.await(daemon -> daemon.networks().list(filter))
         .thenApply(all -> Answers.ok(all.stream().map(NodeNetworkJson::listed).toList()));
   }
 
-  private static CompletableFuture<HttpAnswer> create(EngineCall call) {
+  private static CompletableFuture<HttpResponse> create(EngineCall call) {
     Object body = call.body();
     NetworkSpec spec = NetworkJson.readCreate(body);
     boolean swarm = NetworkJson.scope(body).equals("swarm");
@@ -41,24 +41,24 @@ final class NetworkOperations {
         .await(engine -> engine.networks().create(spec, swarm))
         .thenApply(
             id ->
-                HttpAnswer.json(
+                HttpResponse.json(
                     201, Json.compact(new JsonObject().put("Id", id).put("Warning", "").build())));
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     boolean verbose = call.request().flag("verbose");
     String scope = call.request().parameter("scope").orElse("");
     return call.await(daemon -> daemon.networks().find(call.argument(), scope, verbose))
         .thenApply(network -> Answers.ok(NodeNetworkJson.of(network)));
   }
 
-  private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
+  private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
         .await(engine -> engine.networks().remove(call.argument()))
         .thenApply(done -> Answers.gone());
   }
 
-  private static CompletableFuture<HttpAnswer> connect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> connect(EngineCall call) {
     Map<?, ?> body = object(call.body());
     var endpoint = new TreeMap<String, Object>();
     object(body.get("EndpointConfig")).forEach((key, value) -> endpoint.put(key + "", value));
@@ -67,7 +67,7 @@ final class NetworkOperations {
         .thenApply(done -> Answers.done());
   }
 
-  private static CompletableFuture<HttpAnswer> disconnect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> disconnect(EngineCall call) {
     Map<?, ?> body = object(call.body());
     boolean force = Boolean.TRUE.equals(body.get("Force"));
     return call.node()
@@ -83,7 +83,7 @@ final class NetworkOperations {
     return body.get("Container") == null ? "" : String.valueOf(body.get("Container"));
   }
 
-  private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
+  private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     return call.await(daemon -> daemon.networks().prune(call.filters()))
         .thenApply(
             names ->

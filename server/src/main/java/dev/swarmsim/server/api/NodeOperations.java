@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.NodeCertificates;
 import dev.swarmsim.simulator.dockerd.NodeFilter;
 import dev.swarmsim.simulator.json.NodeJson;
@@ -22,7 +22,7 @@ final class NodeOperations {
         .add("DELETE", "/nodes/{}", NodeOperations::remove);
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new NodeFilter(call.filters());
     return call.await(
         daemon ->
@@ -32,12 +32,12 @@ final class NodeOperations {
                 .thenApply(nodes -> Answers.ok(json(call, daemon.certificates(), nodes))));
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return find(call)
         .thenCompose(node -> call.ask(daemon -> Answers.ok(daemon.certificates().json(node))));
   }
 
-  private static CompletableFuture<HttpAnswer> update(EngineCall call) {
+  private static CompletableFuture<HttpResponse> update(EngineCall call) {
     NodeSpec spec = NodeJson.readSpec(call.body());
     long version = call.objectVersion("node");
     return find(call)
@@ -45,7 +45,7 @@ final class NodeOperations {
         .thenApply(done -> Answers.done());
   }
 
-  private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
+  private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     boolean force = call.request().flag("force");
     return call.await(daemon -> daemon.nodes().remove(call.argument(), force))
         .thenApply(done -> Answers.done());

@@ -15,12 +15,12 @@ record NodePort(LiveWorld world, String node) {
 
   /** Asks the Engine something that takes virtual time. */
   <T> CompletableFuture<T> await(Function<Engine, CompletableFuture<T>> question) {
-    return world.await(stage -> whenAwake(stage).thenCompose(question));
+    return world.submitAsync(stage -> whenAwake(stage).thenCompose(question));
   }
 
   /** Asks the Engine something it can say at once. */
   <T> CompletableFuture<T> ask(Function<Engine, T> question) {
-    return world.await(stage -> whenAwake(stage).thenApply(question));
+    return world.submitAsync(stage -> whenAwake(stage).thenApply(question));
   }
 
   /** A paused Engine takes requests and answers none of them until it goes on. */
@@ -42,7 +42,7 @@ record NodePort(LiveWorld world, String node) {
 
   /** Calls the node's daemon on the world's thread, as soon as it is not paused. */
   <T> CompletableFuture<T> awaitDaemon(Function<Dockerd, CompletableFuture<T>> operation) {
-    return world.await(
+    return world.submitAsync(
         stage -> whenAwake(stage).thenCompose(engine -> operation.apply(daemon(stage))));
   }
 

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigSpec;
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.SecretSpec;
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.dockerd.PayloadBackend;
 import dev.swarmsim.simulator.dockerd.PayloadFilter;
@@ -38,13 +38,13 @@ record PayloadOperations<T, S>(
         .add("DELETE", path + "/{}", this::remove);
   }
 
-  private CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new PayloadFilter(call.filters());
     return call.await(daemon -> backend.apply(daemon).list(filter))
         .thenApply(all -> Answers.ok(all.stream().map(toJson).toList()));
   }
 
-  private CompletableFuture<HttpAnswer> create(EngineCall call) {
+  private CompletableFuture<HttpResponse> create(EngineCall call) {
     S spec = readSpec.apply(call.body());
     return call.await(daemon -> backend.apply(daemon).create(spec)).thenApply(Answers::created);
   }
@@ -53,11 +53,11 @@ record PayloadOperations<T, S>(
     return call.await(daemon -> backend.apply(daemon).find(call.argument()));
   }
 
-  private CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return find(call).thenApply(toJson).thenApply(Answers::ok);
   }
 
-  private CompletableFuture<HttpAnswer> update(EngineCall call) {
+  private CompletableFuture<HttpResponse> update(EngineCall call) {
     S spec = readSpec.apply(call.body());
     long version = call.objectVersion(kind);
     return find(call)
@@ -66,7 +66,7 @@ record PayloadOperations<T, S>(
         .thenApply(done -> Answers.done());
   }
 
-  private CompletableFuture<HttpAnswer> remove(EngineCall call) {
+  private CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> backend.apply(daemon).remove(call.argument()))
         .thenApply(done -> Answers.gone());
   }

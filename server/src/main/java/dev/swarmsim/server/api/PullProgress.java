@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
@@ -11,11 +11,11 @@ final class PullProgress {
 
   private PullProgress() {}
 
-  static HttpAnswer of(ImagePull pull) {
-    return new HttpAnswer.Pieces(200, "application/json", outlet -> stream(pull, outlet));
+  static HttpResponse of(ImagePull pull) {
+    return new HttpResponse.Streamed(200, "application/json", outlet -> stream(pull, outlet));
   }
 
-  private static void stream(ImagePull pull, HttpAnswer.Outlet outlet) {
+  private static void stream(ImagePull pull, HttpResponse.BodyWriter outlet) {
     Answers.letGo(
         pull.follow((id, status) -> tell(outlet, status, id))
             .whenComplete(
@@ -27,7 +27,7 @@ final class PullProgress {
                 }));
   }
 
-  private static void tell(HttpAnswer.Outlet outlet, String status, String id) {
+  private static void tell(HttpResponse.BodyWriter outlet, String status, String id) {
     var json = new JsonObject().put("status", status);
     if (!id.isEmpty()) {
       json.put("progressDetail", java.util.Map.of()).put("id", id);
@@ -35,7 +35,7 @@ final class PullProgress {
     write(outlet, json);
   }
 
-  private static void error(HttpAnswer.Outlet outlet, String message) {
+  private static void error(HttpResponse.BodyWriter outlet, String message) {
     write(
         outlet,
         new JsonObject()
@@ -43,7 +43,7 @@ final class PullProgress {
             .put("error", message));
   }
 
-  private static void write(HttpAnswer.Outlet outlet, JsonObject json) {
+  private static void write(HttpResponse.BodyWriter outlet, JsonObject json) {
     outlet.write((Json.escaped(json.build()) + "\r\n").getBytes(StandardCharsets.UTF_8));
   }
 }

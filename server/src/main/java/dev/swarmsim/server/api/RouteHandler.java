@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** What one path and method do. */
@@ -11,5 +11,5 @@ interface RouteHandler {
    *
    * @throws ApiException if the request is refused at once
    */
-  CompletableFuture<HttpAnswer> call(EngineCall call);
+  CompletableFuture<HttpResponse> call(EngineCall call);
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ServiceBackend;
 import dev.swarmsim.simulator.dockerd.ServiceFilter;
 import dev.swarmsim.simulator.json.ServiceJson;
@@ -26,7 +26,7 @@ final class ServiceOperations {
         .add("DELETE", "/services/{}", ServiceOperations::remove);
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new ServiceFilter(call.filters());
     boolean counted = call.request().flag("status");
     return call.await(daemon -> daemon.services().list(filter))
@@ -48,7 +48,7 @@ final class ServiceOperations {
     return spec;
   }
 
-  private static CompletableFuture<HttpAnswer> create(EngineCall call) {
+  private static CompletableFuture<HttpResponse> create(EngineCall call) {
     ServiceSpec spec = wanted(call);
     return call.await(
             daemon ->
@@ -60,7 +60,7 @@ final class ServiceOperations {
         .thenApply(service -> Answers.created(service.getId()));
   }
 
-  private static CompletableFuture<HttpAnswer> update(EngineCall call) {
+  private static CompletableFuture<HttpResponse> update(EngineCall call) {
     long version = call.objectVersion("service");
     boolean rollback = call.request().parameter("rollback").filter("previous"::equals).isPresent();
     ServiceSpec spec = wanted(call);
@@ -80,7 +80,7 @@ final class ServiceOperations {
   /** A service, and what is to become of it. */
   private record Update(Service service, ServiceSpec spec) {}
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     boolean defaults = call.request().flag("insertDefaults");
     return call.await(daemon -> daemon.services().find(call.argument()))
         .thenApply(
@@ -88,7 +88,7 @@ final class ServiceOperations {
                 Answers.ok(defaults ? ServiceJson.withDefaults(service) : ServiceJson.of(service)));
   }
 
-  private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
+  private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> daemon.services().remove(call.argument()))
         .thenApply(done -> Answers.done());
   }

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.json.JsonObject;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +42,8 @@ final class StatsJson {
       Container container, ContainerBackend.Stats stats, NodeDescription machine, long nowNanos) {
     boolean runs = container.state().alive();
     return new JsonObject()
-        .put("read", runs ? Times.text(nowNanos) : NEVER)
-        .put("preread", runs ? Times.text(Math.max(0, nowNanos - SECOND_NANOS)) : NEVER)
+        .put("read", runs ? Rfc3339.text(nowNanos) : NEVER)
+        .put("preread", runs ? Rfc3339.text(Math.max(0, nowNanos - SECOND_NANOS)) : NEVER)
         .put("pids_stats", runs ? Map.of("current", stats.processes()) : Map.of())
         .put("blkio_stats", disks())
         .put("num_procs", 0)

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.nio.charset.StandardCharsets;
 
@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
  * @param output whether the client wants standard output
  * @param errors whether the client wants standard error
  */
-record StreamReader(HttpAnswer.Outlet outlet, boolean terminal, boolean output, boolean errors)
+record StreamReader(
+    HttpResponse.BodyWriter outlet, boolean terminal, boolean output, boolean errors)
     implements ExecReader {
   @Override
   public void printed(String text, boolean error) {

@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.json.ClusterJson;
@@ -26,12 +26,12 @@ final class SwarmOperations {
         .add("GET", "/swarm/unlockkey", SwarmOperations::unlockKey);
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.await(daemon -> daemon.swarm().inspect())
         .thenApply(cluster -> Answers.ok(ClusterJson.of(cluster, TlsInfo.of(cluster))));
   }
 
-  private static CompletableFuture<HttpAnswer> init(EngineCall call) {
+  private static CompletableFuture<HttpResponse> init(EngineCall call) {
     Object body = call.body();
     SwarmInit request = SwarmBodies.init(body);
     return call.await(daemon -> daemon.swarm().init(request, SwarmBodies.listenAddress(body)))
@@ -41,27 +41,27 @@ final class SwarmOperations {
         .thenApply(Answers::ok);
   }
 
-  private static CompletableFuture<HttpAnswer> join(EngineCall call) {
+  private static CompletableFuture<HttpResponse> join(EngineCall call) {
     SwarmJoin wanted = SwarmBodies.join(call.body());
     return call.node().await(engine -> engine.swarmJoin(wanted)).thenApply(role -> Answers.done());
   }
 
-  private static CompletableFuture<HttpAnswer> unlock(EngineCall call) {
+  private static CompletableFuture<HttpResponse> unlock(EngineCall call) {
     String key = SwarmBodies.unlockKey(call.body());
     return call.node().await(engine -> engine.swarmUnlock(key)).thenApply(done -> Answers.done());
   }
 
-  private static CompletableFuture<HttpAnswer> unlockKey(EngineCall call) {
+  private static CompletableFuture<HttpResponse> unlockKey(EngineCall call) {
     return call.await(daemon -> daemon.swarm().unlockKey())
         .thenApply(key -> Answers.ok(Map.of("UnlockKey", key)));
   }
 
-  private static CompletableFuture<HttpAnswer> leave(EngineCall call) {
+  private static CompletableFuture<HttpResponse> leave(EngineCall call) {
     boolean force = call.request().flag("force");
     return call.node().await(engine -> engine.swarmLeave(force)).thenApply(done -> Answers.done());
   }
 
-  private static CompletableFuture<HttpAnswer> update(EngineCall call) {
+  private static CompletableFuture<HttpResponse> update(EngineCall call) {
     ClusterSpec wanted = ClusterJson.readSpec(call.body());
     long version = call.objectVersion("swarm");
     var update =

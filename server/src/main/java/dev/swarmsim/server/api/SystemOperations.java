@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
@@ -28,11 +28,11 @@ final class SystemOperations {
         .add("GET", "/system/df", SystemOperations::diskUsage);
   }
 
-  private static CompletableFuture<HttpAnswer> ping(EngineCall call) {
+  private static CompletableFuture<HttpResponse> ping(EngineCall call) {
     return call.node()
         .ask(
             engine ->
-                new HttpAnswer.Whole(
+                new HttpResponse.Complete(
                     200,
                     PLAIN,
                     Map.of(
@@ -50,7 +50,7 @@ final class SystemOperations {
         : info.state();
   }
 
-  private static CompletableFuture<HttpAnswer> version(EngineCall call) {
+  private static CompletableFuture<HttpResponse> version(EngineCall call) {
     return call.node()
         .ask(
             engine -> {
@@ -91,14 +91,16 @@ final class SystemOperations {
             });
   }
 
-  private static CompletableFuture<HttpAnswer> info(EngineCall call) {
-    return call.node().world().ask(stage -> Answers.ok(call.node().daemon(stage).system().info()));
-  }
-
-  private static CompletableFuture<HttpAnswer> diskUsage(EngineCall call) {
+  private static CompletableFuture<HttpResponse> info(EngineCall call) {
     return call.node()
         .world()
-        .ask(
+        .submit(stage -> Answers.ok(call.node().daemon(stage).system().info()));
+  }
+
+  private static CompletableFuture<HttpResponse> diskUsage(EngineCall call) {
+    return call.node()
+        .world()
+        .submit(
             stage -> {
               Engine engine = call.node().engine(stage);
               List<Container> containers = engine.containers();

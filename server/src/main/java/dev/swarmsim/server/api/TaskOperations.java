@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.TaskFilter;
 import dev.swarmsim.simulator.json.TaskJson;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +16,12 @@ final class TaskOperations {
         .add("GET", "/tasks/{}", TaskOperations::inspect);
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.await(daemon -> daemon.tasks().find(call.argument()))
         .thenApply(task -> Answers.ok(TaskJson.of(task)));
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new TaskFilter(call.filters());
     return call.await(daemon -> daemon.tasks().list(filter))
         .thenApply(

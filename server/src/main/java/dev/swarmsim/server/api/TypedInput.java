@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,10 +10,10 @@ import java.util.function.Consumer;
  * What a client sends to a process in a container. A simulated process keeps all that it has read,
  * so there is a limit, at which the connection ends.
  */
-final class TypedInput implements HttpAnswer.Listener {
+final class TypedInput implements HttpResponse.InputListener {
   private static final int MOST_CHARACTERS = 1 << 20;
 
-  private final HttpAnswer.Outlet outlet;
+  private final HttpResponse.BodyWriter outlet;
   private final ExecReader screen;
   private final Consumer<String> type;
   private final Runnable end;
@@ -24,7 +24,8 @@ final class TypedInput implements HttpAnswer.Listener {
    * @param type sends text to the process
    * @param end tells it that no more comes
    */
-  TypedInput(HttpAnswer.Outlet outlet, ExecReader screen, Consumer<String> type, Runnable end) {
+  TypedInput(
+      HttpResponse.BodyWriter outlet, ExecReader screen, Consumer<String> type, Runnable end) {
     this.outlet = outlet;
     this.screen = screen;
     this.type = type;
@@ -32,7 +33,7 @@ final class TypedInput implements HttpAnswer.Listener {
   }
 
   @Override
-  public CompletableFuture<?> sent(Optional<String> text) {
+  public CompletableFuture<?> receive(Optional<String> text) {
     if (taken <= MOST_CHARACTERS) {
       text.ifPresentOrElse(this::type, end);
     }

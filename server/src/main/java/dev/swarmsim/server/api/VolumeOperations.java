@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.dockerd.VolumeFilter;
 import dev.swarmsim.simulator.json.Json;
@@ -24,19 +24,19 @@ final class VolumeOperations {
         .add("DELETE", "/volumes/{}", VolumeOperations::remove);
   }
 
-  private static CompletableFuture<HttpAnswer> list(EngineCall call) {
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new VolumeFilter(call.filters());
     return call.ask(daemon -> daemon.volumes().list(filter).stream().map(VolumeJson::of).toList())
         .thenApply(
             all -> Answers.ok(new JsonObject().put("Volumes", all).put("Warnings", null).build()));
   }
 
-  private static CompletableFuture<HttpAnswer> create(EngineCall call) {
+  private static CompletableFuture<HttpResponse> create(EngineCall call) {
     Map<?, ?> body = call.body() instanceof Map<?, ?> map ? map : Map.of();
     return call.node()
         .ask(
             engine ->
-                HttpAnswer.json(
+                HttpResponse.json(
                     201,
                     Json.escaped(
                         VolumeJson.of(
@@ -61,12 +61,12 @@ final class VolumeOperations {
     return texts;
   }
 
-  private static CompletableFuture<HttpAnswer> inspect(EngineCall call) {
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.node()
         .ask(engine -> Answers.ok(VolumeJson.of(engine.volumes().find(call.argument()))));
   }
 
-  private static CompletableFuture<HttpAnswer> remove(EngineCall call) {
+  private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
         .ask(
             engine -> {
@@ -76,7 +76,7 @@ final class VolumeOperations {
   }
 
   /** From API 1.42 on only those without a name, unless all are asked for. */
-  private static CompletableFuture<HttpAnswer> prune(EngineCall call) {
+  private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     Filters filters =
         call.version().atLeast(42) ? call.filters() : call.filters().with("all", "true");
     return call.ask(daemon -> daemon.volumes().prune(filters))

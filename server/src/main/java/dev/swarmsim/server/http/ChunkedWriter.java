@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes a chunked response body, with a limit on buffered bytes. */
-final class ChunkedWriter implements HttpAnswer.Outlet {
+final class ChunkedWriter implements HttpResponse.BodyWriter {
   private final Channel channel;
   private final int maxBufferedBytes;
   private final Runnable afterEnd;
@@ -67,12 +67,12 @@ final class ChunkedWriter implements HttpAnswer.Outlet {
   }
 
   @Override
-  public void whenSent(HttpAnswer.Listener listener) {
+  public void onInput(HttpResponse.InputListener listener) {
     // Without an upgrade, any input belongs to the next request.
   }
 
   @Override
-  public void whenClosed(Runnable action) {
+  public void onClose(Runnable action) {
     CompletableFuture<?> unused = finished.thenRun(action);
   }
 }

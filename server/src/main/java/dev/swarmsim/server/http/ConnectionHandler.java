@@ -114,42 +114,42 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
         request.content().toString(StandardCharsets.UTF_8));
   }
 
-  private static HttpAnswer unreadable(DecoderResult result) {
+  private static HttpResponse unreadable(DecoderResult result) {
     Throwable cause = result.cause();
     if (cause instanceof TooLongHttpLineException) {
-      return HttpAnswer.text(414, "request line too long");
+      return HttpResponse.text(414, "request line too long");
     }
     if (cause instanceof TooLongHttpHeaderException) {
-      return HttpAnswer.text(431, "request headers too large");
+      return HttpResponse.text(431, "request headers too large");
     }
-    return HttpAnswer.text(400, "400 Bad Request: malformed HTTP request");
+    return HttpResponse.text(400, "400 Bad Request: malformed HTTP request");
   }
 
-  private static HttpAnswer error(int status, String message) {
-    return HttpAnswer.text(status, message);
+  private static HttpResponse error(int status, String message) {
+    return HttpResponse.text(status, message);
   }
 
-  private void respond(ChannelHandlerContext context, HttpAnswer response, Framing framing) {
+  private void respond(ChannelHandlerContext context, HttpResponse response, Framing framing) {
     if (!context.channel().isActive()) {
       return;
     }
     switch (response) {
-      case HttpAnswer.Whole complete -> writeComplete(context, complete, framing);
-      case HttpAnswer.Pieces streamed -> {
+      case HttpResponse.Complete complete -> writeComplete(context, complete, framing);
+      case HttpResponse.Streamed streamed -> {
         if (streamed.status() == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {
           Upgrade.begin(context, streamed, limits.bufferBytes(), List.of(timeout, this));
         } else {
           writeStreamed(context, streamed, framing);
         }
       }
-      case HttpAnswer.HangUp gone -> {
+      case HttpResponse.HangUp gone -> {
         var unused = context.close();
       }
     }
   }
 
   private void writeComplete(
-      ChannelHandlerContext context, HttpAnswer.Whole response, Framing framing) {
+      ChannelHandlerContext context, HttpResponse.Complete response, Framing framing) {
     byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
     var message =
         new DefaultFullHttpResponse(
@@ -187,7 +187,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   }
 
   private void writeStreamed(
-      ChannelHandlerContext context, HttpAnswer.Pieces response, Framing framing) {
+      ChannelHandlerContext context, HttpResponse.Streamed response, Framing framing) {
     var head =
         new DefaultHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
@@ -227,7 +227,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     if (responding || gone) {
       var unused = context.close();
     } else if (cause instanceof TooLongFrameException) {
-      respond(context, HttpAnswer.text(413, "request body too large"), Framing.LAST);
+      respond(context, HttpResponse.text(413, "request body too large"), Framing.LAST);
     } else {
       respond(context, error(500, "internal error: " + cause), Framing.LAST);
     }

@@ -10,5 +10,5 @@ public interface HttpHandler {
    *
    * <p>Runs on an event loop that serves other connections too, so it must not block.
    */
-  CompletableFuture<HttpAnswer> handle(HttpRequest request);
+  CompletableFuture<HttpResponse> handle(HttpRequest request);
 }

@@ -32,7 +32,7 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
           .onUnmappableCharacter(CodingErrorAction.REPLACE);
   private final List<Optional<String>> early = new ArrayList<>();
   private ByteBuffer rest = ByteBuffer.allocate(0);
-  private Optional<HttpAnswer.Listener> listener = Optional.empty();
+  private Optional<HttpResponse.InputListener> listener = Optional.empty();
   private long bufferedChars;
 
   RawInput(Channel channel) {
@@ -40,7 +40,7 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /** Delivers buffered and future input to a listener. */
-  synchronized void subscribe(HttpAnswer.Listener subscriber) {
+  synchronized void subscribe(HttpResponse.InputListener subscriber) {
     listener = Optional.of(subscriber);
     early.forEach(text -> deliver(subscriber, text));
     early.clear();
@@ -88,9 +88,9 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
-  private void deliver(HttpAnswer.Listener subscriber, Optional<String> text) {
+  private void deliver(HttpResponse.InputListener subscriber, Optional<String> text) {
     CompletableFuture<?> unused =
-        subscriber.sent(text).whenComplete((used, failure) -> count(-length(text)));
+        subscriber.receive(text).whenComplete((used, failure) -> count(-length(text)));
   }
 
   private static int length(Optional<String> text) {

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes raw bytes to an upgraded connection, with a limit on buffered bytes. */
-final class RawWriter implements HttpAnswer.Outlet {
+final class RawWriter implements HttpResponse.BodyWriter {
   private final Channel channel;
   private final int maxBufferedBytes;
   private final RawInput input;
@@ -51,12 +51,12 @@ final class RawWriter implements HttpAnswer.Outlet {
   }
 
   @Override
-  public void whenSent(HttpAnswer.Listener listener) {
+  public void onInput(HttpResponse.InputListener listener) {
     input.subscribe(listener);
   }
 
   @Override
-  public void whenClosed(Runnable action) {
+  public void onClose(Runnable action) {
     var unused = channel.closeFuture().addListener(closed -> action.run());
   }
 }

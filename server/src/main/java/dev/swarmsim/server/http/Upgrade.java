@@ -31,7 +31,7 @@ final class Upgrade {
    */
   static void begin(
       ChannelHandlerContext context,
-      HttpAnswer.Pieces response,
+      HttpResponse.Streamed response,
       int maxBufferedBytes,
       List<ChannelHandler> httpHandlers) {
     var head =

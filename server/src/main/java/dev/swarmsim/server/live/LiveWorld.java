@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * run between its events.
  *
  * <p>An internal error stops the world, and every later task fails with that error. A check
- * violation is only recorded, unless {@link #stopAtBreach} was called.
+ * violation is only recorded, unless {@link #stopAtViolation} was called.
  */
 public final class LiveWorld implements AutoCloseable {
   /** Maximum virtual time to advance before posted tasks run. */
@@ -31,7 +31,7 @@ public final class LiveWorld implements AutoCloseable {
 
   private final WorldStage stage;
   private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
-  private final ViolationLog breaches = new ViolationLog();
+  private final ViolationLog violations = new ViolationLog();
   private final LiveLog log;
   private volatile Thread owner = Thread.currentThread();
   private volatile LongSupplier realClock = () -> 0;
@@ -52,11 +52,11 @@ public final class LiveWorld implements AutoCloseable {
     this.speedBeforePause = speed > 0 ? speed : 1;
     this.log = new LiveLog(stage.beganNanos());
     stage.watchedBy(log);
-    stage.breaches().listen(breaches::add);
+    stage.breaches().listen(violations::add);
   }
 
   /** Makes a check violation stop the world. Call it before {@link #start}. */
-  public void stopAtBreach() {
+  public void stopAtViolation() {
     stage.breaches().throwing();
   }
 
@@ -113,8 +113,8 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /** Returns the check violations so far. */
-  public ViolationLog breaches() {
-    return breaches;
+  public ViolationLog violations() {
+    return violations;
   }
 
   /**
@@ -123,7 +123,7 @@ public final class LiveWorld implements AutoCloseable {
    * @throws IllegalArgumentException if the speed is outside 0 to 10,000
    */
   public CompletableFuture<Void> speed(double speed) {
-    return ask(
+    return submit(
         world -> {
           double before = pace.speed();
           long real = realClock.getAsLong();
@@ -147,7 +147,7 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Advances virtual time immediately, even while paused. */
   public CompletableFuture<Void> skip(long nanos) {
-    return ask(
+    return submit(
         world -> {
           runTo(world.nowNanos() + nanos);
           return null;
@@ -160,7 +160,7 @@ public final class LiveWorld implements AutoCloseable {
    * @return the new virtual time in nanoseconds
    */
   public CompletableFuture<Long> skipToNext() {
-    return ask(
+    return submit(
         world -> {
           if (world.nextNanos() != Long.MAX_VALUE) {
             runTo(world.nextNanos());
@@ -183,12 +183,12 @@ public final class LiveWorld implements AutoCloseable {
    *
    * @return the task's result; fails with its exception, or with the error that stopped the world
    */
-  public <T> CompletableFuture<T> ask(Function<WorldStage, T> task) {
-    return await(stage -> CompletableFuture.completedFuture(task.apply(stage)));
+  public <T> CompletableFuture<T> submit(Function<WorldStage, T> task) {
+    return submitAsync(stage -> CompletableFuture.completedFuture(task.apply(stage)));
   }
 
   /** Runs a task that takes virtual time. The result completes on the world's thread. */
-  public <T> CompletableFuture<T> await(Function<WorldStage, CompletableFuture<T>> task) {
+  public <T> CompletableFuture<T> submitAsync(Function<WorldStage, CompletableFuture<T>> task) {
     if (Thread.currentThread().equals(owner)) {
       return execute(task);
     }

@@ -7,7 +7,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -53,7 +53,7 @@ public final class LiveState {
     var state =
         new JsonObject()
             .put("nanos", stage.nowNanos() - stage.beganNanos())
-            .put("date", Times.text(stage.nowNanos()))
+            .put("date", Rfc3339.text(stage.nowNanos()))
             .put("speed", plain(world.speed()))
             .put("behindMillis", world.behindNanos() / 1_000_000)
             .put("events", stage.look().recorded())
@@ -104,7 +104,7 @@ public final class LiveState {
   }
 
   private List<Map<String, Object>> breaches() {
-    return world.breaches().first().stream()
+    return world.violations().first().stream()
         .map(
             breach ->
                 new JsonObject()

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.page;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ public final class PageFiles {
   private PageFiles() {}
 
   /** Returns the file for a URL path; empty if there is none. */
-  public static Optional<HttpAnswer> at(String path) {
+  public static Optional<HttpResponse> at(String path) {
     return switch (path) {
       case "/" -> file("live.html", "text/html");
       case "/live.css" -> file("live.css", "text/css");
@@ -31,13 +31,13 @@ public final class PageFiles {
     };
   }
 
-  private static Optional<HttpAnswer> file(String name, String type) {
+  private static Optional<HttpResponse> file(String name, String type) {
     try (InputStream file = PageFiles.class.getResourceAsStream(name)) {
       if (file == null) {
         throw new IllegalStateException("page resource " + name + " is missing from the build");
       }
       String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      return Optional.of(new HttpAnswer.Whole(200, type + "; charset=utf-8", POLICY, text));
+      return Optional.of(new HttpResponse.Complete(200, type + "; charset=utf-8", POLICY, text));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

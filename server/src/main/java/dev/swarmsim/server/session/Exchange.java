@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param response empty if the recording ended before the response
  */
-record Exchange(SessionLine.Call call, Optional<SessionLine.Answered> response) {
+record Exchange(SessionLine.Call call, Optional<SessionLine.Response> response) {
   private static final int FIRST_ERROR = 400;
 
   /** Returns whether the recorded response was a success. */

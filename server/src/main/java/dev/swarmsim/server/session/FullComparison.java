@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.world.Trace;
@@ -26,7 +26,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   private final boolean stopsAtDivergence;
   private long current;
   private long equalEvents;
-  private Optional<Replayed.Stretch> divergence = Optional.empty();
+  private Optional<SessionReplayResult.EventRange> divergence = Optional.empty();
 
   /**
    * Creates a comparison with the given journal lines.
@@ -42,13 +42,13 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
     SessionFile.mark(line).ifPresent(mark -> hashes.put(mark.events(), mark.hash()));
     switch (line) {
       case SessionLine.Call call -> {}
-      case SessionLine.Answered response -> {}
+      case SessionLine.Response response -> {}
       case SessionLine.Ended ended -> streams.put(ended.number(), ended.digest());
-      case SessionLine.Gone gone ->
+      case SessionLine.Disconnected gone ->
           gone.digest().ifPresent(digest -> streams.put(gone.number(), digest));
       case SessionLine.Opened opened -> {}
       case SessionLine.Sent sent -> {}
-      case SessionLine.Passed passed -> {}
+      case SessionLine.Checkpoint passed -> {}
       case SessionLine.Closed closed -> {}
       case SessionLine.Failed failed -> {}
       case SessionLine.Full full -> {}
@@ -68,7 +68,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
         if (expected.equals(Trace.hash(hash))) {
           equalEvents = number;
         } else {
-          divergence = Optional.of(new Replayed.Stretch(equalEvents, number));
+          divergence = Optional.of(new SessionReplayResult.EventRange(equalEvents, number));
         }
       }
     };
@@ -87,10 +87,12 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
 
   /** Compares the event count with the recorded count at the same virtual time. */
   @Override
-  public void reached(Mark expected, Mark now) {
+  public void reached(TracePosition expected, TracePosition now) {
     if (!diverged() && expected.events() != now.events()) {
       long common = Math.min(expected.events(), now.events());
-      divergence = Optional.of(new Replayed.Stretch(Math.min(equalEvents, common), common + 1));
+      divergence =
+          Optional.of(
+              new SessionReplayResult.EventRange(Math.min(equalEvents, common), common + 1));
     }
   }
 
@@ -113,7 +115,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   }
 
   @Override
-  public void responded(Exchange recorded, HttpAnswer response, WorldStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, WorldStage stage) {
     responses.responded(recorded, response, stage, diverged());
   }
 
@@ -140,7 +142,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   }
 
   /** Returns the range of events in which the replay diverged. */
-  Optional<Replayed.Stretch> divergence() {
+  Optional<SessionReplayResult.EventRange> divergence() {
     return divergence;
   }
 

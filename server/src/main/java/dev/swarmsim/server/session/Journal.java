@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public interface Journal {
   long called(WorldStage stage, String endpoint, HttpRequest request);
 
   /** Called with the response; for a stream, before its first chunk. */
-  default void responded(long number, WorldStage stage, HttpAnswer response) {}
+  default void responded(long number, WorldStage stage, HttpResponse response) {}
 
   /** Called before a stream starts. */
   default void opened(long number, WorldStage stage) {}

@@ -50,7 +50,7 @@ record JournalFields(long number, Map<?, ?> values) {
       return new SessionLine.Call(
           integer("call"), mark(), text("door"), request(), new TreeMap<>(texts("names")));
     } else if (values.containsKey("answer")) {
-      return new SessionLine.Answered(integer("answer"), integer("at"), digest(), optional("step"));
+      return new SessionLine.Response(integer("answer"), integer("at"), digest(), optional("step"));
     } else if (values.containsKey("opened")) {
       return new SessionLine.Opened(integer("opened"), mark());
     } else if (values.containsKey("sent")) {
@@ -60,9 +60,9 @@ record JournalFields(long number, Map<?, ?> values) {
     } else if (values.containsKey("gone")) {
       Optional<ResponseDigest> digest =
           values.containsKey("status") ? Optional.of(digest()) : Optional.empty();
-      return new SessionLine.Gone(integer("gone"), mark(), digest);
+      return new SessionLine.Disconnected(integer("gone"), mark(), digest);
     } else if (values.containsKey("passed")) {
-      return new SessionLine.Passed(mark());
+      return new SessionLine.Checkpoint(mark());
     } else if (values.containsKey("closed")) {
       return new SessionLine.Closed(mark());
     } else if (values.containsKey("failed")) {
@@ -73,8 +73,8 @@ record JournalFields(long number, Map<?, ?> values) {
     throw new SessionException(number, "unknown kind of line, with the fields " + values.keySet());
   }
 
-  private Mark mark() throws SessionException {
-    return new Mark(integer("at"), integer("events"), text("hash"));
+  private TracePosition mark() throws SessionException {
+    return new TracePosition(integer("at"), integer("events"), text("hash"));
   }
 
   private ResponseDigest digest() throws SessionException {

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ final class JournalReplayer {
   private final RequestTranslator translation;
 
   /** Recorded responses by request number; never iterated. */
-  private final Map<Long, SessionLine.Answered> responses = new HashMap<>();
+  private final Map<Long, SessionLine.Response> responses = new HashMap<>();
 
   private final Queue<Retry> retries =
       new PriorityQueue<>(
@@ -49,7 +49,7 @@ final class JournalReplayer {
               .thenComparingLong(retry -> retry.recorded().call().number()));
 
   /** Streamed responses that no client reads yet, by request number. */
-  private final Map<Long, HttpAnswer.Pieces> streams = new TreeMap<>();
+  private final Map<Long, HttpResponse.Streamed> streams = new TreeMap<>();
 
   /** Clients of open streams, by request number. */
   private final Map<Long, StreamClient> clients = new TreeMap<>();
@@ -62,7 +62,7 @@ final class JournalReplayer {
      * @param expected time, event count and trace hash in the recording
      * @param actual the same values in the replayed world
      */
-    void reached(Mark expected, Mark actual);
+    void reached(TracePosition expected, TracePosition actual);
 
     /** Returns whether the events differ. */
     boolean diverged();
@@ -74,7 +74,7 @@ final class JournalReplayer {
     void submitted(Exchange recorded);
 
     /** Called with the response to a replayed request; after retries, with the last one. */
-    void responded(Exchange recorded, HttpAnswer response, WorldStage stage);
+    void responded(Exchange recorded, HttpResponse response, WorldStage stage);
   }
 
   private long requests;
@@ -90,12 +90,12 @@ final class JournalReplayer {
    *
    * @param response the last error response
    */
-  private record Retry(long atNanos, Exchange recorded, int tries, HttpAnswer response) {}
+  private record Retry(long atNanos, Exchange recorded, int tries, HttpResponse response) {}
 
   /** Client of a streamed response. Discards the data and replays what the client sent. */
-  private static final class StreamClient implements HttpAnswer.Outlet {
+  private static final class StreamClient implements HttpResponse.BodyWriter {
     private final List<Runnable> closeListeners = new ArrayList<>();
-    private final List<HttpAnswer.Listener> inputListeners = new ArrayList<>();
+    private final List<HttpResponse.InputListener> inputListeners = new ArrayList<>();
 
     @Override
     public void write(byte[] piece) {
@@ -108,19 +108,19 @@ final class JournalReplayer {
     }
 
     @Override
-    public void whenClosed(Runnable action) {
+    public void onClose(Runnable action) {
       closeListeners.add(action);
     }
 
     @Override
-    public void whenSent(HttpAnswer.Listener listener) {
+    public void onInput(HttpResponse.InputListener listener) {
       inputListeners.add(listener);
     }
 
     /** Sends input to the stream; empty for end of input. */
     void send(Optional<String> text) {
-      for (HttpAnswer.Listener listener : inputListeners) {
-        CompletableFuture<?> unused = listener.sent(text);
+      for (HttpResponse.InputListener listener : inputListeners) {
+        CompletableFuture<?> unused = listener.receive(text);
       }
     }
 
@@ -136,7 +136,7 @@ final class JournalReplayer {
     this.comparison = comparison;
     this.translation = new RequestTranslator(new ObjectNames(stage), lines);
     for (SessionLine line : lines) {
-      if (line instanceof SessionLine.Answered responded) {
+      if (line instanceof SessionLine.Response responded) {
         responses.put(responded.number(), responded);
       }
     }
@@ -186,7 +186,7 @@ final class JournalReplayer {
               .ifPresent(client -> client.send(sent.text()));
         }
       }
-      case SessionLine.Gone gone -> {
+      case SessionLine.Disconnected gone -> {
         if (advanceAndCompare(gone.mark())) {
           disconnect(gone.number());
         }
@@ -194,9 +194,9 @@ final class JournalReplayer {
       case SessionLine.Closed closed -> advanceAndCompare(closed.mark());
       case SessionLine.Full full -> advanceAndCompare(full.mark());
       // Not compared: these marks can lie between two events with the same virtual time.
-      case SessionLine.Passed passed -> advance(passed.mark().atNanos());
+      case SessionLine.Checkpoint passed -> advance(passed.mark().atNanos());
       case SessionLine.Failed failed -> advance(failed.mark().atNanos());
-      case SessionLine.Answered responded -> {}
+      case SessionLine.Response responded -> {}
       case SessionLine.Ended ended -> {}
     }
   }
@@ -230,9 +230,9 @@ final class JournalReplayer {
   }
 
   /** Advances virtual time to a mark; returns whether the input there is to be replayed. */
-  private boolean advanceAndCompare(Mark mark) {
+  private boolean advanceAndCompare(TracePosition mark) {
     advance(mark.atNanos());
-    comparison.reached(mark, Mark.of(stage));
+    comparison.reached(mark, TracePosition.of(stage));
     return !isOver();
   }
 
@@ -258,7 +258,7 @@ final class JournalReplayer {
             .thenAccept(response -> responded(recorded, response, tries, diverged));
   }
 
-  private void responded(Exchange recorded, HttpAnswer response, int tries, boolean diverged) {
+  private void responded(Exchange recorded, HttpResponse response, int tries, boolean diverged) {
     boolean fails = !Exchange.isSuccess(ResponseDigest.of(response).status());
     if (diverged && fails && recorded.isRetryable() && tries < MAX_TRIES) {
       long atNanos = stage.nowNanos() + (RETRY_NANOS << (tries - 1));
@@ -267,7 +267,7 @@ final class JournalReplayer {
     }
     pendingWrites -= diverged && recorded.isRetryable() ? 1 : 0;
     translation.responded(recorded, response);
-    if (response instanceof HttpAnswer.Pieces streamed) {
+    if (response instanceof HttpResponse.Streamed streamed) {
       streams.put(recorded.call().number(), streamed);
     }
     comparison.responded(recorded, response, stage);
@@ -291,7 +291,7 @@ final class JournalReplayer {
   }
 
   private void connect(long number) {
-    HttpAnswer.Pieces stream = streams.remove(number);
+    HttpResponse.Streamed stream = streams.remove(number);
     if (stream != null) {
       var client = new StreamClient();
       clients.put(number, client);

@@ -1,16 +1,16 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 
 /** Compares trace positions only at inputs, which is enough to detect that a replay diverged. */
 final class PositionComparison implements JournalReplayer.Comparison {
   private final ResponseDifferences responses = new ResponseDifferences();
-  private Optional<Mark> diverged = Optional.empty();
+  private Optional<TracePosition> diverged = Optional.empty();
 
   @Override
-  public void reached(Mark expected, Mark actual) {
+  public void reached(TracePosition expected, TracePosition actual) {
     if (diverged.isEmpty() && !expected.equals(actual)) {
       diverged = Optional.of(expected);
     }
@@ -35,12 +35,13 @@ final class PositionComparison implements JournalReplayer.Comparison {
   }
 
   @Override
-  public void responded(Exchange recorded, HttpAnswer response, WorldStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, WorldStage stage) {
     responses.responded(recorded, response, stage, true);
   }
 
   /** Returns the result so far. */
-  Relived result(long requests, WorldStage stage) {
-    return new Relived(requests, diverged, responses.linesAtTheEnd(stage), responses.otherTexts());
+  RestoreResult result(long requests, WorldStage stage) {
+    return new RestoreResult(
+        requests, diverged, responses.linesAtTheEnd(stage), responses.otherTexts());
   }
 }

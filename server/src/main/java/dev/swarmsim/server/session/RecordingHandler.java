@@ -1,8 +1,8 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,9 +33,9 @@ public final class RecordingHandler implements HttpHandler {
   }
 
   @Override
-  public CompletableFuture<HttpAnswer> handle(HttpRequest request) {
+  public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     return world
-        .await(
+        .submitAsync(
             stage -> {
               long number = journal.called(stage, name, request);
               return delegate
@@ -50,15 +50,15 @@ public final class RecordingHandler implements HttpHandler {
         .exceptionallyCompose(rejected -> delegate.handle(request));
   }
 
-  private HttpAnswer streamed(long number, HttpAnswer response) {
-    return response instanceof HttpAnswer.Pieces pieces
-        ? new HttpAnswer.Pieces(
+  private HttpResponse streamed(long number, HttpResponse response) {
+    return response instanceof HttpResponse.Streamed pieces
+        ? new HttpResponse.Streamed(
             pieces.status(),
             pieces.contentType(),
             pieces.headers(),
             writer -> {
               CompletableFuture<?> unused =
-                  world.ask(
+                  world.submit(
                       stage -> {
                         journal.opened(number, stage);
                         pieces.source().accept(new RecordingWriter(number, writer, world, journal));

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
  * Writes a streamed response and records it in the journal. Confined to the world's thread; a
  * disconnect is posted to that thread, so that it gets a virtual time.
  */
-final class RecordingWriter implements HttpAnswer.Outlet {
+final class RecordingWriter implements HttpResponse.BodyWriter {
   private static final int OK = 200;
 
   private final long number;
-  private final HttpAnswer.Outlet delegate;
+  private final HttpResponse.BodyWriter delegate;
   private final LiveWorld world;
   private final Journal journal;
   private final List<Runnable> closeListeners = new ArrayList<>();
@@ -23,18 +23,18 @@ final class RecordingWriter implements HttpAnswer.Outlet {
   private boolean ended;
   private boolean disconnected;
 
-  RecordingWriter(long number, HttpAnswer.Outlet delegate, LiveWorld world, Journal journal) {
+  RecordingWriter(long number, HttpResponse.BodyWriter delegate, LiveWorld world, Journal journal) {
     this.number = number;
     this.delegate = delegate;
     this.world = world;
     this.journal = journal;
-    delegate.whenClosed(this::closed);
+    delegate.onClose(this::closed);
   }
 
   /** Called on the connection's thread. */
   private void closed() {
     CompletableFuture<?> unused =
-        world.ask(
+        world.submit(
             stage -> {
               journal.disconnected(number, stage, ended ? Optional.empty() : Optional.of(streamed));
               disconnected = true;
@@ -59,7 +59,7 @@ final class RecordingWriter implements HttpAnswer.Outlet {
     }
     ended = true;
     CompletableFuture<?> unused =
-        world.ask(
+        world.submit(
             stage -> {
               journal.ended(number, stage, streamed);
               return null;
@@ -69,18 +69,18 @@ final class RecordingWriter implements HttpAnswer.Outlet {
 
   /** Treats client input like a request: it is written to the journal before it is handled. */
   @Override
-  public void whenSent(HttpAnswer.Listener listener) {
-    delegate.whenSent(
+  public void onInput(HttpResponse.InputListener listener) {
+    delegate.onInput(
         text ->
-            world.await(
+            world.submitAsync(
                 stage -> {
                   journal.sent(number, stage, text);
-                  return listener.sent(text).thenApply(used -> null);
+                  return listener.receive(text).thenApply(used -> null);
                 }));
   }
 
   @Override
-  public void whenClosed(Runnable action) {
+  public void onClose(Runnable action) {
     if (disconnected) {
       action.run();
     } else {

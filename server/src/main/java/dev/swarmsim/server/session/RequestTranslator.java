@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +80,7 @@ final class RequestTranslator {
     String body =
         exchange
             .response()
-            .flatMap(SessionLine.Answered::step)
+            .flatMap(SessionLine.Response::step)
             .orElseGet(() -> ObjectNames.replace(request.body(), ids(exchange.call())));
     return new HttpRequest(
         request.method(), request.path(), request.query(), request.headers(), body);
@@ -105,9 +105,9 @@ final class RequestTranslator {
    * and {@link String#hashCode} of the response. That hash is linear, so its difference from the
    * current one yields the hash of the recorded id.
    */
-  void responded(Exchange exchange, HttpAnswer now) {
+  void responded(Exchange exchange, HttpResponse now) {
     if (!exchange.succeeded()
-        || !(now instanceof HttpAnswer.Whole whole)
+        || !(now instanceof HttpResponse.Complete whole)
         || whole.body().length() > MAX_CREATE_RESPONSE_LENGTH) {
       return;
     }

@@ -1,8 +1,8 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -31,13 +31,13 @@ final class ResponseDifferences {
     }
   }
 
-  void responded(Exchange recorded, HttpAnswer response, WorldStage stage, boolean diverged) {
+  void responded(Exchange recorded, HttpResponse response, WorldStage stage, boolean diverged) {
     if (recorded.response().isEmpty()) {
       return;
     }
     open.remove(recorded.call().number());
     compared++;
-    SessionLine.Answered expected = recorded.response().get();
+    SessionLine.Response expected = recorded.response().get();
     ResponseDigest now = ResponseDigest.of(response);
     if (now.equals(expected.digest()) && (diverged || stage.nowNanos() == expected.atNanos())) {
       return;
@@ -50,9 +50,9 @@ final class ResponseDifferences {
         "%s\n  recorded:  %s %s\n  now:       %s %s"
             .formatted(
                 request(recorded, stage),
-                Times.clock(expected.atNanos() - stage.beganNanos()),
+                VirtualTimes.clock(expected.atNanos() - stage.beganNanos()),
                 expected.digest().text(),
-                Times.clock(stage.nowNanos() - stage.beganNanos()),
+                VirtualTimes.clock(stage.nowNanos() - stage.beganNanos()),
                 now.text() + beginning(response)));
   }
 
@@ -63,8 +63,8 @@ final class ResponseDifferences {
   }
 
   /** Returns the start of a body. The recording has only its length and hash. */
-  private static String beginning(HttpAnswer response) {
-    return response instanceof HttpAnswer.Whole whole && !whole.body().isEmpty()
+  private static String beginning(HttpResponse response) {
+    return response instanceof HttpResponse.Complete whole && !whole.body().isEmpty()
         ? ": "
             + whole.body().strip().substring(0, Math.min(MAX_TEXT, whole.body().strip().length()))
         : "";
@@ -78,7 +78,7 @@ final class ResponseDifferences {
             call.request().method(),
             call.request().path(),
             call.endpoint(),
-            Times.clock(call.mark().atNanos() - stage.beganNanos()));
+            VirtualTimes.clock(call.mark().atNanos() - stage.beganNanos()));
   }
 
   /** Returns whether any response differs. */
@@ -106,14 +106,14 @@ final class ResponseDifferences {
     var all = new ArrayList<>(differences);
     open.forEach(
         (number, recorded) -> {
-          SessionLine.Answered expected = recorded.response().orElseThrow();
+          SessionLine.Response expected = recorded.response().orElseThrow();
           all.add(
               "%s\n  recorded:  %s %s\n  now:       no response by %s"
                   .formatted(
                       request(recorded, stage),
-                      Times.clock(expected.atNanos() - stage.beganNanos()),
+                      VirtualTimes.clock(expected.atNanos() - stage.beganNanos()),
                       expected.digest().text(),
-                      Times.clock(stage.nowNanos() - stage.beganNanos())));
+                      VirtualTimes.clock(stage.nowNanos() - stage.beganNanos())));
         });
     return all;
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.json.JsonObject;
 
 /**
@@ -13,12 +13,12 @@ import dev.swarmsim.simulator.json.JsonObject;
 public record ResponseDigest(int status, long length, int sum) {
 
   /** Returns the digest of a response; a stream starts as an empty body. */
-  static ResponseDigest of(HttpAnswer response) {
+  static ResponseDigest of(HttpResponse response) {
     return switch (response) {
-      case HttpAnswer.Whole whole ->
+      case HttpResponse.Complete whole ->
           new ResponseDigest(whole.status(), whole.body().length(), whole.body().hashCode());
-      case HttpAnswer.Pieces pieces -> new ResponseDigest(pieces.status(), 0, 0);
-      case HttpAnswer.HangUp gone -> new ResponseDigest(0, 0, 0);
+      case HttpResponse.Streamed pieces -> new ResponseDigest(pieces.status(), 0, 0);
+      case HttpResponse.HangUp gone -> new ResponseDigest(0, 0, 0);
     };
   }
 

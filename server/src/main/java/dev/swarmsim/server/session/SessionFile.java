@@ -31,7 +31,7 @@ public record SessionFile(
    * @throws SessionException if it is not a journal or a line is damaged
    */
   public static SessionFile read(Path file) throws IOException, SessionException {
-    SessionFile found = readSoundPart(file);
+    SessionFile found = readIntactPart(file);
     if (found.damage().isPresent()) {
       throw found.damage().get();
     }
@@ -44,7 +44,7 @@ public record SessionFile(
    * @throws IOException if the file cannot be read
    * @throws SessionException if it is not a journal or its header is damaged
    */
-  public static SessionFile readSoundPart(Path file) throws IOException, SessionException {
+  public static SessionFile readIntactPart(Path file) throws IOException, SessionException {
     return new JournalReader().read(file);
   }
 
@@ -61,7 +61,7 @@ public record SessionFile(
     List<SessionLine> early = lines.stream().takeWhile(line -> atNanos(line) <= nanos).toList();
     Set<Long> responded = new HashSet<>();
     for (SessionLine line : early) {
-      if (line instanceof SessionLine.Answered response) {
+      if (line instanceof SessionLine.Response response) {
         responded.add(response.number());
       }
     }
@@ -76,21 +76,21 @@ public record SessionFile(
 
   static long atNanos(SessionLine line) {
     return switch (line) {
-      case SessionLine.Answered responded -> responded.atNanos();
+      case SessionLine.Response responded -> responded.atNanos();
       case SessionLine.Ended ended -> ended.atNanos();
       default -> mark(line).orElseThrow().atNanos();
     };
   }
 
-  static Optional<Mark> mark(SessionLine line) {
+  static Optional<TracePosition> mark(SessionLine line) {
     return switch (line) {
       case SessionLine.Call call -> Optional.of(call.mark());
-      case SessionLine.Answered responded -> Optional.empty();
+      case SessionLine.Response responded -> Optional.empty();
       case SessionLine.Opened opened -> Optional.of(opened.mark());
       case SessionLine.Sent sent -> Optional.of(sent.mark());
       case SessionLine.Ended ended -> Optional.empty();
-      case SessionLine.Gone gone -> Optional.of(gone.mark());
-      case SessionLine.Passed passed -> Optional.of(passed.mark());
+      case SessionLine.Disconnected gone -> Optional.of(gone.mark());
+      case SessionLine.Checkpoint passed -> Optional.of(passed.mark());
       case SessionLine.Closed closed -> Optional.of(closed.mark());
       case SessionLine.Failed failed -> Optional.of(failed.mark());
       case SessionLine.Full full -> Optional.of(full.mark());

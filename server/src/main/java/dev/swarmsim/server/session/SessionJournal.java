@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.record.Track;
@@ -155,7 +155,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     }
     calls++;
     var line = new JsonObject().put("call", calls);
-    Mark.of(stage).into(line).put("door", endpoint);
+    TracePosition.of(stage).into(line).put("door", endpoint);
     line.put("method", request.method()).put("path", request.path());
     line.putIfAny("query", new TreeMap<>(request.query()));
     Map<String, String> headers = new TreeMap<>(request.headers());
@@ -176,7 +176,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public void responded(long number, WorldStage stage, HttpAnswer response) {
+  public void responded(long number, WorldStage stage, HttpResponse response) {
     var line = new JsonObject().put("answer", number).put("at", stage.nowNanos());
     if (number == stepping) {
       taken.ifPresent(step -> line.put("step", ScenarioWriter.untimed(step)));
@@ -187,12 +187,12 @@ public final class SessionJournal implements Journal, Observer, Closeable {
 
   @Override
   public void opened(long number, WorldStage stage) {
-    put(Mark.of(stage).into(new JsonObject().put("opened", number)), stage);
+    put(TracePosition.of(stage).into(new JsonObject().put("opened", number)), stage);
   }
 
   @Override
   public void sent(long number, WorldStage stage, Optional<String> text) {
-    var line = Mark.of(stage).into(new JsonObject().put("sent", number));
+    var line = TracePosition.of(stage).into(new JsonObject().put("sent", number));
     text.ifPresent(known -> line.put("text", known));
     put(line, stage);
   }
@@ -205,7 +205,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
 
   @Override
   public void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {
-    var line = Mark.of(stage).into(new JsonObject().put("gone", number));
+    var line = TracePosition.of(stage).into(new JsonObject().put("gone", number));
     streamed.ifPresent(digest -> digest.into(line));
     put(line, stage);
   }
@@ -215,20 +215,20 @@ public final class SessionJournal implements Journal, Observer, Closeable {
       long number, long timeNanos, String node, String what, long detail, long hash) {
     if (number % Track.EVERY == 0) {
       var line = new JsonObject().put("passed", number);
-      put(new Mark(timeNanos, number, Trace.hash(hash)).into(line).build());
+      put(new TracePosition(timeNanos, number, Trace.hash(hash)).into(line).build());
     }
   }
 
   /** Records a clean shutdown and stops recording. */
   public void end(WorldStage stage) {
-    put(Mark.of(stage).into(new JsonObject().put("closed", true)).build());
+    put(TracePosition.of(stage).into(new JsonObject().put("closed", true)).build());
     stop("the session has ended");
   }
 
   /** Records the error that stopped the world and stops recording. */
   public void failed(WorldStage stage, Throwable failure) {
     put(
-        Mark.of(stage)
+        TracePosition.of(stage)
             .into(new JsonObject().put("failed", String.valueOf(failure.getMessage())))
             .build());
     stop("the simulation has failed");
@@ -237,7 +237,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   private void put(JsonObject line, WorldStage stage) {
     put(line.build());
     if (bytes > maxBytes && stopped.isEmpty()) {
-      put(Mark.of(stage).into(new JsonObject().put("full", true)).build());
+      put(TracePosition.of(stage).into(new JsonObject().put("full", true)).build());
       stop("the journal reached its limit of %d MiB".formatted(maxBytes >> 20));
     }
   }

@@ -47,7 +47,11 @@ public sealed interface SessionLine {
    *     other ids; absent in {@code swarmsim session 1}
    */
   record Call(
-      long number, Mark mark, String endpoint, HttpRequest request, SortedMap<String, String> names)
+      long number,
+      TracePosition mark,
+      String endpoint,
+      HttpRequest request,
+      SortedMap<String, String> names)
       implements SessionLine {
     public Call {
       names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
@@ -62,18 +66,18 @@ public sealed interface SessionLine {
    * @param step for a step sent to the control port, that step with its targets resolved, such as
    *     <code>{crash: m2}</code> for <code>{crash: leader}</code>
    */
-  record Answered(long number, long atNanos, ResponseDigest digest, Optional<String> step)
+  record Response(long number, long atNanos, ResponseDigest digest, Optional<String> step)
       implements SessionLine {}
 
   /** A streamed response started. */
-  record Opened(long number, Mark mark) implements SessionLine {}
+  record Opened(long number, TracePosition mark) implements SessionLine {}
 
   /**
    * The client of a stream sent input.
    *
    * @param text empty at the end of input
    */
-  record Sent(long number, Mark mark, Optional<String> text) implements SessionLine {}
+  record Sent(long number, TracePosition mark, Optional<String> text) implements SessionLine {}
 
   /**
    * The server ended a stream.
@@ -87,21 +91,22 @@ public sealed interface SessionLine {
    *
    * @param digest digest of the data so far; empty if the stream had already ended
    */
-  record Gone(long number, Mark mark, Optional<ResponseDigest> digest) implements SessionLine {}
+  record Disconnected(long number, TracePosition mark, Optional<ResponseDigest> digest)
+      implements SessionLine {}
 
   /** Periodic checkpoint of the trace, without input. */
-  record Passed(Mark mark) implements SessionLine {}
+  record Checkpoint(TracePosition mark) implements SessionLine {}
 
   /** The session was shut down cleanly. */
-  record Closed(Mark mark) implements SessionLine {}
+  record Closed(TracePosition mark) implements SessionLine {}
 
   /**
    * An internal error or a check violation stopped the world.
    *
    * @param text the error message
    */
-  record Failed(Mark mark, String text) implements SessionLine {}
+  record Failed(TracePosition mark, String text) implements SessionLine {}
 
   /** The recording stopped at its size limit. */
-  record Full(Mark mark) implements SessionLine {}
+  record Full(TracePosition mark) implements SessionLine {}
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.concurrent.CancellationException;
@@ -25,12 +25,12 @@ public final class SessionReplay {
    * @param interrupted returns true to cancel the replay
    * @throws CancellationException if the replay was cancelled
    */
-  public static Replayed run(
+  public static SessionReplayResult run(
       SessionFile file,
       Scenario scenario,
       RunOptions options,
       BiFunction<LiveWorld, String, HttpHandler> handlers,
-      Tape events,
+      TraceBuffer events,
       boolean stopsAtDivergence,
       BooleanSupplier interrupted) {
     var expected = new FullComparison(file.lines(), stopsAtDivergence);
@@ -50,15 +50,15 @@ public final class SessionReplay {
     } catch (RuntimeException | AssertionError failed) {
       failure = String.valueOf(failed.getMessage());
     }
-    return new Replayed(
+    return new SessionReplayResult(
         replayer.requests(),
         expected.compared(),
-        Mark.of(world.stage()),
+        TracePosition.of(world.stage()),
         world.stage().beganNanos(),
         expected.divergence(),
         expected.differingResponses(world.stage()),
         failure,
-        world.live().breaches().first(),
+        world.live().violations().first(),
         events);
   }
 }

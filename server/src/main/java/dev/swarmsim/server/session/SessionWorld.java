@@ -69,7 +69,7 @@ public final class SessionWorld {
    * @return the differences from the recording, if any
    * @throws CancellationException if the replay was cancelled
    */
-  public Relived relive(SessionFile past, long untilNanos, BooleanSupplier interrupted) {
+  public RestoreResult restore(SessionFile past, long untilNanos, BooleanSupplier interrupted) {
     var comparison = new PositionComparison();
     var replayer = new JournalReplayer(this, past.until(untilNanos), comparison);
     replayer.replay(interrupted);

@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.server.http.HttpAnswer;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +24,9 @@ class TypedInputTest {
             () -> events.add("reads to the end"));
 
     for (int i = 0; i < 4; i++) {
-      CompletableFuture<?> unused = input.sent(Optional.of("x".repeat(500_000)));
+      CompletableFuture<?> unused = input.receive(Optional.of("x".repeat(500_000)));
     }
-    CompletableFuture<?> unused = input.sent(Optional.empty());
+    CompletableFuture<?> unused = input.receive(Optional.empty());
 
     assertEquals(
         List.of(
@@ -51,8 +51,8 @@ class TypedInputTest {
     };
   }
 
-  private HttpAnswer.Outlet outlet() {
-    return new HttpAnswer.Outlet() {
+  private HttpResponse.BodyWriter outlet() {
+    return new HttpResponse.BodyWriter() {
       @Override
       public void write(byte[] piece) {
         events.add("writes");
@@ -64,12 +64,12 @@ class TypedInputTest {
       }
 
       @Override
-      public void whenClosed(Runnable action) {
+      public void onClose(Runnable action) {
         events.add("is watched");
       }
 
       @Override
-      public void whenSent(HttpAnswer.Listener listener) {
+      public void onInput(HttpResponse.InputListener listener) {
         events.add("is heard");
       }
     };

@@ -3,10 +3,10 @@ package dev.swarmsim.server.cases;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.swarmsim.server.api.EngineApi;
-import dev.swarmsim.server.http.HttpAnswer;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpLimits;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.Stage;
@@ -48,7 +48,7 @@ final class HttpDocker implements AutoCloseable {
     this.stage = stage;
     this.directory = directory;
     var world = new LiveWorld(stage, 0);
-    world.stopAtBreach();
+    world.stopAtViolation();
     for (String node : stage.names()) {
       HttpHandler api = EngineApi.of(world, node);
       HttpHandler queued =
@@ -62,15 +62,15 @@ final class HttpDocker implements AutoCloseable {
     }
   }
 
-  private HttpAnswer handle(HttpHandler api, HttpRequest request) {
-    CompletableFuture<HttpAnswer> pending = api.handle(request);
+  private HttpResponse handle(HttpHandler api, HttpRequest request) {
+    CompletableFuture<HttpResponse> pending = api.handle(request);
     long deadline = stage.nowNanos() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!pending.isDone() && stage.nextNanos() <= deadline) {
       stage.runTo(stage.nextNanos());
     }
-    HttpAnswer response = pending.getNow(HttpAnswer.hangUp());
-    if (response instanceof HttpAnswer.Pieces(var status, var type, var headers, var source)) {
-      return new HttpAnswer.Pieces(
+    HttpResponse response = pending.getNow(HttpResponse.hangUp());
+    if (response instanceof HttpResponse.Streamed(var status, var type, var headers, var source)) {
+      return new HttpResponse.Streamed(
           status,
           type,
           headers,

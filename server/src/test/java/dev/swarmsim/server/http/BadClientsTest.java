@@ -37,7 +37,7 @@ class BadClientsTest {
       new HttpServer(LIMITS, Optional.of(buffers), ListeningSockets.best());
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger closed = new AtomicInteger();
-  private final List<HttpAnswer.Outlet> streams = new CopyOnWriteArrayList<>();
+  private final List<HttpResponse.BodyWriter> streams = new CopyOnWriteArrayList<>();
   private InetSocketAddress address;
 
   @BeforeEach
@@ -48,22 +48,22 @@ class BadClientsTest {
             .address();
   }
 
-  private CompletableFuture<HttpAnswer> answer(HttpRequest request) {
+  private CompletableFuture<HttpResponse> answer(HttpRequest request) {
     requests.incrementAndGet();
     return switch (request.path()) {
       case "/stream" ->
           CompletableFuture.completedFuture(
-              new HttpAnswer.Pieces(
+              new HttpResponse.Streamed(
                   200,
                   "text/plain",
                   outlet -> {
-                    outlet.whenClosed(closed::incrementAndGet);
+                    outlet.onClose(closed::incrementAndGet);
                     streams.add(outlet);
                   }));
       case "/large" ->
-          CompletableFuture.completedFuture(HttpAnswer.text(200, "x".repeat(1_000_000)));
+          CompletableFuture.completedFuture(HttpResponse.text(200, "x".repeat(1_000_000)));
       case "/never" -> new CompletableFuture<>();
-      default -> CompletableFuture.completedFuture(HttpAnswer.text(200, request.path()));
+      default -> CompletableFuture.completedFuture(HttpResponse.text(200, request.path()));
     };
   }
 
@@ -97,7 +97,7 @@ class BadClientsTest {
   void aFollowerThatDoesNotReadIsCutOff() throws IOException {
     try (Socket follower = send("GET /stream HTTP/1.1\r\nHost: x\r\n\r\n")) {
       eventually(() -> streams.size() == 1, "it follows");
-      HttpAnswer.Outlet stream = streams.getFirst();
+      HttpResponse.BodyWriter stream = streams.getFirst();
 
       // What the kernel holds for it is more, but bounded, too.
       for (int i = 0; i < 2_000 && closed.get() == 0; i++) {
@@ -166,7 +166,7 @@ class BadClientsTest {
             \r
             """)) {
       eventually(() -> streams.size() == 1, "it follows");
-      HttpAnswer.Outlet stream = streams.getFirst();
+      HttpResponse.BodyWriter stream = streams.getFirst();
 
       stream.write("piece".getBytes(StandardCharsets.UTF_8));
       stream.end();

@@ -66,14 +66,14 @@ class HalfClosedClientsTest {
     }
   }
 
-  private CompletableFuture<HttpAnswer> answerAtTheEnd(HttpRequest request) {
+  private CompletableFuture<HttpResponse> answerAtTheEnd(HttpRequest request) {
     return CompletableFuture.completedFuture(
-        new HttpAnswer.Pieces(101, "text/plain", this::answerAtTheEnd));
+        new HttpResponse.Streamed(101, "text/plain", this::answerAtTheEnd));
   }
 
-  private void answerAtTheEnd(HttpAnswer.Outlet outlet) {
+  private void answerAtTheEnd(HttpResponse.BodyWriter outlet) {
     var all = new StringBuilder();
-    outlet.whenSent(
+    outlet.onInput(
         sent -> {
           sent.ifPresent(all::append);
           if (sent.isEmpty()) {

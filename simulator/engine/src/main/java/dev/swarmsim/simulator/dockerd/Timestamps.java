@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.json.JsonException;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.scenario.text.GoDuration;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class Timestamps {
     }
     try {
       return text.matches("\\d{4}-.*")
-          ? Times.nanos(withTimeAndZone(text))
+          ? Rfc3339.nanos(withTimeAndZone(text))
           : nowNanos - GoDuration.parse(text).orElseThrow(() -> invalid(text));
     } catch (JsonException malformed) {
       throw invalid(text);

@@ -49,7 +49,7 @@ public final class ContainerJson {
     words.addAll(spec(container).getArgsList());
     return new JsonObject()
         .put("Id", container.id())
-        .put("Created", Times.text(container.createdAtNanos()))
+        .put("Created", Rfc3339.text(container.createdAtNanos()))
         .put("Path", words.isEmpty() ? "" : words.getFirst())
         .put("Args", words.isEmpty() ? List.of() : words.subList(1, words.size()))
         .put("State", fullState(container))
@@ -191,15 +191,15 @@ public final class ContainerJson {
 
   private static Map<String, Object> healthEntry(HealthLog.Entry entry) {
     return new JsonObject()
-        .put("Start", Times.text(entry.beganNanos()))
-        .put("End", Times.text(entry.endedNanos()))
+        .put("Start", Rfc3339.text(entry.beganNanos()))
+        .put("End", Rfc3339.text(entry.endedNanos()))
         .put("ExitCode", entry.result().exitCode())
         .put("Output", entry.result().output())
         .build();
   }
 
   private static String moment(long nanos) {
-    return nanos == 0 ? "0001-01-01T00:00:00Z" : Times.text(nanos);
+    return nanos == 0 ? "0001-01-01T00:00:00Z" : Rfc3339.text(nanos);
   }
 
   /** The labels of the service's containers and those that Docker adds. */

@@ -73,7 +73,7 @@ public final class ImageJson {
         .put("RepoDigests", image.digests())
         .put("Parent", "")
         .put("Comment", "")
-        .put("Created", Times.text(image.createdAtNanos()))
+        .put("Created", Rfc3339.text(image.createdAtNanos()))
         .put("Container", "")
         .put("DockerVersion", "")
         .put("Author", "")
@@ -87,7 +87,7 @@ public final class ImageJson {
         .put(
             "RootFS",
             new JsonObject().put("Type", "layers").put("Layers", List.of(image.id())).build())
-        .put("Metadata", Map.of("LastTagTime", Times.text(image.createdAtNanos())))
+        .put("Metadata", Map.of("LastTagTime", Rfc3339.text(image.createdAtNanos())))
         .build();
   }
 

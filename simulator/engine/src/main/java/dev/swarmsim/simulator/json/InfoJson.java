@@ -37,7 +37,7 @@ public final class InfoJson {
         .put("Images", 0)
         .put("Driver", "overlay2")
         .put("Plugins", plugins(description))
-        .put("SystemTime", Times.text(nowNanos))
+        .put("SystemTime", Rfc3339.text(nowNanos))
         .put("LoggingDriver", "json-file")
         .put("CgroupDriver", "cgroupfs")
         .put("OperatingSystem", "swarmsim")

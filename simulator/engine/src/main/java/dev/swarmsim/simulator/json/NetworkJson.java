@@ -28,7 +28,7 @@ public final class NetworkJson {
     return new JsonObject()
         .put("Name", spec.getAnnotations().getName())
         .put("Id", network.getId())
-        .put("Created", Times.text(network.getMeta().getCreatedAt()))
+        .put("Created", Rfc3339.text(network.getMeta().getCreatedAt()))
         .put("Scope", "swarm")
         .put("Driver", network.getDriverState().getName())
         .put("EnableIPv6", spec.getIpv6())

@@ -36,7 +36,7 @@ public final class NodeNetworkJson {
         new JsonObject()
             .put("Name", info.name())
             .put("Id", info.id())
-            .put("Created", Times.text(here.createdAtNanos()))
+            .put("Created", Rfc3339.text(here.createdAtNanos()))
             .put("Scope", info.scope())
             .put("Driver", info.driver())
             .put("EnableIPv6", spec.getIpv6())

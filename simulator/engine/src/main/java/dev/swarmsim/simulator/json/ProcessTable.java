@@ -154,7 +154,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
 
   private static String value(Fact fact, Container container, int number, String command) {
     long own = ContainerJson.pid(container);
-    String since = Times.text(container.startedAtNanos());
+    String since = Rfc3339.text(container.startedAtNanos());
     return switch (fact) {
       case USER -> "root";
       case UID, C, VIRTUAL, RESIDENT, NICE -> "0";

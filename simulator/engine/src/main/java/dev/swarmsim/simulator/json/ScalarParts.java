@@ -78,12 +78,12 @@ final class ScalarParts {
     return new Part() {
       @Override
       public void write(Message from, JsonObject to) {
-        to.put(name, Times.text((Long) from.getField(field(from, field))));
+        to.put(name, Rfc3339.text((Long) from.getField(field(from, field))));
       }
 
       @Override
       public void read(JsonFields from, Message.Builder to) {
-        from.text(name).ifPresent(text -> to.setField(field(to, field), Times.nanos(text)));
+        from.text(name).ifPresent(text -> to.setField(field(to, field), Rfc3339.nanos(text)));
       }
     };
   }

@@ -9,7 +9,7 @@ public final class VolumeJson {
 
   public static Map<String, Object> of(VolumeInfo volume) {
     return new JsonObject()
-        .put("CreatedAt", Times.text(volume.createdAtNanos() / 1_000_000_000L * 1_000_000_000L))
+        .put("CreatedAt", Rfc3339.text(volume.createdAtNanos() / 1_000_000_000L * 1_000_000_000L))
         .put("Driver", volume.driver())
         .put("Labels", volume.labels().isEmpty() ? null : volume.labels())
         .put("Mountpoint", volume.mountpoint())

@@ -19,7 +19,7 @@ class TemplateTest {
           """);
 
   private static String filled(String template) {
-    return Template.parse(template).fill(SERVICE);
+    return GoTemplate.parse(template).fill(SERVICE);
   }
 
   private static String refused(String template) {
@@ -91,7 +91,7 @@ class TemplateTest {
     var row = new Struct("service.serviceContext", Map.of("Name", "web"));
 
     var failure =
-        assertThrows(TemplateException.class, () -> Template.parse("{{.Nosuch}}").fill(row));
+        assertThrows(TemplateException.class, () -> GoTemplate.parse("{{.Nosuch}}").fill(row));
 
     assertTrue(failure.isUnknownField());
     assertEquals(
@@ -105,15 +105,15 @@ class TemplateTest {
     Struct.Method label = arguments -> "label " + arguments.getFirst();
     var row = new Struct("row", Map.of("Name", "web", "Label", label));
 
-    assertEquals("label zone", Template.parse("{{.Label \"zone\"}}").fill(row));
-    assertEquals("{\"Name\":\"web\"}", Template.parse("{{json .}}").fill(row));
+    assertEquals("label zone", GoTemplate.parse("{{.Label \"zone\"}}").fill(row));
+    assertEquals("{\"Name\":\"web\"}", GoTemplate.parse("{{json .}}").fill(row));
   }
 
   @Test
   void aHeadingIsLeftAsItIsByWhatChangesLooks() {
     var headings = new Struct("row", Map.of("ID", "ID", "Name", "NAME"));
 
-    String text = Template.parse("{{slice .ID 0 5}}\t{{lower .Name}}").headings(headings);
+    String text = GoTemplate.parse("{{slice .ID 0 5}}\t{{lower .Name}}").headings(headings);
 
     assertEquals("ID\tNAME", text);
   }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * world. Worlds share nothing, so the number of threads affects only the order of the results.
  */
 public final class Campaign {
-  private final List<Seeded> scenarios;
+  private final List<SeededScenario> scenarios;
   private final Shard shard;
   private final StopRules stop;
   private final SeedRunner trial;
@@ -32,7 +32,7 @@ public final class Campaign {
    * @param nanoClock real time in nanoseconds
    */
   public Campaign(
-      List<Seeded> scenarios,
+      List<SeededScenario> scenarios,
       Shard shard,
       StopRules stop,
       RunOptions options,
@@ -67,7 +67,7 @@ public final class Campaign {
    * @param results receives each finished run, one at a time
    * @return why the campaign stopped
    */
-  public Ending run(ExecutorService threads, int jobs, Consumer<RunRecord> results)
+  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<RunRecord> results)
       throws InterruptedException {
     beganNanos = nanoClock.getAsLong();
     var queue = new RunQueue(scenarios, this::includes);
@@ -83,7 +83,7 @@ public final class Campaign {
       throw new IllegalStateException("cannot store a result", failed.getCause());
     }
     // If no seed is left, the campaign is complete even if a stop rule also applies.
-    return queue.isEmpty() ? Ending.SEEDS : stopped().orElse(Ending.SEEDS);
+    return queue.isEmpty() ? CampaignStopReason.SEEDS : stopped().orElse(CampaignStopReason.SEEDS);
   }
 
   private boolean includes(RunQueue.PendingRun next) {
@@ -106,7 +106,7 @@ public final class Campaign {
     }
   }
 
-  private Optional<Ending> stopped() {
+  private Optional<CampaignStopReason> stopped() {
     return stop.reached(nanoClock.getAsLong() - beganNanos, failures.get());
   }
 }

@@ -22,8 +22,8 @@ final class RunQueue {
   /**
    * @param included selects the runs to include
    */
-  RunQueue(Collection<Seeded> all, Predicate<PendingRun> included) {
-    for (Seeded one : all) {
+  RunQueue(Collection<SeededScenario> all, Predicate<PendingRun> included) {
+    for (SeededScenario one : all) {
       left.add(
           LongStream.rangeClosed(one.seeds().first(), one.seeds().last())
               .mapToObj(seed -> new PendingRun(one.scenario(), seed))

@@ -15,13 +15,13 @@ public record StopRules(long wallNanos, long failures, BooleanSupplier interrupt
   public static final StopRules NONE = new StopRules(Long.MAX_VALUE, Long.MAX_VALUE, () -> false);
 
   /** Returns the reason to stop; empty if the campaign may continue. */
-  Optional<Ending> reached(long tookNanos, long failed) {
+  Optional<CampaignStopReason> reached(long tookNanos, long failed) {
     if (interrupted.getAsBoolean()) {
-      return Optional.of(Ending.INTERRUPTED);
+      return Optional.of(CampaignStopReason.INTERRUPTED);
     }
     if (failed >= failures) {
-      return Optional.of(Ending.FAILURES);
+      return Optional.of(CampaignStopReason.FAILURES);
     }
-    return tookNanos >= wallNanos ? Optional.of(Ending.TIME) : Optional.empty();
+    return tookNanos >= wallNanos ? Optional.of(CampaignStopReason.TIME) : Optional.empty();
   }
 }

@@ -5,7 +5,7 @@
  * dev.swarmsim.simulator.draw.Draw} turns the {@code swarm:} section into concrete steps, and the
  * run gets its own world on one thread. {@link dev.swarmsim.simulator.campaign.ResultLog} stores a
  * {@link dev.swarmsim.simulator.campaign.RunRecord} for each run, so a killed campaign can resume.
- * {@link dev.swarmsim.simulator.campaign.Tally} sums up the results.
+ * {@link dev.swarmsim.simulator.campaign.CampaignTotals} sums up the results.
  *
  * <p>This package prints nothing, starts no threads and reads no clock. The caller supplies the
  * executor and the clock, so tests can control both.

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
  * @param failure the failure
  * @param inevitableNanos the earliest sampled time at which every reseeded run still failed, in
  *     virtual nanoseconds
- * @param lastChanceNanos the latest earlier sample at which a reseeded run avoided the failure, in
- *     virtual nanoseconds; empty if no run avoided it ({@code inevitableNanos} is then 0), or if
+ * @param lastAvoidableNanos the latest earlier sample at which a reseeded run avoided the failure,
+ *     in virtual nanoseconds; empty if no run avoided it ({@code inevitableNanos} is then 0), or if
  *     the search timed out without a result
  * @param points the samples, ordered by time
  * @param runs number of runs made
@@ -20,8 +20,8 @@ import java.util.OptionalLong;
 public record Cause(
     Failure failure,
     long inevitableNanos,
-    OptionalLong lastChanceNanos,
-    List<Point> points,
+    OptionalLong lastAvoidableNanos,
+    List<CauseSample> points,
     int runs,
     boolean finished) {
   public Cause {

@@ -19,24 +19,24 @@ final class MemberRecorder {
 
   private static final long COARSE_NANOS = 250_000_000L;
 
-  private final List<Film.RoleChange> roles = new ArrayList<>();
-  private final List<Film.LogState> logs = new ArrayList<>();
-  private final List<Film.Membership> memberships = new ArrayList<>();
-  private final Map<String, Film.RoleChange> latestRole = new TreeMap<>();
-  private final Map<String, Film.LogState> latestLog = new TreeMap<>();
+  private final List<RunTimeline.RoleChange> roles = new ArrayList<>();
+  private final List<RunTimeline.LogState> logs = new ArrayList<>();
+  private final List<RunTimeline.Membership> memberships = new ArrayList<>();
+  private final Map<String, RunTimeline.RoleChange> latestRole = new TreeMap<>();
+  private final Map<String, RunTimeline.LogState> latestLog = new TreeMap<>();
   private final Map<MemberId, String> hosts = new TreeMap<>();
   private final Map<String, Configuration> configurations = new TreeMap<>();
   private final Map<String, Long> leaderTerms = new TreeMap<>();
 
-  List<Film.RoleChange> roles() {
+  List<RunTimeline.RoleChange> roles() {
     return roles;
   }
 
-  List<Film.LogState> logs() {
+  List<RunTimeline.LogState> logs() {
     return logs;
   }
 
-  List<Film.Membership> memberships() {
+  List<RunTimeline.Membership> memberships() {
     return memberships;
   }
 
@@ -47,7 +47,7 @@ final class MemberRecorder {
 
   void started(MemberStart start) {
     role(
-        new Film.RoleChange(
+        new RunTimeline.RoleChange(
             start.timeNanos(),
             start.node(),
             Effect.Role.FOLLOWER,
@@ -59,9 +59,11 @@ final class MemberRecorder {
     RaftNode raft = step.raft();
     hosts.put(raft.id(), step.node());
     String leader = raft.leader().map(this::host).orElse("");
-    role(new Film.RoleChange(step.timeNanos(), step.node(), raft.role(), raft.term(), leader));
+    role(
+        new RunTimeline.RoleChange(
+            step.timeNanos(), step.node(), raft.role(), raft.term(), leader));
     log(
-        new Film.LogState(
+        new RunTimeline.LogState(
             step.timeNanos(), step.node(), raft.commitIndex(), raft.log().lastIndex()));
     if (raft.role() == Effect.Role.LEADER
         && raft.term() >= leaderTerms.getOrDefault(step.group(), 0L)) {
@@ -70,8 +72,8 @@ final class MemberRecorder {
     }
   }
 
-  private void role(Film.RoleChange now) {
-    Film.RoleChange before = latestRole.put(now.node(), now);
+  private void role(RunTimeline.RoleChange now) {
+    RunTimeline.RoleChange before = latestRole.put(now.node(), now);
     boolean same =
         before != null
             && before.role() == now.role()
@@ -82,8 +84,8 @@ final class MemberRecorder {
     }
   }
 
-  private void log(Film.LogState now) {
-    Film.LogState before = latestLog.get(now.node());
+  private void log(RunTimeline.LogState now) {
+    RunTimeline.LogState before = latestLog.get(now.node());
     if (before != null && before.commit() == now.commit() && before.last() == now.last()) {
       return;
     }
@@ -103,7 +105,7 @@ final class MemberRecorder {
       hosts.putIfAbsent(member.id(), hostOf(member.address()));
     }
     List<String> voters = now.voters().stream().map(member -> hostOf(member.address())).toList();
-    memberships.add(new Film.Membership(step.timeNanos(), step.group(), voters));
+    memberships.add(new RunTimeline.Membership(step.timeNanos(), step.group(), voters));
   }
 
   private static String hostOf(String address) {

@@ -121,12 +121,12 @@ final class MessageRecorder {
   }
 
   /** Returns all messages, ordered by send time. */
-  List<Film.SentMessage> messages(Function<MemberId, String> hosts) {
+  List<RunTimeline.SentMessage> messages(Function<MemberId, String> hosts) {
     return all.stream()
         .sorted(Comparator.comparingLong(entry -> entry.sentNanos))
         .map(
             entry ->
-                new Film.SentMessage(
+                new RunTimeline.SentMessage(
                     entry.sentNanos,
                     entry.arrivedNanos,
                     hosts.apply(entry.route.from),

@@ -17,7 +17,7 @@ final class Numbering {
   private final Map<String, Integer> services = new LinkedHashMap<>();
   private final Map<String, Integer> texts = new LinkedHashMap<>();
 
-  Numbering(Film timeline) {
+  Numbering(RunTimeline timeline) {
     beganNanos = timeline.beganNanos();
     timeline.nodes().forEach(node -> nodes.put(node.name(), nodes.size()));
     timeline.services().forEach(service -> services.put(service.name(), services.size()));

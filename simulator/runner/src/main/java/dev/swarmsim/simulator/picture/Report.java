@@ -21,7 +21,7 @@ import java.util.Optional;
 public record Report(
     Scenario scenario,
     RunResult result,
-    Film timeline,
+    RunTimeline timeline,
     String repeat,
     String seed,
     String version,

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.picture;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.StoryLine;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class ReportPage {
     parts.put("about", about());
     parts.put("seed", Html.text(report.seed()));
     parts.put("hash", report.result().traceHash());
-    parts.put("length", Times.clock(report.result().virtualNanos()));
+    parts.put("length", VirtualTimes.clock(report.result().virtualNanos()));
     parts.put("events", String.format(Locale.ROOT, "%,d", report.result().events()));
     parts.put("machines", machines());
     parts.put("repeat", Html.text(report.repeat()));
@@ -79,7 +79,7 @@ public final class ReportPage {
     parts.put("checks", checks());
     parts.put("checksSummary", checksSummary());
     parts.put("checksOpen", count(CheckResult.Outcome.BROKEN) > 1 ? " open" : "");
-    parts.put("cursor", Times.clock(report.cursorNanos()));
+    parts.put("cursor", VirtualTimes.clock(report.cursorNanos()));
     parts.put("still", RingDrawing.svg(report.timeline(), report.cursorNanos()));
     parts.put("plainStory", plainLog());
     parts.put("film", TimelineJson.of(report));
@@ -104,7 +104,7 @@ public final class ReportPage {
   }
 
   private String machines() {
-    long managers = report.timeline().nodes().stream().filter(Film.Machine::manager).count();
+    long managers = report.timeline().nodes().stream().filter(RunTimeline.Machine::manager).count();
     long nonManagers = report.timeline().nodes().size() - managers;
     return String.format(
         Locale.ROOT,
@@ -122,7 +122,7 @@ public final class ReportPage {
             expected ? " wanted" : "",
             Html.text(failure.check()),
             expected ? "broke, as the scenario says it must" : "is broken",
-            Times.clock(failure.timeNanos()),
+            VirtualTimes.clock(failure.timeNanos()),
             expected ? "" : "; the cursor stands there",
             Html.text(failure.text()));
   }
@@ -157,7 +157,7 @@ public final class ReportPage {
     String word = check.outcome().name().toLowerCase(Locale.ROOT);
     boolean held = check.outcome() == CheckResult.Outcome.HELD;
     String when =
-        held ? "" : check.timeNanos().map(nanos -> " at " + Times.clock(nanos)).orElse("");
+        held ? "" : check.timeNanos().map(nanos -> " at " + VirtualTimes.clock(nanos)).orElse("");
     String detail =
         check.detail().isEmpty() || shownAbove(check)
             ? ""
@@ -172,14 +172,14 @@ public final class ReportPage {
 
   /** Renders the main log lines for browsers without JavaScript. */
   private String plainLog() {
-    return report.timeline().story().stream()
+    return report.timeline().logLines().stream()
         .filter(line -> matters(line.kind()))
         .limit(MAX_PLAIN_LOG_LINES)
         .map(
             line ->
                 "    <li>%10s  %s  %s</li>\n"
                     .formatted(
-                        Times.clock(line.timeNanos() - report.timeline().beganNanos()),
+                        VirtualTimes.clock(line.timeNanos() - report.timeline().beganNanos()),
                         Html.text(line.node()),
                         Html.text(line.text())))
         .collect(Collectors.joining());

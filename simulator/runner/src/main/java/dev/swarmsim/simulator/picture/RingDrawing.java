@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.picture;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,20 +42,20 @@ public final class RingDrawing {
 
   private record Point(double x, double y, double angle) {}
 
-  private final Film timeline;
+  private final RunTimeline timeline;
   private final long timeNanos;
   private final TimelineFrame frame;
   private final Svg svg = new Svg();
   private final List<String> managers = new ArrayList<>();
   private final List<String> workers = new ArrayList<>();
 
-  private RingDrawing(Film timeline, long timeNanos) {
+  private RingDrawing(RunTimeline timeline, long timeNanos) {
     this.timeline = timeline;
     this.timeNanos = timeNanos;
     this.frame = new TimelineFrame(timeline, timeline.beganNanos() + timeNanos);
     var voters = new TreeSet<String>();
     timeline.memberships().forEach(membership -> voters.addAll(membership.voters()));
-    for (Film.Machine machine : timeline.nodes()) {
+    for (RunTimeline.Machine machine : timeline.nodes()) {
       boolean manager = machine.manager() || voters.contains(machine.name());
       (manager ? managers : workers).add(machine.name());
     }
@@ -67,7 +67,7 @@ public final class RingDrawing {
    * @param timeNanos virtual nanoseconds since the start of the run
    * @return a complete SVG document
    */
-  public static String svg(Film timeline, long timeNanos) {
+  public static String svg(RunTimeline timeline, long timeNanos) {
     return new RingDrawing(timeline, timeNanos).draw();
   }
 
@@ -89,7 +89,7 @@ public final class RingDrawing {
     managers.forEach(node -> manager(node, quorum, tasks.getOrDefault(node, List.of())));
     workers.forEach(node -> worker(node, tasks.getOrDefault(node, List.of())));
     quorum.ifPresent(this::gauge);
-    svg.tag("text").with("y", 238).holding(Times.clock(timeNanos));
+    svg.tag("text").with("y", 238).holding(VirtualTimes.clock(timeNanos));
     svg.tag("text").with("class", "soft").with("y", 256).holding(words);
     return svg.raw("</svg>\n").toString();
   }
@@ -160,7 +160,7 @@ public final class RingDrawing {
     Point at = point(node);
     double size = managerSize();
     boolean votes = quorum.filter(now -> now.voters().contains(node)).isPresent();
-    Optional<Film.RoleChange> part = frame.role(node).filter(known -> votes);
+    Optional<RunTimeline.RoleChange> part = frame.role(node).filter(known -> votes);
     String role = part.map(known -> known.role().name().substring(0, 1)).orElse("off");
     String second = part.map(known -> "t" + known.term()).orElse(stateLabel(node));
     String words =
@@ -218,7 +218,7 @@ public final class RingDrawing {
   }
 
   private int service(TimelineFrame.Placed placed) {
-    List<String> names = timeline.services().stream().map(Film.ServiceStrip::name).toList();
+    List<String> names = timeline.services().stream().map(RunTimeline.ServiceStrip::name).toList();
     return Math.max(0, names.indexOf(placed.task().service()));
   }
 

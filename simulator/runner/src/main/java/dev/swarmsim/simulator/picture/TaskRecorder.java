@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** Records each task's state changes in the managers' store. */
 final class TaskRecorder {
   private static final class Open {
-    private final List<Film.TaskStep> states = new ArrayList<>();
+    private final List<RunTimeline.TaskStep> states = new ArrayList<>();
     private Optional<Long> gone = Optional.empty();
   }
 
@@ -37,7 +37,7 @@ final class TaskRecorder {
       return;
     }
     var now =
-        new Film.TaskStep(
+        new RunTimeline.TaskStep(
             commit.timeNanos(),
             task.getStatus().getState(),
             host(commit.store(), task.getNodeId()),
@@ -47,7 +47,7 @@ final class TaskRecorder {
     }
   }
 
-  private static boolean differs(Film.TaskStep before, Film.TaskStep now) {
+  private static boolean differs(RunTimeline.TaskStep before, RunTimeline.TaskStep now) {
     return before.state() != now.state()
         || before.desired() != now.desired()
         || !before.node().equals(now.node());
@@ -61,13 +61,13 @@ final class TaskRecorder {
   }
 
   /** Returns the history of every task, oldest first. */
-  List<Film.TaskStrip> strips(Chronicle chronicle) {
-    var strips = new ArrayList<Film.TaskStrip>();
+  List<RunTimeline.TaskStrip> strips(Chronicle chronicle) {
+    var strips = new ArrayList<RunTimeline.TaskStrip>();
     for (TaskLife history : chronicle.tasks()) {
       Open open = byId.get(history.id());
       if (open != null) {
         strips.add(
-            new Film.TaskStrip(
+            new RunTimeline.TaskStrip(
                 history.id(),
                 history.name(),
                 history.service(),

@@ -15,7 +15,7 @@ final class TaskRows {
     this.numbers = numbers;
   }
 
-  Object service(Film.ServiceStrip service) {
+  Object service(RunTimeline.ServiceStrip service) {
     return row(service.name(), numbers.events(service.events()));
   }
 
@@ -25,10 +25,10 @@ final class TaskRows {
         .toList();
   }
 
-  Object task(Film.TaskStrip task) {
+  Object task(RunTimeline.TaskStrip task) {
     List<TaskState> states = states();
     var steps = new ArrayList<>();
-    for (Film.TaskStep step : task.states()) {
+    for (RunTimeline.TaskStep step : task.states()) {
       steps.addAll(
           row(
               numbers.time(step.timeNanos()),

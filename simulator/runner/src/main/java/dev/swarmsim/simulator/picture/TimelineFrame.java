@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * State of a {@link Film} at one point in time.
+ * State of a {@link RunTimeline} at one point in time.
  *
  * <p>Reachability is computed from machines, links and membership rather than from the leader's
  * view, so that a stale leader can be shown as stale.
@@ -43,16 +43,16 @@ final class TimelineFrame {
   }
 
   /** A task on a machine, with its state. */
-  record Placed(Film.TaskStrip task, TaskState state) {}
+  record Placed(RunTimeline.TaskStrip task, TaskState state) {}
 
-  private final Film timeline;
+  private final RunTimeline timeline;
   private final long timeNanos;
   private final Optional<WorldChange> world;
 
   /**
    * @param timeNanos virtual time in nanoseconds
    */
-  TimelineFrame(Film timeline, long timeNanos) {
+  TimelineFrame(RunTimeline timeline, long timeNanos) {
     this.timeline = timeline;
     this.timeNanos = timeNanos;
     this.world = last(timeline.changes(), change -> change.timeNanos() <= timeNanos);
@@ -67,7 +67,7 @@ final class TimelineFrame {
   }
 
   /** Returns a manager's role and term; empty if its Raft member is not running. */
-  Optional<Film.RoleChange> role(String node) {
+  Optional<RunTimeline.RoleChange> role(String node) {
     if (machineState(node) != MachineState.UP) {
       return Optional.empty();
     }
@@ -116,18 +116,18 @@ final class TimelineFrame {
         .filter(membership -> membership.timeNanos() <= timeNanos)
         // Use the newest group: a forced new cluster replaces the old one.
         .max(
-            Comparator.comparing(Film.Membership::group)
-                .thenComparingLong(Film.Membership::timeNanos))
+            Comparator.comparing(RunTimeline.Membership::group)
+                .thenComparingLong(RunTimeline.Membership::timeNanos))
         .map(membership -> quorum(membership.voters()));
   }
 
   private Quorum quorum(List<String> voters) {
     List<String> alive = voters.stream().filter(node -> role(node).isPresent()).toList();
     List<String> best = List.of();
-    Optional<Film.RoleChange> leading = Optional.empty();
+    Optional<RunTimeline.RoleChange> leading = Optional.empty();
     for (String node : alive) {
       List<String> reached = alive.stream().filter(other -> connected(node, other)).toList();
-      Optional<Film.RoleChange> leads =
+      Optional<RunTimeline.RoleChange> leads =
           role(node).filter(role -> role.role() == Effect.Role.LEADER);
       boolean newer =
           leads.isPresent() && (leading.isEmpty() || leads.get().term() > leading.get().term());
@@ -138,13 +138,13 @@ final class TimelineFrame {
     }
     int needed = voters.size() / 2 + 1;
     int reach = best.size();
-    Optional<Film.RoleChange> leader = leading.filter(role -> reach >= needed);
+    Optional<RunTimeline.RoleChange> leader = leading.filter(role -> reach >= needed);
     return new Quorum(
         voters,
         best,
         needed,
-        leader.map(Film.RoleChange::node),
-        leader.map(Film.RoleChange::term).orElse(0L));
+        leader.map(RunTimeline.RoleChange::node),
+        leader.map(RunTimeline.RoleChange::term).orElse(0L));
   }
 
   /**
@@ -180,7 +180,7 @@ final class TimelineFrame {
   /** Returns the assigned tasks that have not ended according to the managers, by machine. */
   Map<String, List<Placed>> tasks() {
     var placed = new TreeMap<String, List<Placed>>();
-    for (Film.TaskStrip task : timeline.tasks()) {
+    for (RunTimeline.TaskStrip task : timeline.tasks()) {
       if (task.goneNanos().filter(gone -> gone <= timeNanos).isPresent()) {
         continue;
       }

@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 final class TimelineJson {
   private static final String DOCKER = "docker ";
 
-  private final Film timeline;
+  private final RunTimeline timeline;
   private final Numbering numbers;
 
-  private TimelineJson(Film timeline) {
+  private TimelineJson(RunTimeline timeline) {
     this.timeline = timeline;
     this.numbers = new Numbering(timeline);
   }
@@ -92,7 +92,7 @@ final class TimelineJson {
     tree.put("services", timeline.services().stream().map(taskRows::service).toList());
     tree.put("taskStates", TaskRows.states().stream().map(Enum::name).toList());
     tree.put("tasks", timeline.tasks().stream().map(taskRows::task).toList());
-    tree.put("story", timeline.story().stream().map(this::line).toList());
+    tree.put("story", timeline.logLines().stream().map(this::line).toList());
     tree.put("texts", numbers.texts());
     return tree;
   }
@@ -104,10 +104,10 @@ final class TimelineJson {
   /** Returns the failure rate of reseeded runs at each sampled time. */
   private static Object failureRates(Cause cause) {
     return row(
-        orNull(cause.lastChanceNanos()),
+        orNull(cause.lastAvoidableNanos()),
         micros(cause.inevitableNanos()),
         cause.points().stream()
-            .map(point -> row(micros(point.timeNanos()), point.failed(), point.rolls()))
+            .map(point -> row(micros(point.timeNanos()), point.failed(), point.runs()))
             .toList());
   }
 
@@ -152,7 +152,7 @@ final class TimelineJson {
 
   private List<Object> logs() {
     var flat = new ArrayList<>();
-    for (Film.LogState log : timeline.logs()) {
+    for (RunTimeline.LogState log : timeline.logs()) {
       flat.addAll(
           row(numbers.time(log.timeNanos()), numbers.node(log.node()), log.commit(), log.last()));
     }
@@ -186,7 +186,7 @@ final class TimelineJson {
   private List<Object> messages() {
     var flat = new ArrayList<>();
     long before = 0;
-    for (Film.SentMessage letter : timeline.messages()) {
+    for (RunTimeline.SentMessage letter : timeline.messages()) {
       if (!numbers.knows(letter.from()) || !numbers.knows(letter.to())) {
         continue;
       }
@@ -210,7 +210,7 @@ final class TimelineJson {
     return flat;
   }
 
-  private Object band(Film.Band band) {
+  private Object band(RunTimeline.Band band) {
     return row(
         numbers.time(band.fromNanos()),
         numbers.timeOrNever(band.toNanos()),
@@ -225,7 +225,7 @@ final class TimelineJson {
   private List<Object> commands() {
     var rows = new TreeMap<Long, List<Object>>();
     timeline.commands().forEach(end -> at(rows, end.startNanos()).add(command(end)));
-    for (StoryLine line : timeline.story()) {
+    for (StoryLine line : timeline.logLines()) {
       boolean typed = line.kind() == StoryLine.Kind.COMMAND && line.text().startsWith(DOCKER);
       if (typed && timeline.commands().stream().noneMatch(end -> began(end, line))) {
         String words = line.text().substring(DOCKER.length());
@@ -256,14 +256,14 @@ final class TimelineJson {
         end.output());
   }
 
-  private Object request(Film.Request request) {
+  private Object request(RunTimeline.Request request) {
     return row(
-        numbers.time(request.askedNanos()),
-        numbers.timeOrNever(request.answeredNanos()),
+        numbers.time(request.requestNanos()),
+        numbers.timeOrNever(request.responseNanos()),
         numbers.node(request.node()),
         numbers.text(request.line()),
         request.status(),
-        numbers.text(request.answer()));
+        numbers.text(request.error()));
   }
 
   private Object operation(ClientOperation operation) {

@@ -38,8 +38,8 @@ public final class Determinism {
    * @param other options of the second run; their observers are ignored
    */
   public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
-    Tape first = Tape.whole();
-    Tape second = Tape.whole();
+    TraceBuffer first = TraceBuffer.whole();
+    TraceBuffer second = TraceBuffer.whole();
     RunResult one = ScenarioRunner.run(scenario, options.watchedBy(first), line -> {});
     RunOptions again = other.but().unwatched().watchedBy(second).build();
     RunResult two = ScenarioRunner.run(scenario, again, line -> {});

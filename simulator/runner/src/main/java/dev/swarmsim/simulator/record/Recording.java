@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  *
  * @param result its result
  * @param level detail level of the trace
- * @param tape the trace
+ * @param trace the trace
  * @param remarks annotations between events; empty below {@link TraceLevel#FULL}
  * @param counters event counts
  * @param lock the scenario that repeats the run, with all choices and targets fixed
@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 public record Recording(
     RunResult result,
     TraceLevel level,
-    Tape tape,
+    TraceBuffer trace,
     List<Remark> remarks,
     Counters counters,
     Scenario lock,

@@ -59,7 +59,7 @@ public final class TraceFile implements Track {
    *
    * @throws TraceException if the input is not a trace or was modified
    */
-  public static TraceFile readAsFarAsItGoes(Stream<String> lines) throws TraceException {
+  public static TraceFile readPartial(Stream<String> lines) throws TraceException {
     List<String> all = new ArrayList<>(lines.toList());
     boolean whole = !all.isEmpty() && all.getLast().startsWith("end ");
     if (!all.isEmpty() && !whole) {

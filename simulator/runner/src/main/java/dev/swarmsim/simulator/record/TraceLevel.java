@@ -23,11 +23,11 @@ public enum TraceLevel {
   }
 
   /** Creates a buffer for this level. */
-  Tape newBuffer() {
+  TraceBuffer newBuffer() {
     return switch (this) {
-      case OFF -> Tape.lastOf(0);
-      case LAST -> Tape.lastOf(RING);
-      case EVENTS, FULL -> Tape.whole();
+      case OFF -> TraceBuffer.lastOf(0);
+      case LAST -> TraceBuffer.lastOf(RING);
+      case EVENTS, FULL -> TraceBuffer.whole();
     };
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.List;
 
 /**
@@ -24,7 +24,7 @@ public record TraceRecord(
    */
   public String text() {
     String fact = isDelivery() ? "receives from " + what : what + " " + detail;
-    return Times.clock(timeNanos) + "  " + node + "  " + fact;
+    return VirtualTimes.clock(timeNanos) + "  " + node + "  " + fact;
   }
 
   private boolean isDelivery() {

@@ -40,10 +40,10 @@ public final class TraceText {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-  private final Tape trace;
+  private final TraceBuffer trace;
   private final Consumer<String> lines;
 
-  private TraceText(Tape trace, Consumer<String> lines) {
+  private TraceText(TraceBuffer trace, Consumer<String> lines) {
     this.trace = trace;
     this.lines = lines;
   }
@@ -65,7 +65,7 @@ public final class TraceText {
     summed.accept("seed " + recording.result().seed());
     summed.accept("level " + recording.level().toString());
     summed.accept(buildLine(build));
-    Tape trace = recording.tape();
+    TraceBuffer trace = recording.trace();
     new TraceText(trace, summed).write(recording.remarks());
     end(trace.length(), trace.hash(), sum).forEach(lines);
   }

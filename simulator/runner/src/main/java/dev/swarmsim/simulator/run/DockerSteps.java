@@ -49,7 +49,7 @@ final class DockerSteps {
     long startNanos = world.nowNanos();
     var command = new Started(startNanos, node, line);
     latest = command;
-    observers.tell(StoryLine.Kind.COMMAND, node, "docker " + line);
+    observers.log(StoryLine.Kind.COMMAND, node, "docker " + line);
     Optional<Engine> engine = world.engine(node);
     if (engine.isEmpty()) {
       DockerResult unreachable = noDaemon(node);
@@ -95,13 +95,13 @@ final class DockerSteps {
     long age = world.nowNanos() - command.atNanos();
     boolean prints = !(result.stdout() + result.stderr()).isEmpty();
     if (prints && age >= (latest.equals(command) ? LATE_NANOS : CROSSED_NANOS)) {
-      observers.tell(
+      observers.log(
           StoryLine.Kind.LATE,
           node,
           "docker %s  (typed %s)".formatted(command.line(), HumanDuration.ago(age)));
     }
-    result.stdout().lines().forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, node, line));
-    result.stderr().lines().forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, node, line));
+    result.stdout().lines().forEach(line -> observers.log(StoryLine.Kind.OUTPUT, node, line));
+    result.stderr().lines().forEach(line -> observers.log(StoryLine.Kind.OUTPUT, node, line));
     world
         .trace()
         .record(

@@ -50,8 +50,8 @@ final class MeshSteps {
 
   private Optional<String> check(
       Action action, List<String> responses, boolean good, List<String> shows, List<String> lacks) {
-    observers.tell(StoryLine.Kind.COMMAND, "", action.toString());
-    responses.forEach(line -> observers.tell(StoryLine.Kind.OUTPUT, "", line));
+    observers.log(StoryLine.Kind.COMMAND, "", action.toString());
+    responses.forEach(line -> observers.log(StoryLine.Kind.OUTPUT, "", line));
     String output = String.join("; ", responses);
     for (String text : shows) {
       if (!FirstWording.contains(output, text)) {

@@ -75,7 +75,7 @@ public final class Observers implements WorldObserver {
   }
 
   @Override
-  public void told(long timeNanos, Topic topic, String node, String text) {
+  public void logged(long timeNanos, Topic topic, String node, String text) {
     var kind =
         switch (topic) {
           case FAULT -> StoryLine.Kind.FAULT;
@@ -83,7 +83,7 @@ public final class Observers implements WorldObserver {
           case NODE -> StoryLine.Kind.NODE;
           case TASK -> StoryLine.Kind.TASK;
         };
-    tell(new StoryLine(timeNanos, kind, node, text));
+    log(new StoryLine(timeNanos, kind, node, text));
   }
 
   @Override
@@ -101,11 +101,11 @@ public final class Observers implements WorldObserver {
   }
 
   /** Logs a line for a scenario step at the current time. */
-  void tell(StoryLine.Kind kind, String node, String text) {
-    tell(new StoryLine(world.nowNanos(), kind, node, text));
+  void log(StoryLine.Kind kind, String node, String text) {
+    log(new StoryLine(world.nowNanos(), kind, node, text));
   }
 
-  public void tell(StoryLine line) {
+  public void log(StoryLine line) {
     broadcast.told(line);
     logConsumer.accept(line);
   }

@@ -253,7 +253,7 @@ public final class ScenarioRunner {
         named.get(violation.check()), Outcome.BROKEN, violation.timeNanos(), violation.text());
     stage
         .observers()
-        .tell(
+        .log(
             new StoryLine(
                 violation.timeNanos(),
                 StoryLine.Kind.CHECK,

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.container.ShellMeaning;
+import dev.swarmsim.simulator.container.CommandModel;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.world.Workload;
@@ -21,7 +21,7 @@ record ScenarioWorkload(Behaviours behaviours) implements Workload {
 
   @Override
   public String command(Task task) {
-    List<String> words = ShellMeaning.words(task.getSpec().getContainer());
+    List<String> words = CommandModel.words(task.getSpec().getContainer());
     return words.isEmpty()
         ? IMAGE_COMMAND
         : words.stream()

@@ -58,7 +58,7 @@ final class StageSteps {
   }
 
   private void logFailure(Step step, String error) {
-    observers.tell(StoryLine.Kind.CHECK, "", step.action() + " failed: " + error);
+    observers.log(StoryLine.Kind.CHECK, "", step.action() + " failed: " + error);
   }
 
   private static Optional<String> error(Ledger ledger, int number) {

@@ -54,7 +54,7 @@ final class StepRunner {
       Runnable first =
           step.when()
               .map(trigger -> watch(trigger, fault, number, begin))
-              .<Runnable>map(watch -> watch::look)
+              .<Runnable>map(watch -> watch::poll)
               .orElse(begin);
       world.queue().at(step.atNanos(), first);
     }
@@ -150,9 +150,9 @@ final class StepRunner {
     } catch (UnknownSubjectException unknown) {
       return Optional.of(unknown.getMessage());
     }
-    observers.tell(StoryLine.Kind.COMMAND, "", question.toString());
+    observers.log(StoryLine.Kind.COMMAND, "", question.toString());
     for (String line : lines) {
-      observers.tell(StoryLine.Kind.OUTPUT, "", line);
+      observers.log(StoryLine.Kind.OUTPUT, "", line);
     }
     String output = String.join("\n", lines);
     return question.shows().stream()

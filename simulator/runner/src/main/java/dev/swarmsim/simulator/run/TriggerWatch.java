@@ -32,7 +32,7 @@ final class TriggerWatch {
   }
 
   /** Evaluates the condition, and keeps polling until the trigger's limit is reached. */
-  void look() {
+  void poll() {
     boolean holds = trigger.that().holds(facts);
     if (holds && !held) {
       fired++;
@@ -40,7 +40,7 @@ final class TriggerWatch {
     }
     held = holds;
     if (fired < trigger.times()) {
-      queue.after(POLL_NANOS, this::look);
+      queue.after(POLL_NANOS, this::poll);
     }
   }
 }

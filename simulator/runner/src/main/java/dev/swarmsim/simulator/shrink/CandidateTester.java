@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 final class CandidateTester {
   /** A scenario that reproduces the symptom, and its result. */
   record Reproduction(Scenario scenario, Trial.Result ran) {
-    Size size() {
-      return Size.of(scenario, ran.endNanos());
+    ScenarioSize size() {
+      return ScenarioSize.of(scenario, ran.endNanos());
     }
   }
 
@@ -39,7 +39,7 @@ final class CandidateTester {
   private final Trial trial;
   private final ScenarioReader reader;
   private final Symptom symptom;
-  private final Workers workers;
+  private final OrderedExecutor workers;
   private final Listener listener;
   private final Map<String, Trial.Result> known = new ConcurrentHashMap<>();
   private final AtomicInteger runs = new AtomicInteger();
@@ -49,7 +49,7 @@ final class CandidateTester {
   CandidateTester(
       Trial trial,
       ScenarioReader reader,
-      Workers workers,
+      OrderedExecutor workers,
       Reproduction first,
       Symptom symptom,
       Listener listener) {
@@ -72,7 +72,7 @@ final class CandidateTester {
   }
 
   boolean timedOut() {
-    return workers.over();
+    return workers.timedOut();
   }
 
   /** Returns the number of scenarios run. */

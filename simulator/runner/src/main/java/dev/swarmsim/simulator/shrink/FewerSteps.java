@@ -32,9 +32,9 @@ final class FewerSteps implements Pass {
   public void improve(CandidateTester tester) {
     Scenario from = tester.best();
     List<Step> untouched =
-        from.steps().stream().filter(step -> Size.isCommand(step) != commands).toList();
+        from.steps().stream().filter(step -> ScenarioSize.isCommand(step) != commands).toList();
     List<Step> mine =
-        from.steps().stream().filter(step -> Size.isCommand(step) == commands).toList();
+        from.steps().stream().filter(step -> ScenarioSize.isCommand(step) == commands).toList();
     tester.minimize(
         mine, kept -> ScenarioEdits.withSteps(from, merged(from.steps(), kept, untouched)));
   }

@@ -23,7 +23,7 @@ public final class Shrinker {
   private final Trial trial;
   private final Function<Scenario, List<Scenario>> concrete;
   private final ScenarioReader reader;
-  private final Workers workers;
+  private final OrderedExecutor workers;
   private final Consumer<Progress> listener;
 
   /**
@@ -35,11 +35,13 @@ public final class Shrinker {
    * @param runs how many scenarios were run so far
    * @param best the scenario so far, with its verdict
    */
-  public record Progress(String what, Size before, Size after, int runs, Scenario best) {}
+  public record Progress(
+      String what, ScenarioSize before, ScenarioSize after, int runs, Scenario best) {}
 
   /**
    * @param trial runs a scenario
-   * @param concrete returns equivalent scenarios with fewer random choices; see {@link Concrete#of}
+   * @param concrete returns equivalent scenarios with fewer random choices; see {@link
+   *     ResolvedScenarios#of}
    * @param reader reads what {@link ScenarioWriter} wrote
    * @param workers runs candidates concurrently, within the time limit
    * @param listener receives each improvement
@@ -48,7 +50,7 @@ public final class Shrinker {
       Trial trial,
       Function<Scenario, List<Scenario>> concrete,
       ScenarioReader reader,
-      Workers workers,
+      OrderedExecutor workers,
       Consumer<Progress> listener) {
     this.trial = trial;
     this.concrete = concrete;
@@ -62,13 +64,13 @@ public final class Shrinker {
    *
    * @return the result; empty if the scenario does not fail
    */
-  public Optional<Shrunk> shrink(Scenario scenario) {
+  public Optional<ShrinkResult> shrink(Scenario scenario) {
     Trial.Result ran = trial.run(scenario);
     return ran.failure()
         .map(failure -> shrink(new CandidateTester.Reproduction(scenario, ran), failure));
   }
 
-  private Shrunk shrink(CandidateTester.Reproduction first, Failure failure) {
+  private ShrinkResult shrink(CandidateTester.Reproduction first, Failure failure) {
     var round = new Round();
     var tester =
         new CandidateTester(
@@ -97,7 +99,7 @@ public final class Shrinker {
     }
     round.pass(SwitchWire.standard());
     CandidateTester.Reproduction best = tester.reproduction();
-    return new Shrunk(
+    return new ShrinkResult(
         RegressionScenario.of(best),
         best.ran().failure().orElseThrow(),
         first.size(),

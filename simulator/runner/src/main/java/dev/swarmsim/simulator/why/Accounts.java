@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.why;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import dev.swarmsim.simulator.scenario.text.Suggestions;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class Accounts {
   }
 
   private String at(long nanos, String text) {
-    return "%10s  %s".formatted(Times.clock(nanos - originNanos), text);
+    return "%10s  %s".formatted(VirtualTimes.clock(nanos - originNanos), text);
   }
 
   private static String millis(long nanos) {

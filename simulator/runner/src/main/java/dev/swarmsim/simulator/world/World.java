@@ -52,7 +52,7 @@ public final class World extends SimWorld {
 
   /** Adds a line to the run's log. */
   public void tell(StoryLine line) {
-    observers.tell(line);
+    observers.log(line);
   }
 
   /** Returns the current state of one node. */

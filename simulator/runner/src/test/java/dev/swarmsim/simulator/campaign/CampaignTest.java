@@ -63,7 +63,7 @@ class CampaignTest {
 
   private static Campaign campaign(Scenario scenario, long seeds, Shard shard, StopRules stop) {
     return new Campaign(
-        List.of(new Seeded(scenario, new SeedRange(0, seeds - 1))),
+        List.of(new SeededScenario(scenario, new SeedRange(0, seeds - 1))),
         shard,
         stop,
         RunOptions.DEFAULT,
@@ -105,7 +105,9 @@ class CampaignTest {
     var shard = new Shard(1, 2);
     var campaign =
         new Campaign(
-            List.of(new Seeded(few, new SeedRange(-3, 0)), new Seeded(many, new SeedRange(10, 17))),
+            List.of(
+                new SeededScenario(few, new SeedRange(-3, 0)),
+                new SeededScenario(many, new SeedRange(10, 17))),
             shard,
             StopRules.NONE,
             RunOptions.DEFAULT,
@@ -121,7 +123,7 @@ class CampaignTest {
 
   @Test
   void oneInTwentyIsRunTwiceAndMarksAreCounted() throws ScenarioException, InterruptedException {
-    var tally = new Tally();
+    var tally = new CampaignTotals();
 
     run(campaign(scenario(true), 3, Shard.WHOLE, StopRules.NONE), 1).forEach(tally::add);
 
@@ -181,7 +183,7 @@ class CampaignTest {
     RunRecord run =
         run(
                 new Campaign(
-                    List.of(new Seeded(elects, new SeedRange(0, 0))),
+                    List.of(new SeededScenario(elects, new SeedRange(0, 0))),
                     Shard.WHOLE,
                     StopRules.NONE,
                     unsteady,
@@ -204,7 +206,7 @@ class CampaignTest {
             (id, config, durable, dice, now) -> {
               throw new OutOfMemoryError("Java heap space");
             });
-    var seeds = new Seeded(scenario(true), new SeedRange(0, 1));
+    var seeds = new SeededScenario(scenario(true), new SeedRange(0, 1));
 
     List<RunRecord> runs =
         run(new Campaign(List.of(seeds), Shard.WHOLE, StopRules.NONE, hungry, () -> 0), 1);
@@ -217,7 +219,7 @@ class CampaignTest {
   @Test
   void failuresOfOneKindAreOneGroupAndEndACampaign()
       throws ScenarioException, InterruptedException {
-    var tally = new Tally();
+    var tally = new CampaignTotals();
 
     run(
             campaign(
@@ -352,13 +354,16 @@ class CampaignTest {
   void aCampaignSaysWhatEndedIt() throws ScenarioException, InterruptedException {
     Scenario breaks = scenario(false);
 
-    assertEquals(Ending.SEEDS, ending(breaks, new StopRules(Long.MAX_VALUE, 2, () -> false)));
-    assertEquals(Ending.FAILURES, ending(breaks, new StopRules(Long.MAX_VALUE, 1, () -> false)));
-    assertEquals(Ending.TIME, ending(breaks, new StopRules(0, 1, () -> false)));
-    assertEquals(Ending.INTERRUPTED, ending(breaks, new StopRules(0, 1, () -> true)));
+    assertEquals(
+        CampaignStopReason.SEEDS, ending(breaks, new StopRules(Long.MAX_VALUE, 2, () -> false)));
+    assertEquals(
+        CampaignStopReason.FAILURES, ending(breaks, new StopRules(Long.MAX_VALUE, 1, () -> false)));
+    assertEquals(CampaignStopReason.TIME, ending(breaks, new StopRules(0, 1, () -> false)));
+    assertEquals(CampaignStopReason.INTERRUPTED, ending(breaks, new StopRules(0, 1, () -> true)));
   }
 
-  private static Ending ending(Scenario scenario, StopRules stop) throws InterruptedException {
+  private static CampaignStopReason ending(Scenario scenario, StopRules stop)
+      throws InterruptedException {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       return campaign(scenario, 2, Shard.WHOLE, stop).run(thread, 1, run -> {});
     }
@@ -399,7 +404,7 @@ class CampaignTest {
 
   @Test
   void theQuickestOfAGroupIsTheOneWithTheFewestEvents() {
-    var tally = new Tally();
+    var tally = new CampaignTotals();
     for (long events : List.of(9L, 4L, 6L)) {
       tally.add(
           new RunRecord(

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.shrink.Inline;
-import dev.swarmsim.simulator.shrink.Limit;
-import dev.swarmsim.simulator.shrink.Workers;
+import dev.swarmsim.simulator.shrink.OrderedExecutor;
+import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,15 +18,15 @@ class CauseSearchTest {
   private static final Failure FAILURE = Failure.of("always log-matching", 100 * SECOND, "m1: 3");
 
   /** Until that moment every other roll is lucky. */
-  private static Rerolled luckyUntil(long moment) {
+  private static ReseededRun luckyUntil(long moment) {
     return reroll ->
         reroll.atNanos() < moment && reroll.salt() % 2 == 0
             ? Optional.empty()
             : Optional.of(Failure.of("always log-matching", 101 * SECOND, "m2: 7"));
   }
 
-  private static Causes causes(Rerolled rerolled, Workers workers) {
-    return new Causes(rerolled, FAILURE, workers, 10, 20);
+  private static CauseSearch causes(ReseededRun rerolled, OrderedExecutor workers) {
+    return new CauseSearch(rerolled, FAILURE, workers, 10, 20);
   }
 
   @Test
@@ -37,7 +37,7 @@ class CauseSearchTest {
 
     assertTrue(cause.inevitableNanos() >= moment);
     assertTrue(cause.inevitableNanos() <= moment + SECOND / 10);
-    assertTrue(cause.lastChanceNanos().getAsLong() < moment);
+    assertTrue(cause.lastAvoidableNanos().getAsLong() < moment);
     assertTrue(cause.finished());
   }
 
@@ -46,9 +46,9 @@ class CauseSearchTest {
     Cause cause = causes(luckyUntil(60 * SECOND), Inline.workers()).find();
 
     assertTrue(cause.points().size() >= 20, () -> cause.points().size() + " points");
-    for (Point point : cause.points()) {
+    for (CauseSample point : cause.points()) {
       assertEquals(point.timeNanos() < 60 * SECOND ? 50 : 100, point.percent());
-      assertEquals(10, point.rolls());
+      assertEquals(10, point.runs());
     }
     assertEquals(100 * SECOND, cause.points().getLast().timeNanos());
   }
@@ -58,26 +58,26 @@ class CauseSearchTest {
     Cause cause = causes(luckyUntil(0), Inline.workers()).find();
 
     assertEquals(0, cause.inevitableNanos());
-    assertEquals(OptionalLong.empty(), cause.lastChanceNanos());
+    assertEquals(OptionalLong.empty(), cause.lastAvoidableNanos());
   }
 
   @Test
   void anotherFailureIsCountedApart() {
-    Rerolled other =
+    ReseededRun other =
         reroll ->
             reroll.atNanos() < 50 * SECOND && reroll.salt() == 1
                 ? Optional.of(Failure.of("always one-leader-per-term", 5, ""))
                 : Optional.of(FAILURE);
 
-    Point first = causes(other, Inline.workers()).find().points().getFirst();
+    CauseSample first = causes(other, Inline.workers()).find().points().getFirst();
 
-    assertEquals(new Point(0, 10, 9, 1), first);
+    assertEquals(new CauseSample(0, 10, 9, 1), first);
     assertFalse(first.inevitable());
   }
 
   @Test
   void aLuckyMomentAfterTheOneFoundIsNotOverlooked() {
-    Rerolled twice =
+    ReseededRun twice =
         reroll ->
             (reroll.atNanos() < 20 * SECOND
                         || (reroll.atNanos() > 70 * SECOND && reroll.atNanos() < 80 * SECOND))
@@ -93,20 +93,22 @@ class CauseSearchTest {
 
   @Test
   void whatTooFewRunsHaveSeenIsNotCalledInevitable() {
-    var workers = new Workers(new Inline(), 1, Limit.after(() -> 1, 0, () -> false));
+    var workers =
+        new OrderedExecutor(new Inline(), 1, ShrinkDeadline.after(() -> 1, 0, () -> false));
 
     Cause cause = causes(luckyUntil(0), workers).find();
 
     assertFalse(cause.finished());
-    assertEquals(OptionalLong.empty(), cause.lastChanceNanos());
+    assertEquals(OptionalLong.empty(), cause.lastAvoidableNanos());
     assertEquals(FAILURE.timeNanos(), cause.inevitableNanos());
   }
 
   @Test
   void whenTimeIsUpItSaysWhatIsKnown() {
     var now = new AtomicLong();
-    var workers = new Workers(new Inline(), 1, Limit.after(now::get, 30, () -> false));
-    Rerolled slow =
+    var workers =
+        new OrderedExecutor(new Inline(), 1, ShrinkDeadline.after(now::get, 30, () -> false));
+    ReseededRun slow =
         reroll -> {
           now.incrementAndGet();
           return luckyUntil(60 * SECOND).run(reroll);

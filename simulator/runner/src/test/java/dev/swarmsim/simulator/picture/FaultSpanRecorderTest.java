@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class FaultSpanRecorderTest {
   @Test
   void healEndsOnlyHealableFaults() {
-    var recorder = new BandReel();
+    var recorder = new FaultSpanRecorder();
     var node = new Target.Node("m1");
     recorder.began(new FaultBegan(1, "disk", new DiskFault.Stall(node), Optional.empty()));
     recorder.began(new FaultBegan(2, "slow", new NodeFault.Slow(node, 2), Optional.empty()));

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * @param result what came of it
  * @param film what was seen
  */
-record Filmed(Scenario scenario, RunResult result, Film film) {
+record Filmed(Scenario scenario, RunResult result, RunTimeline film) {
 
   /** Runs what happens to a cluster, for two minutes. */
   static Filmed of(String cluster, String steps) {
@@ -46,9 +46,9 @@ record Filmed(Scenario scenario, RunResult result, Film film) {
   }
 
   static Filmed run(Scenario scenario) {
-    var camera = new Camera(scenario);
+    var camera = new TimelineRecorder(scenario);
     RunResult result = ScenarioRunner.run(scenario, camera.on(RunOptions.DEFAULT), line -> {});
-    return new Filmed(scenario, result, camera.film());
+    return new Filmed(scenario, result, camera.timeline());
   }
 
   String page() {

@@ -93,7 +93,7 @@ class ReportPageTest {
   void aFilmOfNothingIsAPageToo() {
     Filmed filmed = Filmed.of("managers: 1", "");
     var empty =
-        new Film(
+        new RunTimeline(
             0,
             List.of(),
             List.of(),

@@ -33,7 +33,7 @@ class TimelineRecorderTest {
 
   @Test
   void aCrashLastsUntilItsMachinesAreUpAgain() {
-    Film film =
+    RunTimeline film =
         Filmed.of(
                 THREE_AND_TWO,
                 """
@@ -43,7 +43,7 @@ class TimelineRecorderTest {
                 """)
             .film();
 
-    Film.Band crash = film.bands().getFirst();
+    RunTimeline.Band crash = film.bands().getFirst();
     assertEquals(List.of("m2", "w1"), crash.nodes());
     assertEquals(seconds(30), crash.fromNanos());
     assertEquals(OptionalLong.of(seconds(50)), crash.toNanos());
@@ -52,7 +52,7 @@ class TimelineRecorderTest {
 
   @Test
   void aCutThatNobodyEndsLastsUntilItIsHealed() {
-    Film film =
+    RunTimeline film =
         Filmed.of(
                 THREE_AND_TWO,
                 """
@@ -66,16 +66,16 @@ class TimelineRecorderTest {
 
   @Test
   void aFaultWithALengthEndsByItself() {
-    Film film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, pause: m2, for: 7s}\n").film();
+    RunTimeline film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, pause: m2, for: 7s}\n").film();
 
     assertEquals(OptionalLong.of(seconds(37)), film.bands().getFirst().toNanos());
   }
 
   @Test
   void whatIsSentToADeadManagerNeverArrives() {
-    Film film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m3}\n").film();
+    RunTimeline film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m3}\n").film();
 
-    List<Film.SentMessage> late =
+    List<RunTimeline.SentMessage> late =
         film.messages().stream()
             .filter(letter -> letter.to().equals("m3") && letter.sentNanos() > seconds(31))
             .toList();
@@ -85,10 +85,10 @@ class TimelineRecorderTest {
 
   @Test
   void allElseArrivesAfterItWasSent() {
-    Film film = Filmed.of(THREE_AND_TWO, "").film();
+    RunTimeline film = Filmed.of(THREE_AND_TWO, "").film();
 
     assertTrue(film.messages().size() > 200);
-    for (Film.SentMessage letter : film.messages()) {
+    for (RunTimeline.SentMessage letter : film.messages()) {
       if (letter.sentNanos() < seconds(119)) {
         assertTrue(letter.arrivedNanos().orElseThrow() > letter.sentNanos(), letter.toString());
       }
@@ -97,7 +97,7 @@ class TimelineRecorderTest {
 
   @Test
   void theVotersAreSeenToJoinOneByOne() {
-    Film film = Filmed.of(THREE_AND_TWO, "").film();
+    RunTimeline film = Filmed.of(THREE_AND_TWO, "").film();
 
     assertEquals(List.of("m1"), film.memberships().getFirst().voters());
     assertEquals(3, film.memberships().getLast().voters().size());
@@ -105,9 +105,9 @@ class TimelineRecorderTest {
 
   @Test
   void rolesFollowTheElection() {
-    Film film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m1}\n").film();
+    RunTimeline film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m1}\n").film();
 
-    Film.RoleChange next =
+    RunTimeline.RoleChange next =
         film.roles().stream()
             .filter(part -> part.role() == Effect.Role.LEADER)
             .filter(part -> part.timeNanos() > seconds(30))
@@ -120,26 +120,27 @@ class TimelineRecorderTest {
 
   @Test
   void aTaskKnowsItsStatesItsNodesAndWhyItIsThere() {
-    Film film =
+    RunTimeline film =
         Filmed.of(
                 THREE_AND_TWO,
                 "  - {at: 20s, on: m1, docker: service create --name web --constraint"
                     + " node.hostname==w2 nginx}\n")
             .film();
 
-    Film.TaskStrip task = film.tasks().getFirst();
+    RunTimeline.TaskStrip task = film.tasks().getFirst();
     assertEquals("web.1", task.name());
     assertEquals("w2", task.states().getLast().node());
     assertTrue(
         task.events().stream()
             .anyMatch(moment -> moment.what().equals("assigned to w2") && !moment.why().isEmpty()),
         task.events().toString());
-    assertEquals(List.of("web"), film.services().stream().map(Film.ServiceStrip::name).toList());
+    assertEquals(
+        List.of("web"), film.services().stream().map(RunTimeline.ServiceStrip::name).toList());
   }
 
   @Test
   void aCommandIsKeptWithItsExitCodeAndItsOutput() {
-    Film film =
+    RunTimeline film =
         Filmed.of(
                 THREE_AND_TWO,
                 "  - {at: 20s, on: m2, docker: service rm nothing, refused: nothing}\n")

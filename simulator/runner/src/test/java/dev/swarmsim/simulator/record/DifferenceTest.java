@@ -16,7 +16,7 @@ class DifferenceTest {
 
   @Test
   void theFirstDifferingEventIsFoundWhereverItIs() {
-    Tape usual = whole(5_000, -1);
+    TraceBuffer usual = whole(5_000, -1);
 
     for (int odd : List.of(1, 2, 1023, 1024, 1025, 2048, 4_096, 4_097, 4_999, 5_000)) {
       Difference found = between(usual, whole(5_000, odd)).orElseThrow();
@@ -41,7 +41,7 @@ class DifferenceTest {
 
   @Test
   void whatARingHasForgottenIsNamedAsAStretch() {
-    Tape ring = TraceBufferTest.filled(Tape.lastOf(4_096), 50_000, -1);
+    TraceBuffer ring = TraceBufferTest.filled(TraceBuffer.lastOf(4_096), 50_000, -1);
 
     Difference found = between(ring, whole(50_000, 10_000)).orElseThrow();
 
@@ -57,7 +57,7 @@ class DifferenceTest {
 
   @Test
   void aDifferenceAtTheFirstEventOfARingMayBeAnEarlierOne() {
-    Tape ring = TraceBufferTest.filled(Tape.lastOf(4_096), 50_000, -1);
+    TraceBuffer ring = TraceBufferTest.filled(TraceBuffer.lastOf(4_096), 50_000, -1);
     int first = (int) ring.firstKept();
 
     Difference found = between(ring, whole(50_000, first)).orElseThrow();
@@ -78,11 +78,11 @@ class DifferenceTest {
         found.lines("recorded", "now"));
   }
 
-  private static Optional<Difference> between(Tape one, Tape other) {
+  private static Optional<Difference> between(TraceBuffer one, TraceBuffer other) {
     return Difference.between(one, other);
   }
 
-  private static Tape whole(int events, int odd) {
-    return TraceBufferTest.filled(Tape.whole(), events, odd);
+  private static TraceBuffer whole(int events, int odd) {
+    return TraceBufferTest.filled(TraceBuffer.whole(), events, odd);
   }
 }

@@ -70,7 +70,7 @@ class LockTest {
         """;
 
     Recording recording =
-        Recorder.record(
+        RunRecorder.record(
             Samples.read(folder, text), RunOptions.DEFAULT, TraceLevel.LAST, line -> {});
     Scenario again = Samples.read(folder, ScenarioWriter.write(recording.lock()));
 
@@ -133,6 +133,6 @@ class LockTest {
   }
 
   private Recording recorded(String text, RunOptions options) {
-    return Recorder.record(Samples.read(folder, text), options, TraceLevel.OFF, line -> {});
+    return RunRecorder.record(Samples.read(folder, text), options, TraceLevel.OFF, line -> {});
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TraceBufferTest {
   @Test
   void aWholeTapeGivesBackEveryRecord() {
-    Tape tape = filled(Tape.whole(), 10_000, -1);
+    TraceBuffer tape = filled(TraceBuffer.whole(), 10_000, -1);
 
     assertEquals(10_000, tape.length());
     assertEquals(1, tape.firstKept());
@@ -23,9 +23,9 @@ class TraceBufferTest {
 
   @Test
   void aRingKeepsTheLastRecordsAndEveryCheckpoint() {
-    Tape whole = filled(Tape.whole(), 50_000, -1);
+    TraceBuffer whole = filled(TraceBuffer.whole(), 50_000, -1);
 
-    Tape ring = filled(Tape.lastOf(5_000), 50_000, -1);
+    TraceBuffer ring = filled(TraceBuffer.lastOf(5_000), 50_000, -1);
 
     assertTrue(ring.firstKept() > 50_000 - 5_000 - 3 * 4096, "kept from " + ring.firstKept());
     assertTrue(ring.firstKept() <= 45_001, "kept from " + ring.firstKept());
@@ -38,7 +38,7 @@ class TraceBufferTest {
 
   @Test
   void aTapeOfCheckpointsAloneKeepsNoRecord() {
-    Tape tape = filled(Tape.lastOf(0), 3_000, -1);
+    TraceBuffer tape = filled(TraceBuffer.lastOf(0), 3_000, -1);
 
     assertEquals(Optional.empty(), tape.at(3_000));
     assertEquals(2, tape.checkpoints());
@@ -50,7 +50,7 @@ class TraceBufferTest {
    *
    * @param odd the number of the event that is another one than usual; -1 for none
    */
-  static Tape filled(Tape tape, int events, int odd) {
+  static TraceBuffer filled(TraceBuffer tape, int events, int odd) {
     var trace = new Trace();
     trace.listen(tape::recorded);
     for (int i = 1; i <= events; i++) {

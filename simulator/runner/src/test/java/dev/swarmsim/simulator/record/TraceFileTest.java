@@ -24,17 +24,17 @@ class TraceFileTest {
 
       TraceFile read = TraceFile.read(lines(recording).stream());
 
-      assertEquals(recording.tape().length(), read.length());
+      assertEquals(recording.trace().length(), read.length());
       assertEquals(recording.result().traceHash(), Trace.hash(read.hash()));
-      assertEquals(recording.tape().firstKept(), read.firstKept());
-      assertEquals(recording.tape().at(read.length()), read.at(read.length()));
-      assertEquals(Optional.empty(), Difference.between(recording.tape(), read));
+      assertEquals(recording.trace().firstKept(), read.firstKept());
+      assertEquals(recording.trace().at(read.length()), read.at(read.length()));
+      assertEquals(Optional.empty(), Difference.between(recording.trace(), read));
     }
   }
 
   @Test
   void aRingIsReadBackFromWhereItBegins() throws TraceException {
-    Tape ring = TraceBufferTest.filled(Tape.lastOf(4_096), 50_000, -1);
+    TraceBuffer ring = TraceBufferTest.filled(TraceBuffer.lastOf(4_096), 50_000, -1);
     Recording recording = recorded(TraceLevel.LAST);
 
     TraceFile read = TraceFile.read(lines(with(recording, ring)).stream());
@@ -87,11 +87,11 @@ class TraceFileTest {
   }
 
   private Recording recorded(TraceLevel level) {
-    return Recorder.record(
+    return RunRecorder.record(
         Samples.read(folder, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, line -> {});
   }
 
-  private static Recording with(Recording recording, Tape tape) {
+  private static Recording with(Recording recording, TraceBuffer tape) {
     return new Recording(
         recording.result(),
         recording.level(),

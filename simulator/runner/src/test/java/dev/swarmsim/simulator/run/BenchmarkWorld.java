@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
-import dev.swarmsim.simulator.record.Tape;
+import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.DiskModel;
@@ -80,7 +80,7 @@ final class BenchmarkWorld {
             new Checks(Checks.names(), breaches::add));
     this.observers = new Observers(world, line -> {});
     if (lane.ring) {
-      observers.add(Tape.lastOf(RING));
+      observers.add(TraceBuffer.lastOf(RING));
     }
   }
 

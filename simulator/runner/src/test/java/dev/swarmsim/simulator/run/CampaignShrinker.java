@@ -4,12 +4,12 @@ import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.draw.Draw;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
-import dev.swarmsim.simulator.shrink.Concrete;
-import dev.swarmsim.simulator.shrink.Limit;
+import dev.swarmsim.simulator.shrink.OrderedExecutor;
+import dev.swarmsim.simulator.shrink.ResolvedScenarios;
+import dev.swarmsim.simulator.shrink.ScenarioSize;
+import dev.swarmsim.simulator.shrink.ShrinkDeadline;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.Shrunk;
-import dev.swarmsim.simulator.shrink.Size;
-import dev.swarmsim.simulator.shrink.Workers;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.util.List;
 import java.util.Locale;
@@ -42,7 +42,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   public List<String> apply(Long seed, Long patienceNanos) {
     ExecutorService pool = Executors.newFixedThreadPool(JOBS);
     long began = ProcessorTime.nanos();
-    Shrunk shrunk = shrunk(Draw.concrete(scenario, seed), patienceNanos, pool);
+    ShrinkResult shrunk = shrunk(Draw.concrete(scenario, seed), patienceNanos, pool);
     double seconds = (ProcessorTime.nanos() - began) / NANOS;
     pool.shutdownNow();
     String row =
@@ -59,17 +59,17 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
     return List.of(row, ScenarioWriter.write(shrunk.scenario()));
   }
 
-  private static String size(Size size) {
+  private static String size(ScenarioSize size) {
     return size.toString().replaceFirst(", [^,]*$", "");
   }
 
-  private Shrunk shrunk(Scenario failing, long patienceNanos, ExecutorService pool) {
-    var limit = Limit.after(ProcessorTime::nanos, patienceNanos * JOBS, () -> false);
+  private ShrinkResult shrunk(Scenario failing, long patienceNanos, ExecutorService pool) {
+    var limit = ShrinkDeadline.after(ProcessorTime::nanos, patienceNanos * JOBS, () -> false);
     return new Shrinker(
             new WorldTrial(ScenarioRunner::run, options),
-            from -> Concrete.of(from, ScenarioRunner::run, options),
+            from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
             ScenarioRunner.reader(),
-            new Workers(pool, JOBS, limit),
+            new OrderedExecutor(pool, JOBS, limit),
             progress -> {})
         .shrink(failing)
         .orElseThrow();

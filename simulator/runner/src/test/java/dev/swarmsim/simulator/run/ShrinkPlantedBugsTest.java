@@ -13,13 +13,13 @@ import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
-import dev.swarmsim.simulator.shrink.Concrete;
 import dev.swarmsim.simulator.shrink.Inline;
-import dev.swarmsim.simulator.shrink.Limit;
+import dev.swarmsim.simulator.shrink.OrderedExecutor;
+import dev.swarmsim.simulator.shrink.ResolvedScenarios;
+import dev.swarmsim.simulator.shrink.ShrinkDeadline;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.Shrunk;
 import dev.swarmsim.simulator.shrink.Trial;
-import dev.swarmsim.simulator.shrink.Workers;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -75,7 +75,7 @@ class ShrinkPlantedBugsTest {
             """);
   }
 
-  private static Shrunk shrunk(Scenario scenario, RunOptions options) {
+  private static ShrinkResult shrunk(Scenario scenario, RunOptions options) {
     var trial = new WorldTrial(ScenarioRunner::run, options);
     var runs = new AtomicLong();
     Trial counted =
@@ -83,10 +83,11 @@ class ShrinkPlantedBugsTest {
           runs.incrementAndGet();
           return trial.run(candidate);
         };
-    var workers = new Workers(new Inline(), 1, new Limit(runs::get, BUDGET, () -> false));
+    var workers =
+        new OrderedExecutor(new Inline(), 1, new ShrinkDeadline(runs::get, BUDGET, () -> false));
     return new Shrinker(
             counted,
-            from -> Concrete.of(from, ScenarioRunner::run, options),
+            from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
             ScenarioRunner.reader(),
             workers,
             progress -> {})
@@ -99,8 +100,8 @@ class ShrinkPlantedBugsTest {
     assertShrinks(new ExpectedVerdict.Breaks(check), shrunk(scenario, options), options);
   }
 
-  private static void assertShrinks(ExpectedVerdict verdict, Shrunk shrunk, RunOptions options)
-      throws ScenarioException {
+  private static void assertShrinks(
+      ExpectedVerdict verdict, ShrinkResult shrunk, RunOptions options) throws ScenarioException {
     String text = ScenarioWriter.write(shrunk.scenario());
     assertEquals(verdict, shrunk.scenario().verdict(), text);
     assertTrue(shrunk.after().faults() <= A_HANDFUL, text);
@@ -151,7 +152,7 @@ class ShrinkPlantedBugsTest {
             .endsNanos(220 * SECOND)
             .build();
 
-    Shrunk shrunk = shrunk(story, lostRestart());
+    ShrinkResult shrunk = shrunk(story, lostRestart());
 
     assertEquals("liveness", shrunk.failure().check());
     assertShrinks(new ExpectedVerdict.Fails(shrunk.failure().signature()), shrunk, lostRestart());

@@ -5,11 +5,11 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
-import dev.swarmsim.simulator.shrink.Concrete;
-import dev.swarmsim.simulator.shrink.Limit;
+import dev.swarmsim.simulator.shrink.OrderedExecutor;
+import dev.swarmsim.simulator.shrink.ResolvedScenarios;
+import dev.swarmsim.simulator.shrink.ShrinkDeadline;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.Shrunk;
-import dev.swarmsim.simulator.shrink.Workers;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -55,14 +55,15 @@ public final class ShrinkingExamples {
     ExecutorService pool = Executors.newFixedThreadPool(JOBS);
     long began = ProcessorTime.nanos();
     var workers =
-        new Workers(
+        new OrderedExecutor(
             pool,
             JOBS,
-            Limit.after(ProcessorTime::nanos, TimeUnit.SECONDS.toNanos(60) * JOBS, () -> false));
-    Shrunk shrunk =
+            ShrinkDeadline.after(
+                ProcessorTime::nanos, TimeUnit.SECONDS.toNanos(60) * JOBS, () -> false));
+    ShrinkResult shrunk =
         new Shrinker(
                 new WorldTrial(ScenarioRunner::run, options),
-                from -> Concrete.of(from, ScenarioRunner::run, options),
+                from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
                 ScenarioRunner.reader(),
                 workers,
                 progress -> {})

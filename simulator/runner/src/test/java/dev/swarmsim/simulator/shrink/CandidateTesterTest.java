@@ -84,14 +84,14 @@ class CandidateTesterTest {
   @Test
   void nothingIsBegunWhenTimeIsUp() {
     var now = new AtomicInteger();
-    var limit = Limit.after(now::get, 10, () -> false);
+    var limit = ShrinkDeadline.after(now::get, 10, () -> false);
     Trial.Result ran = new FakeTrial(scenario -> true).run(story);
     var trial = new FakeTrial(scenario -> now.addAndGet(6) < 0);
     var bench =
         new CandidateTester(
             trial,
             ScenarioRunner.reader(),
-            new Workers(new Inline(), 1, limit),
+            new OrderedExecutor(new Inline(), 1, limit),
             new CandidateTester.Reproduction(story, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});

@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 /** Does everything at once, on the thread that asks. */
 public final class Inline extends AbstractExecutorService {
   /** Workers that have all the time there is. */
-  public static Workers workers() {
-    return new Workers(new Inline(), 1, new Limit(() -> 0, Long.MAX_VALUE, () -> false));
+  public static OrderedExecutor workers() {
+    return new OrderedExecutor(
+        new Inline(), 1, new ShrinkDeadline(() -> 0, Long.MAX_VALUE, () -> false));
   }
 
   @Override

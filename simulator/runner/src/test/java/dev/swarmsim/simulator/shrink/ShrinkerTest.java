@@ -29,7 +29,7 @@ class ShrinkerTest {
 
   private final List<Shrinker.Progress> told = new ArrayList<>();
 
-  private Optional<Shrunk> shrink(Trial trial, Workers workers) {
+  private Optional<ShrinkResult> shrink(Trial trial, OrderedExecutor workers) {
     return new Shrinker(trial, List::of, ScenarioRunner.reader(), workers, told::add).shrink(STORY);
   }
 
@@ -39,7 +39,8 @@ class ShrinkerTest {
 
   @Test
   void whatIsLeftIsAFileThatSaysWhatFailsAndExpectsIt() {
-    Shrunk shrunk = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
+    ShrinkResult shrunk =
+        shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
 
     assertEquals(
         """
@@ -64,7 +65,7 @@ class ShrinkerTest {
 
   @Test
   void everyStepOnTheWayIsToldAndFails() {
-    Optional<Shrunk> unused = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers());
+    Optional<ShrinkResult> unused = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers());
 
     assertTrue(told.size() > 5);
     for (Shrinker.Progress progress : told) {
@@ -74,8 +75,8 @@ class ShrinkerTest {
 
   @Test
   void equalScenariosComeDownToEqualOnes() {
-    Shrunk one = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
-    Shrunk two = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
+    ShrinkResult one = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
+    ShrinkResult two = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
 
     assertEquals(one, two);
   }
@@ -88,7 +89,8 @@ class ShrinkerTest {
   @Test
   void whenTimeIsUpTheBestSoFarIsTheAnswer() {
     var now = new AtomicLong();
-    var workers = new Workers(new Inline(), 1, Limit.after(now::get, 12, () -> false));
+    var workers =
+        new OrderedExecutor(new Inline(), 1, ShrinkDeadline.after(now::get, 12, () -> false));
     var trial =
         new FakeTrial(
             scenario -> {
@@ -96,7 +98,7 @@ class ShrinkerTest {
               return fails(scenario);
             });
 
-    Shrunk shrunk = shrink(trial, workers).orElseThrow();
+    ShrinkResult shrunk = shrink(trial, workers).orElseThrow();
 
     assertFalse(shrunk.finished());
     assertTrue(fails(shrunk.scenario()));
@@ -107,9 +109,9 @@ class ShrinkerTest {
   @Test
   void whoeverStopsItHasTheBestSoFar() {
     var trial = new FakeTrial(ShrinkerTest::fails);
-    var limit = new Limit(() -> 0, Long.MAX_VALUE, () -> trial.runs() > 20);
+    var limit = new ShrinkDeadline(() -> 0, Long.MAX_VALUE, () -> trial.runs() > 20);
 
-    Shrunk shrunk = shrink(trial, new Workers(new Inline(), 1, limit)).orElseThrow();
+    ShrinkResult shrunk = shrink(trial, new OrderedExecutor(new Inline(), 1, limit)).orElseThrow();
 
     assertFalse(shrunk.finished());
     assertTrue(fails(shrunk.scenario()));

@@ -11,15 +11,15 @@ import java.util.Optional;
  * A client attached to a container's main process ({@code docker attach}). It receives all later
  * output and can write to standard input. It may attach before the container starts.
  */
-final class Attachment implements LineTaker {
+final class Attachment implements ProcessStdin {
   private final Processes processes;
-  private final Ground host;
+  private final ContainerHost host;
   private final ExecReader reader;
   private final OneShotTimer timer;
   private long printed;
   private boolean over;
 
-  Attachment(Processes processes, Ground host, ExecReader reader) {
+  Attachment(Processes processes, ContainerHost host, ExecReader reader) {
     this.processes = processes;
     this.host = host;
     this.reader = reader;
@@ -67,7 +67,7 @@ final class Attachment implements LineTaker {
   }
 
   @Override
-  public boolean over() {
+  public boolean exited() {
     return over;
   }
 

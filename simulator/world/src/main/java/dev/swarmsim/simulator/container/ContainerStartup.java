@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  * @param random creates the container's random streams, by purpose
  */
 record ContainerStartup(
-    Ground host,
+    ContainerHost host,
     OneShotTimer timer,
     Task task,
     Optional<ContainerPlan> standalone,
@@ -74,7 +74,7 @@ record ContainerStartup(
   }
 
   private void reject(String reason) {
-    host.tell(new ContainerEvent.PrepareFailed(task.getId(), reason));
+    host.notifyAgent(new ContainerEvent.PrepareFailed(task.getId(), reason));
   }
 
   private Container container(String command) {
@@ -109,7 +109,7 @@ record ContainerStartup(
           Behaviour.Failure failure = behaviour.starting();
           if (failure.happens(host.nowNanos(), random.apply("start-fails"))) {
             String reason = "starting container failed: " + failure.error().orElse(NOT_RUNNABLE);
-            host.tell(new ContainerEvent.Failed(task.getId(), reason));
+            host.notifyAgent(new ContainerEvent.Failed(task.getId(), reason));
           } else {
             started.run();
           }

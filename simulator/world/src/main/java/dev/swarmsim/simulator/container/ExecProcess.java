@@ -16,9 +16,9 @@ import java.util.OptionalInt;
  * A process started by {@code docker exec}. Its script is evaluated again from the start whenever
  * it can progress: when a sleep ends or input arrives.
  */
-public final class ExecProcess implements LineTaker {
+public final class ExecProcess implements ProcessStdin {
   private final Processes processes;
-  private final Ground host;
+  private final ContainerHost host;
   private final ExecPlan plan;
   private final ExecReader reader;
   private final OneShotTimer timer;
@@ -31,7 +31,7 @@ public final class ExecProcess implements LineTaker {
   private OptionalInt exitCode = OptionalInt.empty();
 
   /** Creates a process whose start time is now. The first {@link #step} runs it. */
-  ExecProcess(Processes processes, Ground host, ExecPlan plan, ExecReader reader) {
+  ExecProcess(Processes processes, ContainerHost host, ExecPlan plan, ExecReader reader) {
     this.processes = processes;
     this.host = host;
     this.plan = plan;
@@ -66,7 +66,7 @@ public final class ExecProcess implements LineTaker {
   }
 
   @Override
-  public boolean over() {
+  public boolean exited() {
     return exitCode.isPresent();
   }
 

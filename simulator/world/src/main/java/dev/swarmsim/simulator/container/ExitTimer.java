@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** Pausable timer that triggers a container's {@link PlannedExit}, if it has one. */
 final class ExitTimer {
-  private final Ground host;
+  private final ContainerHost host;
   private final OneShotTimer timer;
   private final Consumer<PlannedExit> onExit;
   private Optional<PlannedExit> ending = Optional.empty();
@@ -13,7 +13,7 @@ final class ExitTimer {
   /** Time of the exit; while paused, the remaining duration. */
   private long dueNanos;
 
-  ExitTimer(Ground host, OneShotTimer timer, Consumer<PlannedExit> onExit) {
+  ExitTimer(ContainerHost host, OneShotTimer timer, Consumer<PlannedExit> onExit) {
     this.host = host;
     this.timer = timer;
     this.onExit = onExit;

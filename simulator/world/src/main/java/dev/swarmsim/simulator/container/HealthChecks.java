@@ -48,7 +48,7 @@ final class HealthChecks {
         words.getFirst().equals("CMD-SHELL")
             ? List.of("sh", "-c", words.get(1))
             : words.subList(1, words.size());
-    return ShellMeaning.of(command, files)
+    return CommandModel.of(command, files)
         .ended()
         .map(shell -> new HealthLog.Result(shell.status(), printed(shell)))
         .orElse(PASSED);

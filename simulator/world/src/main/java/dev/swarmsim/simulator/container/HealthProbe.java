@@ -22,7 +22,7 @@ final class HealthProbe {
   private static final int TIMED_OUT = -1;
 
   private final HealthCheck check;
-  private final Ground host;
+  private final ContainerHost host;
   private final Behaviour.Health model;
   private final RandomGenerator random;
   private final Listener listener;
@@ -52,7 +52,7 @@ final class HealthProbe {
   HealthProbe(
       HealthCheck check,
       Behaviour.Health model,
-      Ground host,
+      ContainerHost host,
       RandomGenerator random,
       Listener listener) {
     this.check = check;

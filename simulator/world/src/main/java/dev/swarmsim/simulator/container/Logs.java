@@ -28,7 +28,7 @@ final class Logs {
    */
   static List<LogLine> of(
       Container container,
-      ShellMeaning commandModel,
+      CommandModel commandModel,
       Behaviour behaviour,
       long nowNanos,
       IntFunction<RandomGenerator> random) {

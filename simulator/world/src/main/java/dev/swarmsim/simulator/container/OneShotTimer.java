@@ -4,10 +4,10 @@ import dev.swarmsim.simulator.time.EventQueue;
 
 /** Timer with at most one pending action; scheduling another cancels the previous one. */
 final class OneShotTimer {
-  private final Ground host;
+  private final ContainerHost host;
   private EventQueue.Scheduled next;
 
-  OneShotTimer(Ground host) {
+  OneShotTimer(ContainerHost host) {
     this.host = host;
   }
 

@@ -23,7 +23,7 @@ record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
   static Optional<PlannedExit> of(
       Behaviour behaviour,
       TaskSpec spec,
-      ShellMeaning commandModel,
+      CommandModel commandModel,
       long nowNanos,
       NodePlan node,
       RandomGenerator random) {
@@ -67,7 +67,7 @@ record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
     long every = memory.every().draw(random);
     long room = limitBytes - memory.startsBytes();
     if (room < 0) {
-      return Optional.of(new PlannedExit(0, Life.KILLED, true));
+      return Optional.of(new PlannedExit(0, ContainerLifecycle.KILLED, true));
     }
     if (memory.growsBytes() == 0) {
       return Optional.empty();
@@ -75,6 +75,6 @@ record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
     long steps = room / memory.growsBytes() + 1;
     long after =
         every > 0 && steps > Long.MAX_VALUE / 4 / every ? Long.MAX_VALUE / 4 : steps * every;
-    return Optional.of(new PlannedExit(after, Life.KILLED, true));
+    return Optional.of(new PlannedExit(after, ContainerLifecycle.KILLED, true));
   }
 }

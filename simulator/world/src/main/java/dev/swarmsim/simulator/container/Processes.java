@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * persist after they exit.
  */
 final class Processes {
-  private final Ground host;
+  private final ContainerHost host;
   private final Supplier<Optional<Container>> container;
   private final Runnable onInputChanged;
   private final Runnable interrupted;
@@ -48,7 +48,7 @@ final class Processes {
    *     cat}
    */
   Processes(
-      Ground host,
+      ContainerHost host,
       Supplier<Optional<Container>> container,
       Runnable onInputChanged,
       Runnable interrupted) {
@@ -73,7 +73,7 @@ final class Processes {
   }
 
   /** Returns the model of the main process, given the input and file changes so far. */
-  ShellMeaning commandModel() {
+  CommandModel commandModel() {
     Container now = container();
     ContainerSpec spec = now.task().getSpec().getContainer();
     // With a terminal, reads block even if standard input is not open.
@@ -81,8 +81,8 @@ final class Processes {
         spec.getOpenStdin() || spec.getTty()
             ? new StandardInput(spec.getTty(), sent).since(now.startedAtNanos())
             : StandardInput.NONE;
-    boolean fullySimulated = ShellMeaning.isInteractive(spec);
-    return ShellMeaning.of(
+    boolean fullySimulated = CommandModel.isInteractive(spec);
+    return CommandModel.of(
             spec, ProcessContexts.of(now, files, changesOfExecs(null), input, fullySimulated))
         .withSigterm(sigtermNanos);
   }
@@ -105,7 +105,7 @@ final class Processes {
 
   /** Returns the command lines of the main process and of the child that it waits for. */
   List<String> commands() {
-    List<String> words = ShellMeaning.words(container().task().getSpec().getContainer());
+    List<String> words = CommandModel.words(container().task().getSpec().getContainer());
     String own = words.isEmpty() ? container().command() : String.join(" ", words);
     var commands = new ArrayList<String>(List.of(own));
     evaluate().flatMap(Shell::child).filter(child -> !child.equals(own)).ifPresent(commands::add);
@@ -160,7 +160,7 @@ final class Processes {
   }
 
   /** Attaches a client to the main process. */
-  LineTaker attach(ExecReader reader) {
+  ProcessStdin attach(ExecReader reader) {
     var attachment = new Attachment(this, host, reader);
     attached.add(attachment);
     return attachment;
@@ -168,7 +168,7 @@ final class Processes {
 
   /** Sends Ctrl-C to the main process. */
   void interrupt() {
-    if (ShellMeaning.isInteractive(container().task().getSpec().getContainer())) {
+    if (CommandModel.isInteractive(container().task().getSpec().getContainer())) {
       send(List.of(new StandardInput.Interrupt(host.nowNanos())));
     } else {
       interrupted.run();
@@ -215,7 +215,7 @@ final class Processes {
       // Only standalone containers can restart.
       filesAtExit = Optional.of(files());
     }
-    List.copyOf(execs).forEach(process -> process.end(Life.KILLED));
+    List.copyOf(execs).forEach(process -> process.end(ContainerLifecycle.KILLED));
     List.copyOf(attached).forEach(attachment -> attachment.end(code));
     attached.clear();
   }

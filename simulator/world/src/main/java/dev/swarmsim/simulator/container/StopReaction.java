@@ -32,7 +32,7 @@ record StopReaction(long needsNanos, int code) {
       boolean hangs,
       Behaviour.Stop behaviour,
       long ageNanos,
-      ShellMeaning commandModel,
+      CommandModel commandModel,
       LongSupplier usual) {
     boolean unresponsive =
         hangs
@@ -42,7 +42,7 @@ record StopReaction(long needsNanos, int code) {
       return new StopReaction(NEVER, 0);
     }
     if (behaviour.ignored().isEmpty()) {
-      Optional<ShellMeaning.End> caught = commandModel.withSigterm(ageNanos).exitAfterTrap();
+      Optional<CommandModel.End> caught = commandModel.withSigterm(ageNanos).exitAfterTrap();
       if (caught.isPresent()) {
         return new StopReaction(caught.get().afterNanos() - ageNanos, caught.get().code());
       }

@@ -27,14 +27,14 @@ public final class TemplateCheck {
   }
 
   /** Returns SwarmKit's error message for the first invalid template, if any. */
-  public static Optional<String> complaint(TaskSpec spec) {
-    return new TemplateCheck(spec).complaint(spec.getContainer());
+  public static Optional<String> validate(TaskSpec spec) {
+    return new TemplateCheck(spec).validate(spec.getContainer());
   }
 
-  private Optional<String> complaint(ContainerSpec container) {
+  private Optional<String> validate(ContainerSpec container) {
     for (String entry : container.getEnvList()) {
       String value = entry.substring(entry.indexOf('=') + 1);
-      Optional<String> error = complaint("env failed: expanding env \"" + entry + "\"", value);
+      Optional<String> error = validate("env failed: expanding env \"" + entry + "\"", value);
       if (error.isPresent()) {
         return error;
       }
@@ -46,14 +46,14 @@ public final class TemplateCheck {
         return error;
       }
     }
-    return complaint("hostname failed", container.getHostname());
+    return validate("hostname failed", container.getHostname());
   }
 
   private Optional<String> ofMount(String part, String text) {
-    return complaint("mounts failed: expanding mount %s \"%s\"".formatted(part, text), text);
+    return validate("mounts failed: expanding mount %s \"%s\"".formatted(part, text), text);
   }
 
-  private Optional<String> complaint(String what, String text) {
+  private Optional<String> validate(String what, String text) {
     try {
       var unused = templates.expanded(text);
       return Optional.empty();

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.template.GoTemplate;
 import dev.swarmsim.simulator.template.Struct;
-import dev.swarmsim.simulator.template.Template;
 import dev.swarmsim.simulator.template.TemplateException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +84,7 @@ final class Templates {
    * @throws TemplateException if it is invalid
    */
   String expanded(String template) {
-    return template.contains("{{") ? Template.parse(template).fill(context()) : template;
+    return template.contains("{{") ? GoTemplate.parse(template).fill(context()) : template;
   }
 
   /** Builds SwarmKit's {@code template.Context}. */

@@ -1,8 +1,8 @@
 /**
  * Simulated containers: image pull, start, health checks, logs, exec, stop and exit.
  *
- * <p>Start at {@link Life}. It runs on a {@link Ground} and follows the scenario's {@link
- * dev.swarmsim.simulator.scenario.Behaviour}.
+ * <p>Start at {@link ContainerLifecycle}. It runs on a {@link ContainerHost} and follows the
+ * scenario's {@link dev.swarmsim.simulator.scenario.Behaviour}.
  *
  * <ul>
  *   <li>{@link ContainerStartup}, {@link CreateChecks}, {@link ImageStore}: pull, create and start,
@@ -11,7 +11,7 @@
  *       137.
  *   <li>{@link StopReaction}: the reaction to SIGTERM.
  *   <li>{@link HealthProbe}: health checks.
- *   <li>{@link ShellMeaning}, {@link Logs}: what the command does and prints.
+ *   <li>{@link CommandModel}, {@link Logs}: what the command does and prints.
  *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes
  *       share the container's files.
  * </ul>

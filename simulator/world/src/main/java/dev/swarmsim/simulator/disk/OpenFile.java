@@ -27,11 +27,11 @@ final class OpenFile implements DiskFile {
   @Override
   public void write(long offset, byte[] bytes, int length) {
     begin("write");
-    if (disk.ills().failsWrite()) {
+    if (disk.faults().failsWrite()) {
       throw new DiskException("write", path, "input/output error");
     }
     long growth = Math.max(0, offset + length - file.length());
-    long missing = disk.ills().limited() ? disk.ills().missing(disk.usedBytes(), growth) : 0;
+    long missing = disk.faults().limited() ? disk.faults().missing(disk.usedBytes(), growth) : 0;
     if (missing <= 0) {
       place(Math.toIntExact(offset), bytes, length);
       return;
@@ -46,7 +46,7 @@ final class OpenFile implements DiskFile {
   }
 
   private void place(int offset, byte[] bytes, int length) {
-    Optional<Integer> detour = disk.ills().misdirectedOffset(path, offset, length, file.length());
+    Optional<Integer> detour = disk.faults().misdirectedOffset(path, offset, length, file.length());
     if (detour.isPresent()) {
       disk.damage();
       // The file still grows to the expected length, filled with zeros.
@@ -69,7 +69,7 @@ final class OpenFile implements DiskFile {
   @Override
   public void sync() {
     begin("sync");
-    if (disk.ills().failsSync()) {
+    if (disk.faults().failsSync()) {
       file.failSync();
       throw new DiskException("sync", path, "input/output error");
     }

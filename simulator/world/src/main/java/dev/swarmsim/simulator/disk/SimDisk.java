@@ -29,7 +29,7 @@ public final class SimDisk implements Disk {
   private final SortedSet<String> directories = new TreeSet<>();
   private final ToLongFunction<RandomGenerator> latency;
   private final RandomGenerator latencyRandom;
-  private final DiskIlls ills = new DiskIlls();
+  private final DiskFaultState faults = new DiskFaultState();
   private final DiskPower power = new DiskPower();
   private long syncs;
   private boolean damaged;
@@ -57,17 +57,17 @@ public final class SimDisk implements Disk {
 
   /** Draws the latency of the next sync, in virtual nanoseconds. */
   public long syncNanos() {
-    return (long) (latency.applyAsLong(latencyRandom) * ills.factor());
+    return (long) (latency.applyAsLong(latencyRandom) * faults.factor());
   }
 
   /** Multiplies the latency from now on; 1 is normal. */
   public void slow(double factor) {
-    ills.machineSlowness(factor);
+    faults.machineSlowness(factor);
   }
 
   /** Returns the disk's fault state. */
-  public DiskIlls ills() {
-    return ills;
+  public DiskFaultState faults() {
+    return faults;
   }
 
   DiskPower power() {
@@ -91,7 +91,7 @@ public final class SimDisk implements Disk {
   /** Simulates a power loss and reboot. The mode decides which unsynced changes are lost. */
   public CrashReport crash(CrashMode mode, RandomGenerator random) {
     power.reboot();
-    ills.crashed();
+    faults.crashed();
     // Files that lose their directory entry count too, so list them before the entries roll back.
     var before = List.copyOf(names.files());
     SimFile.Loss loss = SimFile.Loss.NONE;
@@ -121,18 +121,18 @@ public final class SimDisk implements Disk {
     damaged = false;
     names.clear();
     directories.clear();
-    ills.crashed();
-    ills.cured();
+    faults.crashed();
+    faults.clear();
   }
 
   /** Limits the total size of all files. */
   public void capacity(long bytes) {
-    ills.capacity(bytes);
+    faults.capacity(bytes);
   }
 
   /** Makes the next write fail without writing anything. */
   public void failNextWrite() {
-    ills.failWrites(1);
+    faults.failWrites(1);
   }
 
   /**
@@ -140,7 +140,7 @@ public final class SimDisk implements Disk {
    * sync succeeds.
    */
   public void failNextSync() {
-    ills.failSyncs(1);
+    faults.failSyncs(1);
   }
 
   /** Allows this many more mutating operations. Later ones fail until {@link #crash}. */

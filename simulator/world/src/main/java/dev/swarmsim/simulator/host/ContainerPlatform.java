@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.container.Ground;
+import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.Map;
@@ -20,7 +20,7 @@ public interface ContainerPlatform {
    * @param payloads supplies the files to put into a container before it starts, as contents by
    *     path
    */
-  Ground containerHost(
+  ContainerHost containerHost(
       Consumer<ContainerEvent> events,
       Consumer<Task> runs,
       Function<Task, Map<String, String>> payloads);

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.host;
 
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.ImageStore;
-import dev.swarmsim.simulator.container.Life;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.Refusals;
@@ -19,23 +19,23 @@ public final class ContainerRuntime {
   public static final int POWER_LOST = 255;
 
   /** Exit code of a container that was killed. */
-  public static final int KILLED = Life.KILLED;
+  public static final int KILLED = ContainerLifecycle.KILLED;
 
-  private final MachineGround ground;
+  private final MachinePlatform platform;
   private final Volumes volumes;
   private final TaskContainers tasks;
-  private final OwnContainers own;
+  private final StandaloneContainers standalone;
 
-  public ContainerRuntime(MachineGround ground) {
-    this.ground = ground;
-    this.volumes = new Volumes(ground.randomStream("volumes"));
-    this.tasks = new TaskContainers(ground, volumes, this::all);
-    this.own = new OwnContainers(ground);
+  public ContainerRuntime(MachinePlatform platform) {
+    this.platform = platform;
+    this.volumes = new Volumes(platform.randomStream("volumes"));
+    this.tasks = new TaskContainers(platform, volumes, this::all);
+    this.standalone = new StandaloneContainers(platform);
   }
 
   /** Returns the environment in which the containers run. */
-  public MachineGround ground() {
-    return ground;
+  public MachinePlatform platform() {
+    return platform;
   }
 
   /** Returns the containers of swarm tasks. */
@@ -44,8 +44,8 @@ public final class ContainerRuntime {
   }
 
   /** Returns the standalone containers. */
-  public OwnContainers own() {
-    return own;
+  public StandaloneContainers standalone() {
+    return standalone;
   }
 
   public Volumes volumes() {
@@ -53,20 +53,20 @@ public final class ContainerRuntime {
   }
 
   public ImageStore images() {
-    return ground.images();
+    return platform.images();
   }
 
   /** Returns all containers, newest first. */
   public List<Container> all() {
     var all = new ArrayList<>(tasks.all());
-    own.all().reversed().forEach(container -> all.add(container.container()));
+    standalone.all().reversed().forEach(container -> all.add(container.container()));
     all.sort(Comparator.comparingLong(Container::createdAtNanos).reversed());
     return List.copyOf(all);
   }
 
   /** Returns the container with this full id. */
   public Optional<HostContainer> withId(String id) {
-    return own.of(id).<HostContainer>map(known -> known).or(() -> tasks.withId(id));
+    return standalone.of(id).<HostContainer>map(known -> known).or(() -> tasks.withId(id));
   }
 
   /**
@@ -82,12 +82,12 @@ public final class ContainerRuntime {
   /** Detaches the daemon's listeners. */
   public void daemonGone() {
     tasks.daemonGone();
-    own.daemonGone();
+    standalone.daemonGone();
   }
 
   /** Kills all running containers without publishing events. */
   public void killAll() {
-    var unused = tasks.end(KILLED) + own.end(KILLED);
+    var unused = tasks.end(KILLED) + standalone.end(KILLED);
   }
 
   /**
@@ -96,15 +96,15 @@ public final class ContainerRuntime {
    * @return the number of containers that were running
    */
   public int powerOff() {
-    int ran = own.end(POWER_LOST) + tasks.end(POWER_LOST);
-    images().interrupted(ground.nowNanos());
+    int ran = standalone.end(POWER_LOST) + tasks.end(POWER_LOST);
+    images().interrupted(platform.nowNanos());
     return ran;
   }
 
   /** Removes all task containers when the node leaves its swarm. */
   public void forgetTasks() {
     tasks.forget();
-    images().interrupted(ground.nowNanos());
+    images().interrupted(platform.nowNanos());
   }
 
   /** Removes all containers, images and volumes when the machine is replaced. */
@@ -112,7 +112,7 @@ public final class ContainerRuntime {
     var unused = powerOff();
     tasks.forget();
     images().clear();
-    own.wipe();
+    standalone.wipe();
     volumes.wipe();
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.host;
 
-import dev.swarmsim.simulator.container.Life;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogLine;
 import java.util.List;
@@ -9,12 +9,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A task container or standalone container, as the target of commands such as {@code docker stop}.
  */
-public sealed interface HostContainer permits OwnContainer, TaskContainer {
+public sealed interface HostContainer permits StandaloneContainer, TaskContainer {
   /** Returns the container's current state. */
   Container container();
 
   /** Returns the container's lifecycle. */
-  Life life();
+  ContainerLifecycle lifecycle();
 
   /** Stops the container, killing it after the grace period; completes with the exit code. */
   CompletableFuture<Integer> stop(long graceNanos);

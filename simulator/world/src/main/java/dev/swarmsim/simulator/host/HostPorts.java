@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.model.PortConfig;
-import dev.swarmsim.scheduler.placement.HostPort;
+import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.engine.Container;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +15,14 @@ public final class HostPorts {
   private static final int FIRST_FREE = 32_768;
   private static final int LAST = 65_535;
 
-  private final TreeSet<HostPort> taken = new TreeSet<>();
+  private final TreeSet<HostModePort> taken = new TreeSet<>();
 
   /** Creates an allocator in which the ports of the running containers are taken. */
   public HostPorts(List<Container> containers) {
     containers.stream()
         .filter(container -> container.state().alive())
         .flatMap(container -> container.hostPorts().stream())
-        .forEach(port -> taken.add(new HostPort(port.getProtocol(), port.getPublishedPort())));
+        .forEach(port -> taken.add(new HostModePort(port.getProtocol(), port.getPublishedPort())));
   }
 
   /** Returns whether this is a host-mode port whose number the machine chooses. */
@@ -31,8 +31,8 @@ public final class HostPorts {
   }
 
   /** Allocates a port and returns it with its number; empty if it is in use. */
-  public Optional<PortConfig> give(PortConfig requested) {
-    HostPort given = new HostPort(requested.getProtocol(), requested.getPublishedPort());
+  public Optional<PortConfig> allocate(PortConfig requested) {
+    HostModePort given = new HostModePort(requested.getProtocol(), requested.getPublishedPort());
     if (given.number() == 0) {
       given = free(requested.getProtocol());
     }
@@ -41,11 +41,11 @@ public final class HostPorts {
         : Optional.empty();
   }
 
-  private HostPort free(PortConfig.Protocol protocol) {
+  private HostModePort free(PortConfig.Protocol protocol) {
     int number = FIRST_FREE;
-    while (number < LAST && taken.contains(new HostPort(protocol, number))) {
+    while (number < LAST && taken.contains(new HostModePort(protocol, number))) {
       number++;
     }
-    return new HostPort(protocol, number);
+    return new HostModePort(protocol, number);
   }
 }

@@ -24,8 +24,8 @@ public record Signal(int number, Meaning meaning) {
   public enum Meaning {
     KILL,
     END,
-    STAND_STILL,
-    GO_ON,
+    PAUSE,
+    RESUME,
     NOTHING
   }
 
@@ -51,8 +51,8 @@ public record Signal(int number, Meaning meaning) {
         switch (name) {
           case "KILL" -> Meaning.KILL;
           case "INT", "QUIT", "TERM" -> Meaning.END;
-          case "STOP" -> Meaning.STAND_STILL;
-          case "CONT" -> Meaning.GO_ON;
+          case "STOP" -> Meaning.PAUSE;
+          case "CONT" -> Meaning.RESUME;
           default -> Meaning.NOTHING;
         });
   }

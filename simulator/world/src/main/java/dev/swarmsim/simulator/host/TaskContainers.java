@@ -5,8 +5,8 @@ import dev.swarmsim.scheduler.model.Endpoint;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.container.Ground;
-import dev.swarmsim.simulator.container.Life;
+import dev.swarmsim.simulator.container.ContainerHost;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import java.util.Comparator;
 import java.util.List;
@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 /** The containers that the swarm agent runs on one machine. */
 public final class TaskContainers {
   private final ContainerPlatform platform;
-  private final Ground host;
+  private final ContainerHost host;
   private final Volumes volumes;
   private final Supplier<List<Container>> allContainers;
-  private final TreeMap<String, Life> byTask = new TreeMap<>();
+  private final TreeMap<String, ContainerLifecycle> byTask = new TreeMap<>();
 
   /** The number of containers created on this machine for each service slot. */
   private final TreeMap<String, Integer> countBySlot = new TreeMap<>();
@@ -85,7 +85,7 @@ public final class TaskContainers {
     var free = new HostPorts(allContainers.get());
     Endpoint.Builder given = task.getEndpoint().toBuilder().clearPorts();
     for (PortConfig port : requested) {
-      given.addPorts(HostPorts.isEphemeral(port) ? free.give(port).orElse(port) : port);
+      given.addPorts(HostPorts.isEphemeral(port) ? free.allocate(port).orElse(port) : port);
     }
     lifecycle(task).edit(known -> known.with(known.task().toBuilder().setEndpoint(given).build()));
   }
@@ -95,15 +95,16 @@ public final class TaskContainers {
     lifecycle(task).prepare(platform.command(task));
   }
 
-  private Life lifecycle(Task task) {
+  private ContainerLifecycle lifecycle(Task task) {
     return byTask.computeIfAbsent(task.getId(), id -> newLifecycle(task));
   }
 
-  private Life newLifecycle(Task task) {
+  private ContainerLifecycle newLifecycle(Task task) {
     String slot =
         String.format(Locale.ROOT, "%s.%d", task.getServiceAnnotations().getName(), task.getSlot());
     int number = countBySlot.merge(slot, 1, Integer::sum);
-    return new Life(host, task, platform.behaviour(task), slot, Integer.toString(number));
+    return new ContainerLifecycle(
+        host, task, platform.behaviour(task), slot, Integer.toString(number));
   }
 
   /** Starts the container that was prepared. */
@@ -123,7 +124,7 @@ public final class TaskContainers {
 
   /** Removes the container, even if it is running. */
   public void remove(String taskId) {
-    Life lifecycle = byTask.remove(taskId);
+    ContainerLifecycle lifecycle = byTask.remove(taskId);
     if (lifecycle != null) {
       lifecycle.cancel();
     }
@@ -131,7 +132,7 @@ public final class TaskContainers {
 
   /** Returns the container of a task. */
   public Optional<Container> of(String taskId) {
-    return Optional.ofNullable(byTask.get(taskId)).flatMap(Life::container);
+    return Optional.ofNullable(byTask.get(taskId)).flatMap(ContainerLifecycle::container);
   }
 
   /** Returns all task containers, newest first. */
@@ -158,14 +159,14 @@ public final class TaskContainers {
    * Returns the running containers of a service ({@code web}) or of one of its slots ({@code
    * web.1}).
    */
-  public List<Life> running(String target) {
+  public List<ContainerLifecycle> running(String target) {
     return byTask.values().stream()
-        .filter(Life::runs)
+        .filter(ContainerLifecycle::runs)
         .filter(lifecycle -> is(lifecycle, target))
         .toList();
   }
 
-  private static boolean is(Life lifecycle, String target) {
+  private static boolean is(ContainerLifecycle lifecycle, String target) {
     String service = lifecycle.task().getServiceAnnotations().getName();
     String name = lifecycle.container().orElseThrow().name();
     boolean slot = target.startsWith(service + ".") && name.startsWith(target + ".");
@@ -179,7 +180,7 @@ public final class TaskContainers {
    */
   public int end(int exitCode) {
     daemonGone();
-    int ran = (int) byTask.values().stream().filter(Life::runs).count();
+    int ran = (int) byTask.values().stream().filter(ContainerLifecycle::runs).count();
     byTask.values().forEach(lifecycle -> lifecycle.end(exitCode, false));
     byTask.values().removeIf(lifecycle -> lifecycle.container().isEmpty());
     return ran;
@@ -187,7 +188,7 @@ public final class TaskContainers {
 
   /** Kills and removes all task containers. */
   public void forget() {
-    var unused = end(Life.KILLED);
+    var unused = end(ContainerLifecycle.KILLED);
     byTask.clear();
   }
 }

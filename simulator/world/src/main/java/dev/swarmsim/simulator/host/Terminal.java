@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.host;
 
-import dev.swarmsim.simulator.container.LineTaker;
+import dev.swarmsim.simulator.container.ProcessStdin;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.Typing;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ public final class Terminal implements Typing {
   private static final char BACKSPACE = 8;
   private static final char DELETE = 127;
 
-  private final LineTaker process;
+  private final ProcessStdin process;
   private final boolean tty;
   private final ExecReader screen;
   private final StringBuilder line = new StringBuilder();
@@ -26,7 +26,7 @@ public final class Terminal implements Typing {
    *
    * @param tty true for a terminal, false for a plain stream
    */
-  public Terminal(LineTaker process, boolean tty, ExecReader screen) {
+  public Terminal(ProcessStdin process, boolean tty, ExecReader screen) {
     this.process = process;
     this.tty = tty;
     this.screen = screen;
@@ -106,7 +106,7 @@ public final class Terminal implements Typing {
   }
 
   private void echo(String text) {
-    if (!process.over()) {
+    if (!process.exited()) {
       screen.printed(text, false);
     }
   }

@@ -38,7 +38,7 @@ public final class Volumes {
   }
 
   /** Adds a volume unless its name exists, and returns the stored volume. */
-  public VolumeInfo keep(VolumeInfo volume) {
+  public VolumeInfo addIfAbsent(VolumeInfo volume) {
     return byName.computeIfAbsent(volume.name(), name -> volume);
   }
 
@@ -46,7 +46,7 @@ public final class Volumes {
   public void mounted(Mount mount, long nowNanos) {
     Mount.VolumeOptions options = mount.getVolume();
     var unused =
-        keep(
+        addIfAbsent(
             new VolumeInfo(
                 mount.getSource(),
                 "local",

@@ -3,9 +3,9 @@
  * receives their events only while it runs.
  *
  * <p>Start with {@link ContainerRuntime}. {@link TaskContainers} runs containers for the swarm
- * agent. {@link OwnContainers} holds the standalone containers ({@code docker run}), each an {@link
- * OwnContainer} with Docker's restart policy. {@link HostContainer} is the common interface of both
- * kinds. {@link Volumes} and {@link LocalNetworks} hold the volumes and networks.
+ * agent. {@link StandaloneContainers} holds the standalone containers ({@code docker run}), each an
+ * {@link StandaloneContainer} with Docker's restart policy. {@link HostContainer} is the common
+ * interface of both kinds. {@link Volumes} and {@link LocalNetworks} hold the volumes and networks.
  *
  * <p>The lifecycle of a single container is in {@code simulator.container}, the Engine's operations
  * in {@code simulator.world.engine}. Only ids, names and container behaviour are random, and all

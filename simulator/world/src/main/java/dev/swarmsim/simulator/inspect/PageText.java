@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.inspect;
 
 import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.Times;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +34,7 @@ public final class PageText {
     String role = page.swarm().map(NodePage.Membership::role).orElse("not in a swarm");
     lines.add(
         "%s at %s: %s, %s"
-            .formatted(page.node(), Times.clock(page.timeNanos()), page.machine(), role));
+            .formatted(page.node(), VirtualTimes.clock(page.timeNanos()), page.machine(), role));
     page.swarm()
         .ifPresent(
             swarm -> {
@@ -72,7 +72,7 @@ public final class PageText {
     }
     fact(
         "next timer",
-        raft.wakesNanos() == Long.MAX_VALUE ? "never" : Times.clock(raft.wakesNanos()));
+        raft.wakesNanos() == Long.MAX_VALUE ? "never" : VirtualTimes.clock(raft.wakesNanos()));
     for (RaftPage.FollowerPage other : raft.followers()) {
       fact(
           "to " + other.member(),
@@ -82,7 +82,7 @@ public final class PageText {
                   other.match(),
                   other.next(),
                   other.unanswered(),
-                  Times.clock(other.heardNanos())));
+                  VirtualTimes.clock(other.heardNanos())));
     }
     if (raft.office()) {
       fact("sessions", raft.sessions().size() + ": " + String.join(" ", raft.sessions()));
@@ -156,7 +156,9 @@ public final class PageText {
       String health = container.health().equals("none") ? "" : ", " + container.health();
       String end = container.state().equals("exited") ? " with " + container.exitCode() : "";
       String since =
-          container.startedNanos() == 0 ? "" : ", started " + Times.clock(container.startedNanos());
+          container.startedNanos() == 0
+              ? ""
+              : ", started " + VirtualTimes.clock(container.startedNanos());
       fact(container.name(), container.image() + ", " + container.state() + end + health + since);
     }
     if (page.containers().isEmpty()) {

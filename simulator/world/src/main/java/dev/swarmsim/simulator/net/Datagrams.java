@@ -21,7 +21,7 @@ final class Datagrams {
    */
   void send(String from, String to, DatagramModel model, Runnable arrival) {
     Link link = network.link(from, to);
-    DatagramFate faults = link.datagrams();
+    DatagramFaultState faults = link.datagrams();
     if (faults.loses(model)) {
       return;
     }

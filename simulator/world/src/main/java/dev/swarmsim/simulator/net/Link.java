@@ -25,7 +25,7 @@ final class Link {
   private final RandomStreams streams;
 
   /** Created on first use. */
-  private DatagramFate datagrams;
+  private DatagramFaultState datagrams;
 
   /** When it was last blocked or healed. */
   long changedAtNanos;
@@ -61,9 +61,9 @@ final class Link {
     slowness = factor;
   }
 
-  DatagramFate datagrams() {
+  DatagramFaultState datagrams() {
     if (datagrams == null) {
-      datagrams = new DatagramFate(streams, from, to);
+      datagrams = new DatagramFaultState(streams, from, to);
     }
     return datagrams;
   }

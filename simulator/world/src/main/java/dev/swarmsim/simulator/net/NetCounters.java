@@ -8,12 +8,18 @@ package dev.swarmsim.simulator.net;
  * @param stalled flushes held up by a blocked link or a host that is down
  * @param lost flushes lost in a reset or sent to a closed connection
  * @param silent connection attempts without a response
- * @param refused connection attempts rejected by a closed port or a fault
+ * @param rejected connection attempts rejected by a closed port or a fault
  * @param resets connections that were reset
  * @param delayed messages with an extra delay
  */
 public record NetCounters(
-    long delivered, long stalled, long lost, long silent, long refused, long resets, long delayed) {
+    long delivered,
+    long stalled,
+    long lost,
+    long silent,
+    long rejected,
+    long resets,
+    long delayed) {
   /** All counters at zero. */
   public static final NetCounters NONE = new NetCounters(0, 0, 0, 0, 0, 0, 0);
 
@@ -24,7 +30,7 @@ public record NetCounters(
         stalled + other.stalled,
         lost + other.lost,
         silent + other.silent,
-        refused + other.refused,
+        rejected + other.rejected,
         resets + other.resets,
         delayed + other.delayed);
   }
@@ -36,7 +42,7 @@ public record NetCounters(
         stalled - earlier.stalled,
         lost - earlier.lost,
         silent - earlier.silent,
-        refused - earlier.refused,
+        rejected - earlier.rejected,
         resets - earlier.resets,
         delayed - earlier.delayed);
   }

@@ -150,12 +150,12 @@ public final class SimNetwork {
   }
 
   /** Returns the datagram faults of one direction. */
-  public DatagramFate datagrams(String from, String to) {
+  public DatagramFaultState datagrams(String from, String to) {
     return link(from, to).datagrams();
   }
 
   /** Sets whether connection attempts from one host to another are rejected. */
-  public void refuse(String from, String to, boolean rejects) {
+  public void rejectConnections(String from, String to, boolean rejects) {
     link(from, to).rejecting = rejects;
   }
 

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.simulator.container.Life;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.host.MachineGround;
+import dev.swarmsim.simulator.host.MachinePlatform;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class ContainerFaults {
 
   /** Makes containers exit immediately; their agents observe the exit. */
   public String die(List<String> targets, int code) {
-    return each(targets, "dies with exit code " + code, (lifecycle, place) -> lifecycle.die(code));
+    return each(targets, "dies with exit code " + code, (lifecycle, place) -> lifecycle.kill(code));
   }
 
   /**
@@ -34,17 +34,20 @@ public final class ContainerFaults {
 
   /** Makes the containers' health checks fail. */
   public Hit unhealthy(List<String> targets) {
-    return lasting(targets, "becomes unhealthy", "recovers", Life::sick);
+    return lasting(targets, "becomes unhealthy", "recovers", ContainerLifecycle::failHealthChecks);
   }
 
   /** Makes the containers' processes hang. */
   public Hit hang(List<String> targets) {
-    return lasting(targets, "hangs", "resumes", Life::hang);
+    return lasting(targets, "hangs", "resumes", ContainerLifecycle::hang);
   }
 
   private Hit lasting(
-      List<String> targets, String begins, String ends, BiConsumer<Life, Boolean> act) {
-    var hit = new LinkedHashMap<Life, String>();
+      List<String> targets,
+      String begins,
+      String ends,
+      BiConsumer<ContainerLifecycle, Boolean> act) {
+    var hit = new LinkedHashMap<ContainerLifecycle, String>();
     String effect =
         each(
             targets,
@@ -75,7 +78,7 @@ public final class ContainerFaults {
   public Supplier<String> registryDown(List<String> names, boolean down) {
     var effects = new ArrayList<Supplier<String>>();
     for (String name : names) {
-      MachineGround ground = world.machine(name).containers().ground();
+      MachinePlatform ground = world.machine(name).containers().platform();
       long before = ground.pullsFailed();
       ground.registryDown(down);
       effects.add(
@@ -94,12 +97,14 @@ public final class ContainerFaults {
     return () -> DiskFaults.together(effects);
   }
 
-  private String each(List<String> targets, String does, BiConsumer<Life, String> act) {
+  private String each(
+      List<String> targets, String does, BiConsumer<ContainerLifecycle, String> act) {
     var hit = new ArrayList<String>();
     for (String target : targets) {
       var names = new ArrayList<String>();
       for (String machine : world.names()) {
-        for (Life lifecycle : world.machine(machine).containers().tasks().running(target)) {
+        for (ContainerLifecycle lifecycle :
+            world.machine(machine).containers().tasks().running(target)) {
           String place = name(lifecycle) + " on " + machine;
           names.add(place);
           act.accept(lifecycle, place);
@@ -116,7 +121,7 @@ public final class ContainerFaults {
     return hit.isEmpty() ? "" : counted + " hit";
   }
 
-  private static String name(Life lifecycle) {
+  private static String name(ContainerLifecycle lifecycle) {
     String name = lifecycle.container().map(Container::name).orElseThrow();
     return name.substring(0, name.lastIndexOf('.'));
   }

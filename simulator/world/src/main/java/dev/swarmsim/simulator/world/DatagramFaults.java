@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.simulator.net.DatagramFate;
+import dev.swarmsim.simulator.net.DatagramFaultState;
 import dev.swarmsim.simulator.scenario.LinkFault;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ public final class DatagramFaults {
     return links.stream().mapToLong(link -> count(how, fate(link))).sum();
   }
 
-  private static long count(LinkFault.How how, DatagramFate fate) {
+  private static long count(LinkFault.How how, DatagramFaultState fate) {
     return switch (how) {
       case LOSE -> fate.lost();
       case DUPLICATE -> fate.duplicated();
@@ -87,7 +87,7 @@ public final class DatagramFaults {
     };
   }
 
-  private DatagramFate fate(DirectedLink link) {
+  private DatagramFaultState fate(DirectedLink link) {
     return world.network().datagrams(link.from(), link.to());
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.raft.storage.LogDump;
-import dev.swarmsim.simulator.disk.DiskIlls;
+import dev.swarmsim.simulator.disk.DiskFaultState;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.DiskFault;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -125,15 +125,15 @@ public final class DiskFaults {
     return each(
         names,
         "is full",
-        disk -> disk.ills().capacity(disk.usedBytes()),
-        DiskIlls::failed,
+        disk -> disk.faults().capacity(disk.usedBytes()),
+        DiskFaultState::failed,
         "call failed",
         "calls failed");
   }
 
   /** Frees disk space and restarts daemons that a disk failure stopped. */
   public void empty(List<String> names) {
-    cure(names, "has free space again", ills -> ills.roomy());
+    cure(names, "has free space again", ills -> ills.removeCapacityLimit());
   }
 
   /** Makes the next disk calls fail. */
@@ -143,29 +143,29 @@ public final class DiskFaults {
         "is about to fail",
         disk -> {
           switch (on) {
-            case WRITE -> disk.ills().failWrites(times);
-            case SYNC -> disk.ills().failSyncs(times);
-            case ANY -> disk.ills().failCalls(times);
+            case WRITE -> disk.faults().failWrites(times);
+            case SYNC -> disk.faults().failSyncs(times);
+            case ANY -> disk.faults().failCalls(times);
           }
         },
-        DiskIlls::failed,
+        DiskFaultState::failed,
         "call failed",
         "calls failed");
   }
 
   /** Ends disk errors and restarts daemons that a disk failure stopped. */
   public void repair(List<String> names) {
-    cure(names, "works again", DiskIlls::failNothing);
+    cure(names, "works again", DiskFaultState::failNothing);
   }
 
   /** Sends the next write to a wrong offset. */
   public Supplier<String> misdirect(List<String> names) {
     for (String name : names) {
-      world.machine(name).disk().ills().misdirect(world.faults().random("misdirect", name));
+      world.machine(name).disk().faults().misdirect(world.faults().random("misdirect", name));
     }
     return () ->
         names.stream()
-            .map(name -> world.machine(name).disk().ills().misdirected())
+            .map(name -> world.machine(name).disk().faults().misdirected())
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
   }
@@ -175,15 +175,15 @@ public final class DiskFaults {
     return each(
         names,
         "stalls",
-        disk -> disk.ills().stall(),
-        DiskIlls::waited,
+        disk -> disk.faults().stall(),
+        DiskFaultState::waited,
         "sync waited",
         "syncs waited");
   }
 
   /** Ends a stall. */
   public void release(List<String> names) {
-    cure(names, "responds again", DiskIlls::release);
+    cure(names, "responds again", DiskFaultState::release);
   }
 
   /** Slows down only the disks. */
@@ -191,8 +191,8 @@ public final class DiskFaults {
     return each(
         names,
         factor == 1 ? "is back to normal speed" : "is %s times slower".formatted(factor),
-        disk -> disk.ills().slowness(factor),
-        DiskIlls::slowed,
+        disk -> disk.faults().slowness(factor),
+        DiskFaultState::slowed,
         "sync took longer",
         "syncs took longer");
   }
@@ -205,18 +205,18 @@ public final class DiskFaults {
       List<String> names,
       String becomes,
       Damage damage,
-      Function<DiskIlls, Long> counter,
+      Function<DiskFaultState, Long> counter,
       String one,
       String more) {
     var effects = new ArrayList<Supplier<String>>();
     for (String name : names) {
       SimDisk disk = world.machine(name).disk();
-      long before = counter.apply(disk.ills());
+      long before = counter.apply(disk.faults());
       damage.apply(disk);
       world.faults().log("the disk of %s %s".formatted(name, becomes));
       effects.add(
           () -> {
-            long now = counter.apply(disk.ills()) - before;
+            long now = counter.apply(disk.faults()) - before;
             return now == 0 ? "" : "%d %s on %s".formatted(now, now == 1 ? one : more, name);
           });
     }
@@ -224,12 +224,12 @@ public final class DiskFaults {
   }
 
   private interface Repair {
-    void of(DiskIlls ills);
+    void of(DiskFaultState ills);
   }
 
   private void cure(List<String> names, String becomes, Repair cure) {
     for (String name : names) {
-      cure.of(world.machine(name).disk().ills());
+      cure.of(world.machine(name).disk().faults());
       world.faults().log("the disk of %s %s".formatted(name, becomes));
     }
     world.faults().power().restartFailed(names);

@@ -20,7 +20,7 @@ final class EffectText {
     add(parts, suffered.delayed(), "message", " late");
     add(parts, suffered.lost(), "message", " lost");
     add(parts, suffered.silent(), "attempt", " to connect unanswered");
-    add(parts, suffered.refused(), "attempt", " to connect refused");
+    add(parts, suffered.rejected(), "attempt", " to connect refused");
     add(parts, suffered.resets(), "connection end", " reset");
     return String.join(", ", parts);
   }

@@ -189,13 +189,15 @@ public final class Faults {
     var effects = new ArrayList<Supplier<String>>();
     for (String name : names) {
       Machine machine = world.machine(name);
-      long before = machine.disk().ills().slowed() + machine.containers().ground().slowed();
+      long before = machine.disk().faults().slowed() + machine.containers().platform().slowed();
       machine.disk().slow(factor);
-      machine.containers().ground().slow(factor);
+      machine.containers().platform().slow(factor);
       effects.add(
           () -> {
             long now =
-                machine.disk().ills().slowed() + machine.containers().ground().slowed() - before;
+                machine.disk().faults().slowed()
+                    + machine.containers().platform().slowed()
+                    - before;
             return now == 0 ? "" : EffectText.count(now, "operation") + " took longer on " + name;
           });
       log(
@@ -234,9 +236,9 @@ public final class Faults {
     for (String name : names) {
       Machine machine = world.machine(name);
       machine.disk().slow(1);
-      machine.disk().ills().cured();
-      machine.containers().ground().slow(1);
-      machine.containers().ground().registryDown(false);
+      machine.disk().faults().clear();
+      machine.containers().platform().slow(1);
+      machine.containers().platform().registryDown(false);
       Optional<Daemon> daemon = world.daemon(name);
       if (daemon.isEmpty()) {
         restart(List.of(name));

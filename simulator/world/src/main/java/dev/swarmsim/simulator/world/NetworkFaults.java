@@ -128,7 +128,7 @@ public final class NetworkFaults {
     boolean changed = rejects;
     for (DirectedLink link : both) {
       boolean rejected = rejecting.merge(link, rejects ? 1 : -1, Integer::sum) > 0;
-      world.network().refuse(link.from(), link.to(), rejected);
+      world.network().rejectConnections(link.from(), link.to(), rejected);
       changed |= !rejected;
     }
     if (changed) {
@@ -257,7 +257,7 @@ public final class NetworkFaults {
     running.clear();
     for (DirectedLink link : between(names, names)) {
       rejecting.remove(link);
-      world.network().refuse(link.from(), link.to(), false);
+      world.network().rejectConnections(link.from(), link.to(), false);
       if (world.carriesDatagrams()) {
         world.network().datagrams(link.from(), link.to()).loss(0);
         world.network().datagrams(link.from(), link.to()).duplication(0);

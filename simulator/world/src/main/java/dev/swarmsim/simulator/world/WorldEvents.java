@@ -26,7 +26,7 @@ final class WorldEvents implements DaemonListener {
     this.clock = clock;
     this.checks = checks;
     this.log =
-        new RunLogWriter((time, topic, node, text) -> observer.told(time, topic, node, text));
+        new RunLogWriter((time, topic, node, text) -> observer.logged(time, topic, node, text));
   }
 
   Trace trace() {

@@ -27,7 +27,7 @@ public interface WorldObserver extends SwarmObserver {
    *
    * @param node the node that the line is about; empty for none
    */
-  default void told(long timeNanos, Topic topic, String node, String text) {}
+  default void logged(long timeNanos, Topic topic, String node, String text) {}
 
   /** Called when machines or links change state, and once after all machines have booted. */
   default void machinesChanged() {}

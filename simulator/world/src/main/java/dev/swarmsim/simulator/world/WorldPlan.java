@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.LocalNetworks;
-import dev.swarmsim.simulator.host.MachineGround;
+import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.net.DatagramModel;
 import dev.swarmsim.simulator.net.DatagramWires;
 import dev.swarmsim.simulator.net.DirectWires;
@@ -128,7 +128,7 @@ public record WorldPlan(
     return new Machine(
         node,
         new SimDisk(sync::draw, streams.stream("disk", node.name())),
-        new ContainerRuntime(new MachineGround(queue, workload, streams, node)),
+        new ContainerRuntime(new MachinePlatform(queue, workload, streams, node)),
         new LocalNetworks(streams.stream("networks", node.name())));
   }
 

@@ -97,7 +97,7 @@ final class ContainerLifecycleTest {
                 .setPublishedPort(70_000)
                 .setPublishMode(PortConfig.PublishMode.HOST));
 
-    new Life(ground, task.build(), Behaviours.plain(), "a").prepare("");
+    new ContainerLifecycle(ground, task.build(), Behaviours.plain(), "a").prepare("");
     ground.runFor(SECOND);
 
     assertEquals(
@@ -112,7 +112,7 @@ final class ContainerLifecycleTest {
         Behaviours.memory(
             new Behaviour.Memory(24 * MEBI, 10 * MEBI, new Distribution.Fixed(SECOND)));
 
-    Life life = started("a", spec, leak);
+    ContainerLifecycle life = started("a", spec, leak);
     ground.runFor(4 * SECOND + SECOND / 2);
     assertTrue(life.runs());
     ground.runFor(SECOND);
@@ -126,7 +126,7 @@ final class ContainerLifecycleTest {
     var spec = healthy(spec("nginx"), "true");
     var slow = Behaviours.health(12 * SECOND, Optional.empty());
 
-    Life life = started("a", spec, slow);
+    ContainerLifecycle life = started("a", spec, slow);
 
     assertEquals(Container.Health.STARTING, life.container().orElseThrow().health());
     ground.runFor(16 * SECOND);
@@ -143,7 +143,7 @@ final class ContainerLifecycleTest {
     var spec = healthy(spec("nginx"), "exit 1");
     spec.getContainerBuilder().setStopGracePeriod(2 * SECOND);
 
-    Life life = started("a", spec, Behaviours.plain());
+    ContainerLifecycle life = started("a", spec, Behaviours.plain());
     ground.runFor(20 * SECOND);
 
     assertEquals(
@@ -156,7 +156,7 @@ final class ContainerLifecycleTest {
 
   @Test
   void aNewAgentDoesNotSaveAContainerThatIsAboutToBeKilled() {
-    Life life = started("a", healthy(spec("nginx"), "exit 1"), Behaviours.plain());
+    ContainerLifecycle life = started("a", healthy(spec("nginx"), "exit 1"), Behaviours.plain());
     ground.runFor(16 * SECOND);
 
     life.start();
@@ -172,7 +172,7 @@ final class ContainerLifecycleTest {
     var spec = healthy(spec("nginx"), "echo ill >&2; exit 3");
     spec.getContainerBuilder().getHealthCheckBuilder().setRetries(100);
 
-    Life life = started("a", spec, Behaviours.plain());
+    ContainerLifecycle life = started("a", spec, Behaviours.plain());
     ground.runFor(41 * SECOND);
 
     HealthLog log = life.container().orElseThrow().healthLog();
@@ -186,7 +186,7 @@ final class ContainerLifecycleTest {
     var spec = healthy(spec("nginx"), "true");
     spec.getContainerBuilder().getHealthCheckBuilder().setStartPeriod(60 * SECOND);
 
-    Life life = started("a", spec, Behaviours.health(50 * SECOND, Optional.empty()));
+    ContainerLifecycle life = started("a", spec, Behaviours.health(50 * SECOND, Optional.empty()));
     ground.runFor(51 * SECOND);
 
     assertEquals(Container.Health.HEALTHY, life.container().orElseThrow().health());
@@ -197,14 +197,14 @@ final class ContainerLifecycleTest {
     var sleep = spec("busybox");
     sleep.getContainerBuilder().addArgs("sleep").addArgs("100000");
 
-    Life deaf = started("a", sleep, Behaviours.plain());
+    ContainerLifecycle deaf = started("a", sleep, Behaviours.plain());
     deaf.stop(10 * SECOND);
     ground.runFor(9 * SECOND);
     assertTrue(deaf.runs());
     ground.runFor(2 * SECOND);
     assertEquals(new ContainerEvent.Stopped("a", 137), ground.told().getLast());
 
-    Life server = started("b", spec("nginx"), Behaviours.plain());
+    ContainerLifecycle server = started("b", spec("nginx"), Behaviours.plain());
     server.stop(10 * SECOND);
     ground.runFor(SECOND);
     assertEquals(new ContainerEvent.Stopped("b", 0), ground.told().getLast());
@@ -212,7 +212,7 @@ final class ContainerLifecycleTest {
 
   @Test
   void aHungContainerDoesNotHearTheSignal() {
-    Life life = started("a", spec("nginx"), Behaviours.plain());
+    ContainerLifecycle life = started("a", spec("nginx"), Behaviours.plain());
 
     life.hang(true);
     life.stop(3 * SECOND);
@@ -224,7 +224,7 @@ final class ContainerLifecycleTest {
 
   @Test
   void linesArePrintedAtTheirTimesAndStayTheSame() {
-    Life life = started("a", spec("nginx"), Behaviours.log("line {n}", 2 * SECOND));
+    ContainerLifecycle life = started("a", spec("nginx"), Behaviours.log("line {n}", 2 * SECOND));
     ground.runFor(5 * SECOND);
     var early = life.logs();
     ground.runFor(5 * SECOND);
@@ -234,8 +234,8 @@ final class ContainerLifecycleTest {
     assertEquals(5, life.logs().size());
   }
 
-  private Life started(String id, TaskSpec.Builder spec, Behaviour behaviour) {
-    Life life = life(id, spec, behaviour);
+  private ContainerLifecycle started(String id, TaskSpec.Builder spec, Behaviour behaviour) {
+    ContainerLifecycle life = life(id, spec, behaviour);
     life.prepare("");
     ground.runUntilTold(new ContainerEvent.Prepared(id));
     life.start();
@@ -243,8 +243,9 @@ final class ContainerLifecycleTest {
     return life;
   }
 
-  private Life life(String id, TaskSpec.Builder spec, Behaviour behaviour) {
-    return new Life(ground, Task.newBuilder().setId(id).setSpec(spec).build(), behaviour, id);
+  private ContainerLifecycle life(String id, TaskSpec.Builder spec, Behaviour behaviour) {
+    return new ContainerLifecycle(
+        ground, Task.newBuilder().setId(id).setSpec(spec).build(), behaviour, id);
   }
 
   private static TaskSpec.Builder spec(String image) {

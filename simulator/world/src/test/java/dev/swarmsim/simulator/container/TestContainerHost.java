@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** A machine with two processors and 1 GiB that remembers what it was told, and when. */
-final class TestContainerHost implements Ground {
+final class TestContainerHost implements ContainerHost {
   private final EventQueue queue = new EventQueue();
   private final RandomStreams streams = new RandomStreams(7);
   private final ImageStore images = new ImageStore();
@@ -64,13 +64,13 @@ final class TestContainerHost implements Ground {
   }
 
   @Override
-  public void tell(ContainerEvent event) {
+  public void notifyAgent(ContainerEvent event) {
     told.add(event);
     toldAt.add(queue.nowNanos());
   }
 
   @Override
-  public RandomGenerator dice(String purpose, String... names) {
+  public RandomGenerator randomStream(String purpose, String... names) {
     return streams.stream(purpose, names);
   }
 

@@ -197,11 +197,11 @@ class SimDiskTest {
   @Test
   void whatWaitedForADiskThatIsCuredFindsNoFaultAnyMore() {
     DiskFile file = disk.open("d/a");
-    disk.ills().stall();
-    disk.ills().failCalls(1);
-    disk.ills().await(() -> file.write(0, NEW));
+    disk.faults().stall();
+    disk.faults().failCalls(1);
+    disk.faults().await(() -> file.write(0, NEW));
 
-    disk.ills().cured();
+    disk.faults().clear();
 
     assertArrayEquals(NEW, disk.read("d/a"));
   }

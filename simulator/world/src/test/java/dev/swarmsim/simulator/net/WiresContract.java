@@ -137,7 +137,7 @@ abstract class WiresContract {
     world.runTo(50);
 
     assertEquals(List.of("a lost b:2377"), world.told());
-    assertEquals(1, world.network.counters("a", "b").refused());
+    assertEquals(1, world.network.counters("a", "b").rejected());
   }
 
   @Test
@@ -152,7 +152,7 @@ abstract class WiresContract {
     world.runTo(250);
 
     assertEquals(List.of("a lost b:2377"), atOnce);
-    assertEquals(1, world.network.counters("a", "b").refused());
+    assertEquals(1, world.network.counters("a", "b").rejected());
   }
 
   @Test

@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +54,7 @@ final class PsCommand extends Subcommand {
 
     String createdAt() {
       long second = Math.floorDiv(container.createdAtNanos(), 1_000_000_000L) * 1_000_000_000L;
-      return Times.text(second).replace('T', ' ').replace("Z", " +0000 UTC");
+      return Rfc3339.text(second).replace('T', ' ').replace("Z", " +0000 UTC");
     }
 
     private List<Mount> mounted() {

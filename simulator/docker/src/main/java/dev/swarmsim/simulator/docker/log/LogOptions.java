@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -79,7 +79,7 @@ public final class LogOptions {
   }
 
   private String text(LogLine line, String prefix) {
-    String time = timestamps ? Times.text(line.timeNanos()) + " " : "";
+    String time = timestamps ? Rfc3339.text(line.timeNanos()) + " " : "";
     return time + prefix + (details ? " " : "") + line.text();
   }
 }

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.json.TlsInfo;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -43,7 +43,7 @@ record NodePretty(StringBuilder text, Node node) {
     }
     labels("Labels:", node.getSpec().getAnnotations().getLabelsMap());
     line("Hostname:              \t" + node.getDescription().getHostname());
-    String created = Times.text(node.getMeta().getCreatedAt());
+    String created = Rfc3339.text(node.getMeta().getCreatedAt());
     line("Joined at:             \t" + created.replace('T', ' ').replace("Z", " +0000 utc"));
     line("Status:");
     line(" State:\t\t\t" + DisplayText.title(DisplayText.state(node.getStatus().getState())));

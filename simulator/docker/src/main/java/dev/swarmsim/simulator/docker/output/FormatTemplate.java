@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.docker.output;
 
 import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.template.GoTemplate;
 import dev.swarmsim.simulator.template.Struct;
-import dev.swarmsim.simulator.template.Template;
 import dev.swarmsim.simulator.template.TemplateException;
 import java.util.function.Supplier;
 
 /** What a {@code --format} holds, complaints in docker's words. */
-public record FormatTemplate(Template template) {
+public record FormatTemplate(GoTemplate template) {
   /** A format for one object. */
   public static FormatTemplate parse(String source) {
-    return new FormatTemplate(told(() -> Template.parse(source)));
+    return new FormatTemplate(told(() -> GoTemplate.parse(source)));
   }
 
   /** A format for the rows of a list, in which {@code \t} and {@code \n} may be written out. */

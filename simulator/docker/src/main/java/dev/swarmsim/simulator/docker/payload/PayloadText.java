@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.Secret;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -48,6 +48,6 @@ final class PayloadText {
 
   /** As Go prints a time in UTC, in lower case. */
   private static String date(long momentNanos) {
-    return Times.text(momentNanos).replace('T', ' ').replace("Z", " +0000 utc");
+    return Rfc3339.text(momentNanos).replace('T', ' ').replace("Z", " +0000 utc");
   }
 }

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.json.EventJson;
 import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.Times;
+import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.template.Struct;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,7 @@ final class EventsCommand extends Subcommand {
 
   /** With nine decimals, zeros too. */
   private static String date(long nanos) {
-    String whole = Times.text(Math.floorDiv(nanos, SECOND) * SECOND).replace("Z", "");
+    String whole = Rfc3339.text(Math.floorDiv(nanos, SECOND) * SECOND).replace("Z", "");
     return whole + String.format(Locale.ROOT, ".%09dZ", Math.floorMod(nanos, SECOND));
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.world.daemon;
 
 import dev.swarmsim.raft.transport.Transport;
-import dev.swarmsim.scheduler.dispatcher.NotLeading;
+import dev.swarmsim.scheduler.dispatcher.FollowerReplies;
 import dev.swarmsim.scheduler.leader.Incumbent;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.SwarmMessage;
@@ -244,7 +244,8 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     if (leadership.isPresent()) {
       leadership.get().fromAgent(from, message);
     } else {
-      NotLeading.answer(message, manager.flatMap(Manager::leaderAddress).filter(this::elsewhere))
+      FollowerReplies.response(
+              message, manager.flatMap(Manager::leaderAddress).filter(this::elsewhere))
           .ifPresent(reply -> send(from, new NodeMessage.Swarm(reply)));
     }
   }

@@ -121,7 +121,9 @@ final class NodeEngine implements Engine {
     }
     if (daemon.manager().isEmpty()) {
       return CompletableFuture.failedFuture(
-          daemon.membership().awaitsSeat() ? Refusals.managerBeingPrepared() : Refusals.worker());
+          daemon.membership().isJoiningRaft()
+              ? Refusals.managerBeingPrepared()
+              : Refusals.worker());
     }
     if (daemon.manager().get().wasRemoved()) {
       return CompletableFuture.failedFuture(Refusals.managerStopped());

@@ -12,9 +12,9 @@ import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.NetworkInfo;
-import dev.swarmsim.simulator.host.Addresses;
+import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.HostPorts;
-import dev.swarmsim.simulator.host.OwnContainer;
+import dev.swarmsim.simulator.host.StandaloneContainer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +102,7 @@ final class ContainerEndpoints {
    *
    * @throws EngineException if one is not to be had
    */
-  void take(OwnContainer own) {
+  void take(StandaloneContainer own) {
     Container container = own.container();
     Task.Builder task = container.task().toBuilder();
     task.getNetworksList().forEach(attachment -> requireAttachable(attachment.getNetwork()));
@@ -129,7 +129,7 @@ final class ContainerEndpoints {
   private String address(NetworkAttachment attachment, Container container) {
     String before = attachment.getAddressesCount() == 0 ? "" : attachment.getAddresses(0);
     String wanted = before.contains("/") ? "" : before;
-    return Addresses.next(
+    return AddressAllocator.next(
             attachment.getNetwork(),
             taken(attachment.getNetwork().getId(), container),
             wanted,
@@ -165,7 +165,7 @@ final class ContainerEndpoints {
         container.own().orElseThrow().task().getEndpoint().getSpec().getPortsList();
     for (PortConfig port : wanted) {
       endpoint.addPorts(
-          free.give(port)
+          free.allocate(port)
               .orElseThrow(() -> ContainerRefusals.portTaken(container, port.getPublishedPort())));
     }
     return endpoint.setSpec(container.own().orElseThrow().task().getEndpoint().getSpec()).build();
@@ -173,7 +173,8 @@ final class ContainerEndpoints {
 
   // ---- While it is there
 
-  CompletableFuture<Void> connect(String network, OwnContainer own, Map<String, Object> endpoint) {
+  CompletableFuture<Void> connect(
+      String network, StandaloneContainer own, Map<String, Object> endpoint) {
     return network(network)
         .thenAccept(
             found -> {
@@ -192,7 +193,7 @@ final class ContainerEndpoints {
             });
   }
 
-  CompletableFuture<Void> disconnect(String network, OwnContainer own) {
+  CompletableFuture<Void> disconnect(String network, StandaloneContainer own) {
     return networks
         .find(network, false)
         .thenAccept(
@@ -208,13 +209,13 @@ final class ContainerEndpoints {
             });
   }
 
-  private static Optional<NetworkAttachment> on(OwnContainer own, NetworkInfo network) {
+  private static Optional<NetworkAttachment> on(StandaloneContainer own, NetworkInfo network) {
     return own.container().task().getNetworksList().stream()
         .filter(attachment -> attachment.getNetwork().getId().equals(network.id()))
         .findFirst();
   }
 
-  private void tell(String action, NetworkInfo network, OwnContainer own) {
+  private void tell(String action, NetworkInfo network, StandaloneContainer own) {
     var attributes = new TreeMap<String, String>();
     attributes.put("container", own.container().id());
     attributes.put("name", network.name());

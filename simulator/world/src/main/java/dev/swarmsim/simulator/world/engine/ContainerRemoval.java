@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.HostContainer;
-import dev.swarmsim.simulator.host.OwnContainer;
+import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.host.TaskContainer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 /** How a daemon removes containers, and with them the volumes that were made for them alone. */
 final class ContainerRemoval {
   private final ContainerRuntime containers;
-  private final OwnContainerEvents events;
+  private final StandaloneContainerEvents events;
 
-  ContainerRemoval(ContainerRuntime containers, OwnContainerEvents events) {
+  ContainerRemoval(ContainerRuntime containers, StandaloneContainerEvents events) {
     this.containers = containers;
     this.events = events;
   }
@@ -37,7 +37,7 @@ final class ContainerRemoval {
       events.tell(container, "kill", Map.of("signal", "9"));
     }
     switch (found) {
-      case OwnContainer own -> removeOwn(own, volumes);
+      case StandaloneContainer own -> removeOwn(own, volumes);
       case TaskContainer ofTask -> {
         ofTask.kill();
         containers.tasks().remove(container.task().getId());
@@ -47,12 +47,12 @@ final class ContainerRemoval {
   }
 
   /** Removes one of one's own, whatever it does. */
-  void removeOwn(OwnContainer own, boolean volumes) {
+  void removeOwn(StandaloneContainer own, boolean volumes) {
     if (own.container().state().alive()) {
       own.kill();
     }
     Container gone = own.container();
-    containers.own().remove(own);
+    containers.standalone().remove(own);
     if (volumes) {
       NodeVolumes.removeAnonymous(containers, gone);
     }

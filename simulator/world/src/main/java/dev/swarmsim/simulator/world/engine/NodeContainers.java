@@ -13,9 +13,9 @@ import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.Typing;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.HostContainer;
-import dev.swarmsim.simulator.host.OwnContainer;
-import dev.swarmsim.simulator.host.OwnContainers;
 import dev.swarmsim.simulator.host.Signal;
+import dev.swarmsim.simulator.host.StandaloneContainer;
+import dev.swarmsim.simulator.host.StandaloneContainers;
 import dev.swarmsim.simulator.host.TaskContainer;
 import dev.swarmsim.simulator.host.Terminal;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ public final class NodeContainers implements EngineContainers {
 
   private final EngineHost host;
   private final ContainerEndpoints endpoints;
-  private final OwnContainerEvents events;
+  private final StandaloneContainerEvents events;
   private final ContainerRemoval removal;
   private final OperationQueue turns;
 
@@ -40,7 +40,7 @@ public final class NodeContainers implements EngineContainers {
       EngineHost host, NodeNetworks networks, NodeVolumes volumes, OperationQueue turns) {
     this.host = host;
     this.endpoints = new ContainerEndpoints(host, networks, volumes);
-    this.events = new OwnContainerEvents(host);
+    this.events = new StandaloneContainerEvents(host);
     this.removal = new ContainerRemoval(host.containers(), events);
     this.turns = turns;
   }
@@ -49,14 +49,14 @@ public final class NodeContainers implements EngineContainers {
   public void started() {
     own()
         .listen(
-            new OwnContainers.Listener() {
+            new StandaloneContainers.Listener() {
               @Override
-              public void told(Container container, String action) {
+              public void onEvent(Container container, String action) {
                 events.tell(container, action, Map.of());
               }
 
               @Override
-              public void over(OwnContainer container) {
+              public void onAutoRemove(StandaloneContainer container) {
                 removal.removeOwn(container, true);
               }
             });
@@ -67,8 +67,8 @@ public final class NodeContainers implements EngineContainers {
     return host.containers();
   }
 
-  private OwnContainers own() {
-    return containers().own();
+  private StandaloneContainers own() {
+    return containers().standalone();
   }
 
   @Override
@@ -78,13 +78,13 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public List<String> processes(String reference) {
-    return containers().find(reference).life().commands();
+    return containers().find(reference).lifecycle().commands();
   }
 
   /** That of a container; a task's has its life with the swarm's agent, and is refused. */
-  private OwnContainer own(String reference, String what) {
+  private StandaloneContainer own(String reference, String what) {
     return switch (containers().find(reference)) {
-      case OwnContainer own -> own;
+      case StandaloneContainer own -> own;
       case TaskContainer ofTask -> throw ContainerRefusals.belongsToTask(ofTask.container(), what);
     };
   }
@@ -126,7 +126,7 @@ public final class NodeContainers implements EngineContainers {
   public CompletableFuture<Boolean> start(String reference) {
     return turns.submitAsync(
         () -> {
-          OwnContainer container = own(reference, "start");
+          StandaloneContainer container = own(reference, "start");
           return switch (container.container().state()) {
             case RUNNING -> CompletableFuture.completedFuture(false);
             case PAUSED -> CompletableFuture.failedFuture(ContainerRefusals.startsPaused());
@@ -135,7 +135,7 @@ public final class NodeContainers implements EngineContainers {
         });
   }
 
-  private CompletableFuture<Boolean> started(OwnContainer container) {
+  private CompletableFuture<Boolean> started(StandaloneContainer container) {
     endpoints.take(container);
     return container.start().thenApply(done -> true);
   }
@@ -167,7 +167,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> restart(String reference, OptionalLong graceNanos) {
-    OwnContainer container;
+    StandaloneContainer container;
     try {
       container = own(reference, "restart");
     } catch (EngineException refused) {
@@ -197,9 +197,9 @@ public final class NodeContainers implements EngineContainers {
   private static void send(HostContainer container, Signal signal) {
     switch (signal.meaning()) {
       case KILL -> container.kill();
-      case END -> container.life().stopByHand(Long.MAX_VALUE);
-      case STAND_STILL -> container.life().hang(true);
-      case GO_ON -> container.life().hang(false);
+      case END -> container.lifecycle().stopByUser(Long.MAX_VALUE);
+      case PAUSE -> container.lifecycle().hang(true);
+      case RESUME -> container.lifecycle().hang(false);
       case NOTHING -> {
         // Its process does not mind.
       }
@@ -218,7 +218,7 @@ public final class NodeContainers implements EngineContainers {
           if (still == (before.state() == Container.State.PAUSED)) {
             throw ContainerRefusals.pausedAlready(before, still);
           }
-          found.life().pause(still);
+          found.lifecycle().pause(still);
           events.tell(before, still ? "pause" : "unpause", Map.of());
           return null;
         });
@@ -245,12 +245,14 @@ public final class NodeContainers implements EngineContainers {
           HostContainer found = containers().find(reference);
           Container now = found.container();
           return switch (until) {
-            case NOT_RUNNING -> now.state().alive() ? found.life().nextEnd() : exitCode(now);
-            case NEXT_EXIT -> found.life().nextEnd();
+            case NOT_RUNNING -> now.state().alive() ? found.lifecycle().nextEnd() : exitCode(now);
+            case NEXT_EXIT -> found.lifecycle().nextEnd();
             case REMOVED -> {
               CompletableFuture<Integer> code =
-                  now.state() == Container.State.EXITED ? exitCode(now) : found.life().nextEnd();
-              yield found instanceof OwnContainer own
+                  now.state() == Container.State.EXITED
+                      ? exitCode(now)
+                      : found.lifecycle().nextEnd();
+              yield found instanceof StandaloneContainer own
                   ? code.thenCombine(own.removal(), (exit, gone) -> exit)
                   : code;
             }
@@ -267,12 +269,12 @@ public final class NodeContainers implements EngineContainers {
     HostContainer found = containers().find(reference);
     boolean terminal = found.container().task().getSpec().getContainer().getTty();
     return new Terminal(
-        found.life().attach(terminal ? Terminal.output(reader) : reader), terminal, reader);
+        found.lifecycle().attach(terminal ? Terminal.output(reader) : reader), terminal, reader);
   }
 
   @Override
   public List<ChangedFile> changedFiles(String reference) {
-    return containers().find(reference).life().changedFiles();
+    return containers().find(reference).lifecycle().changedFiles();
   }
 
   // ---- Changing
@@ -281,7 +283,7 @@ public final class NodeContainers implements EngineContainers {
   public CompletableFuture<Void> rename(String reference, String name) {
     return turns.submit(
         () -> {
-          OwnContainer container = own(reference, "rename");
+          StandaloneContainer container = own(reference, "rename");
           checkName(name);
           String before = container.container().name();
           container.edit(known -> known.with(known.own().orElseThrow().named(name)));
@@ -295,7 +297,7 @@ public final class NodeContainers implements EngineContainers {
       String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> host) {
     return turns.submit(
         () -> {
-          OwnContainer container = own(reference, "update");
+          StandaloneContainer container = own(reference, "update");
           ContainerPlan plan = container.container().own().orElseThrow();
           var all = new LinkedHashMap<>(plan.host());
           all.putAll(host);

@@ -29,7 +29,7 @@ public final class NodeExecs implements EngineExecs {
   private static final int CANNOT_START = 126;
 
   private final EngineHost host;
-  private final OwnContainerEvents events;
+  private final StandaloneContainerEvents events;
   private final OperationQueue turns;
   private final TreeMap<String, Entry> entries = new TreeMap<>();
   private final RandomGenerator ids;
@@ -58,7 +58,7 @@ public final class NodeExecs implements EngineExecs {
 
   public NodeExecs(EngineHost host, OperationQueue turns) {
     this.host = host;
-    this.events = new OwnContainerEvents(host);
+    this.events = new StandaloneContainerEvents(host);
     this.turns = turns;
     this.ids = host.streams().stream("execs", host.hostname(), Long.toString(host.nowNanos()));
   }
@@ -172,7 +172,7 @@ public final class NodeExecs implements EngineExecs {
             output.ended(exitCode);
           }
         };
-    ExecProcess process = container.life().enter(entry.plan, watching);
+    ExecProcess process = container.lifecycle().exec(entry.plan, watching);
     entry.terminal = Optional.of(new Terminal(process, entry.plan.terminal(), reader));
   }
 

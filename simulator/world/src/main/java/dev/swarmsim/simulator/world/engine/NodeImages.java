@@ -76,9 +76,9 @@ public final class NodeImages implements EngineImages {
   @Override
   public Pull pull(String reference) {
     ImageName name = ImageName.of(reference);
-    Behaviour.Image image = containers().ground().behaviour(name.tagged()).image();
+    Behaviour.Image image = containers().platform().behaviour(name.tagged()).image();
     boolean here = store().find(name.tagged(), host.nowNanos()).isPresent();
-    if (here && !containers().ground().registryIsDown() && !image.missing()) {
+    if (here && !containers().platform().registryIsDown() && !image.missing()) {
       return new Pull(
           true, Optional.empty(), after(REGISTRY_ANSWER_NANOS, () -> pulled(name, reference)));
     }
@@ -90,7 +90,9 @@ public final class NodeImages implements EngineImages {
             ? new ImageStore.Pull(host.nowNanos() + REGISTRY_ANSWER_NANOS, false)
             : store()
                 .fetch(
-                    name.tagged(), host.nowNanos(), () -> containers().ground().pull(image, dice));
+                    name.tagged(),
+                    host.nowNanos(),
+                    () -> containers().platform().pull(image, dice));
     Optional<EngineException> refusal =
         pull.succeeds() ? Optional.empty() : Optional.of(refusal(name, image));
     return new Pull(
@@ -114,7 +116,7 @@ public final class NodeImages implements EngineImages {
   }
 
   private EngineException refusal(ImageName name, Behaviour.Image image) {
-    if (containers().ground().registryIsDown()) {
+    if (containers().platform().registryIsDown()) {
       return ContainerRefusals.registryUnreachable();
     }
     return image
@@ -132,7 +134,7 @@ public final class NodeImages implements EngineImages {
   @Override
   public CompletableFuture<String> digest(String reference) {
     ImageName name = ImageName.of(reference);
-    if (containers().ground().registryIsDown()) {
+    if (containers().platform().registryIsDown()) {
       return after(
           REGISTRY_PATIENCE_NANOS,
           () -> {
@@ -142,7 +144,7 @@ public final class NodeImages implements EngineImages {
     return after(
         REGISTRY_ANSWER_NANOS,
         () -> {
-          if (containers().ground().behaviour(name.tagged()).image().missing()) {
+          if (containers().platform().behaviour(name.tagged()).image().missing()) {
             throw ContainerRefusals.distributionDenied();
           }
           return name.manifestDigest();

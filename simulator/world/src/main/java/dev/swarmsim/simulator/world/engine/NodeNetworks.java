@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.engine.EngineNetworks;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.engine.Refusals;
-import dev.swarmsim.simulator.host.Addresses;
+import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.LocalNetworks;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +115,7 @@ public final class NodeNetworks implements EngineNetworks {
     return new NetworkInfo.Attachment(
         "ingress-sbox",
         "gateway_ingress-sbox",
-        Addresses.next(bridge, new TreeSet<>(), "", false).orElse(""));
+        AddressAllocator.next(bridge, new TreeSet<>(), "", false).orElse(""));
   }
 
   /**

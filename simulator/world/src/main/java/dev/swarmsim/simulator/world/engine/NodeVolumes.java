@@ -72,7 +72,7 @@ public final class NodeVolumes implements EngineVolumes {
       throw ContainerRefusals.noVolumeDriver(chosen, driver);
     }
     var wanted = new VolumeInfo(chosen, LOCAL, labels, options, anonymous, host.nowNanos(), 0);
-    VolumeInfo kept = volumes().keep(wanted);
+    VolumeInfo kept = volumes().addIfAbsent(wanted);
     if (kept.equals(wanted)) {
       tell("create", chosen);
     }

@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.container.Life;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.host.Addresses;
+import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.TaskContainer;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -28,19 +28,20 @@ public final class TaskBridge {
     host.containers()
         .tasks()
         .withId(containerId)
-        .map(TaskContainer::life)
+        .map(TaskContainer::lifecycle)
         .filter(life -> life.container().orElseThrow().task().getNetworksCount() == 0)
         .ifPresent(this::connect);
   }
 
-  private void connect(Life life) {
+  private void connect(ContainerLifecycle life) {
     Network bridge =
         host.networks().own().stream()
             .filter(network -> network.getSpec().getAnnotations().getName().equals(NAME))
             .findFirst()
             .orElseThrow();
     var attachment = NetworkAttachment.newBuilder().setNetwork(bridge);
-    Addresses.next(bridge, taken(bridge.getId()), "", false).ifPresent(attachment::addAddresses);
+    AddressAllocator.next(bridge, taken(bridge.getId()), "", false)
+        .ifPresent(attachment::addAddresses);
     life.edit(
         known -> {
           Task task = known.task();

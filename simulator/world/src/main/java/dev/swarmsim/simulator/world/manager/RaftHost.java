@@ -115,7 +115,7 @@ final class RaftHost implements EffectPump.Hands {
     long number = pendingWrite;
     syncing = true;
     process.afterVirtual(disk.syncNanos(), () -> syncEnds(number));
-    disk.ills().whenQuick(() -> process.run(() -> syncEnds(number)));
+    disk.faults().onSlowdownEnd(() -> process.run(() -> syncEnds(number)));
   }
 
   /** Completes a sync when its latency has passed or a slow-disk fault ends, whichever is first. */
@@ -130,8 +130,8 @@ final class RaftHost implements EffectPump.Hands {
     if (stopped || passes(NodeFault.Point.BEFORE_SYNC)) {
       return;
     }
-    if (disk.ills().stalled()) {
-      disk.ills().await(() -> process.run(this::synced));
+    if (disk.faults().stalled()) {
+      disk.faults().await(() -> process.run(this::synced));
       return;
     }
     try {

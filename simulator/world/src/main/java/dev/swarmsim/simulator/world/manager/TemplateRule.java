@@ -17,7 +17,7 @@ final class TemplateRule {
         request.hasCreateService()
             ? request.getCreateService().getSpec().getTask()
             : request.getUpdateService().getSpec().getTask();
-    return TemplateCheck.complaint(spec)
+    return TemplateCheck.validate(spec)
         .map(
             message ->
                 ControlReply.newBuilder()

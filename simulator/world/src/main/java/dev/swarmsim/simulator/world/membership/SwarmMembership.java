@@ -167,7 +167,7 @@ public final class SwarmMembership {
   }
 
   /** Returns whether the node is still joining the Raft group. */
-  public boolean awaitsSeat() {
+  public boolean isJoiningRaft() {
     return raftJoin.isPending();
   }
 

@@ -59,7 +59,7 @@ public final class Machine {
   /** Changes the resources; the agent reports them in its next dispatcher session. */
   public void resize(NodePlan changed) {
     plan = changed;
-    containers.ground().resize(changed);
+    containers.platform().resize(changed);
   }
 
   /** Counts a new swarm created on this machine. */

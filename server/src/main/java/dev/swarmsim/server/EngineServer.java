@@ -1,0 +1,139 @@
+package dev.swarmsim.server;
+
+import dev.swarmsim.server.api.ControlDoor;
+import dev.swarmsim.server.http.HttpHandler;
+import dev.swarmsim.server.http.HttpLimits;
+import dev.swarmsim.server.http.HttpServer;
+import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Serves a live world: an Engine API per node, the control port, and published ports.
+ *
+ * <p>Nodes get consecutive TCP ports and optionally Unix sockets. A node's listeners are closed
+ * while its daemon is down, so that connecting fails as it would with a real daemon.
+ */
+public final class EngineServer implements AutoCloseable {
+  private final LiveWorld world;
+  private final HttpServer server;
+  private final Map<String, EngineListeners> engines = new LinkedHashMap<>();
+  private final Optional<PublishedPorts> published;
+  private final InetSocketAddress control;
+
+  private EngineServer(
+      SessionWorld world, List<String> nodes, ListenOptions options, HttpServer server)
+      throws IOException {
+    this.world = world.live();
+    this.server = server;
+    this.control =
+        server
+            .open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()),
+                new ControlDoor(
+                    world.live(),
+                    world.endpoint(EndpointName.CONTROL),
+                    world.journal()::about,
+                    options.command()))
+            .address();
+    if (options.socketDirectory().isPresent()) {
+      Files.createDirectories(options.socketDirectory().get());
+    }
+    int port = options.firstPort();
+    for (String node : nodes) {
+      engines.put(
+          node,
+          EngineListeners.open(
+              world.endpoint(EndpointName.engine(node)),
+              server,
+              options.certificates(),
+              new InetSocketAddress(options.host(), port),
+              options.socketDirectory().map(directory -> directory.resolve(node + ".sock"))));
+      port = port == 0 ? 0 : port + 1;
+    }
+    this.published =
+        options.publishes()
+            ? Optional.of(new PublishedPorts(world, nodes, server))
+            : Optional.empty();
+    this.world.watch(this::updateListeners);
+  }
+
+  /**
+   * Starts serving a world that was created with {@link #handlers}.
+   *
+   * @param nodes node names, in the order of their ports
+   * @throws IOException if a port or socket is in use
+   * @throws IllegalArgumentException if a node's port would exceed 65535
+   */
+  public static EngineServer open(SessionWorld world, List<String> nodes, ListenOptions options)
+      throws IOException {
+    var server = new HttpServer(HttpLimits.DEFAULT);
+    try {
+      return new EngineServer(world, nodes, options, server);
+    } catch (IOException | IllegalArgumentException taken) {
+      server.close();
+      throw taken;
+    }
+  }
+
+  /**
+   * Returns a factory that creates the handler for an endpoint name.
+   *
+   * @param reader parses the steps that are sent to the control port
+   */
+  public static BiFunction<LiveWorld, String, HttpHandler> handlers(
+      ClusterPlan nodes, ScenarioReader reader) {
+    return (world, endpoint) -> EndpointName.handler(endpoint, world, nodes, reader);
+  }
+
+  /** Opens and closes listeners to match the running daemons and the published ports. */
+  private void updateListeners(WorldStage stage) {
+    engines.forEach((node, listeners) -> listeners.update(stage.runs(node)));
+    published.ifPresent(ports -> ports.update(stage));
+  }
+
+  /** Returns the address of each node's Engine API, in node order. */
+  public Map<String, InetSocketAddress> addresses() {
+    var addresses = new LinkedHashMap<String, InetSocketAddress>();
+    engines.forEach((node, listeners) -> addresses.put(node, listeners.address()));
+    return addresses;
+  }
+
+  /** Returns the Unix socket of each node's Engine API, in node order; empty if disabled. */
+  public Map<String, Path> sockets() {
+    var sockets = new LinkedHashMap<String, Path>();
+    engines.forEach(
+        (node, listeners) -> listeners.socket().ifPresent(path -> sockets.put(node, path)));
+    return sockets;
+  }
+
+  /** Returns the address of a node's published ports; empty if they are not served. */
+  public Optional<InetAddress> publishedAt(String node) {
+    return published.map(ports -> ports.address(node));
+  }
+
+  /** Returns the address of the control port. */
+  public InetSocketAddress control() {
+    return control;
+  }
+
+  /** Closes all listeners and their connections. */
+  @Override
+  public void close() {
+    world.watch(stage -> {});
+    engines.values().forEach(EngineListeners::close);
+    server.close();
+  }
+}

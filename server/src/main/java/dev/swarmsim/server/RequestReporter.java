@@ -1,0 +1,139 @@
+package dev.swarmsim.server;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.picture.RunTimeline;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.WorldStage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Adds client requests to the report of a session: all writes, and the reads that failed or got no
+ * response. Request bodies are omitted, because they may contain secrets.
+ */
+public final class RequestReporter implements Journal {
+  private static final int FIRST_ERROR = 400;
+  private static final String VERSION = "^/v[0-9]+\\.[0-9]+(?=/)";
+
+  /** Id of an object or container; group 1 is the prefix that docker prints. */
+  private static final Pattern ID =
+      Pattern.compile("(?<=/)([0-9a-z]{12})([0-9a-z]{13}|[0-9a-f]{52})(?=/|$)");
+
+  private final TimelineRecorder camera;
+  private final Map<Long, Pending> open = new TreeMap<>();
+  private long calls;
+
+  /**
+   * Request that has no response yet.
+   *
+   * @param reads whether it is read-only
+   */
+  private record Pending(RunTimeline.Request request, boolean reads) {}
+
+  public RequestReporter(TimelineRecorder camera) {
+    this.camera = camera;
+  }
+
+  /** Reports the requests that are still pending at the end of the session. */
+  public void end() {
+    open.values().forEach(pending -> camera.addRequest(pending.request()));
+    open.clear();
+  }
+
+  @Override
+  public String about() {
+    return "replaying for a report";
+  }
+
+  @Override
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
+    calls++;
+    Optional<String> node = EndpointName.node(endpoint);
+    if (node.isPresent()) {
+      long now = stage.nowNanos();
+      String line = line(endpoint, request);
+      boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
+      var pending = new RunTimeline.Request(now, OptionalLong.empty(), node.get(), line, 0, "");
+      open.put(calls, new Pending(pending, reads));
+      if (!reads) {
+        camera.told(new StoryLine(now, StoryLine.Kind.COMMAND, node.get(), line));
+      }
+    }
+    return calls;
+  }
+
+  /** Formats method and path, plus the published port and the name of a new object, if any. */
+  private static String line(String endpoint, HttpRequest request) {
+    String place = EndpointName.port(endpoint).map(port -> ":" + port).orElse("");
+    String path = request.path().replaceFirst(VERSION, "");
+    Optional<String> specified = nameIn(request.body());
+    if (specified.isPresent() && ID.matcher(path).find()) {
+      // The object exists: show its name, which the API accepts in place of the id.
+      path = ID.matcher(path).replaceFirst(Matcher.quoteReplacement(specified.get()));
+      return "%s %s%s".formatted(request.method(), place, path);
+    }
+    String name = request.parameter("name").or(() -> specified).orElse("");
+    path = ID.matcher(path).replaceAll("$1");
+    return "%s %s%s %s".formatted(request.method(), place, path, name).strip();
+  }
+
+  private static Optional<String> nameIn(String body) {
+    if (!body.startsWith("{")) {
+      return Optional.empty();
+    }
+    try {
+      return Json.parse(body) instanceof Map<?, ?> fields
+              && fields.get("Name") instanceof String it
+              && !it.isEmpty()
+          ? Optional.of(it)
+          : Optional.empty();
+    } catch (JsonException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void responded(long number, WorldStage stage, HttpResponse response) {
+    Pending pending = open.remove(number);
+    if (pending == null) {
+      return;
+    }
+    int status = response instanceof HttpResponse.HangUp ? 0 : response.status();
+    boolean failed = status == 0 || status >= FIRST_ERROR;
+    if (failed || !pending.reads()) {
+      RunTimeline.Request request = pending.request();
+      camera.addRequest(
+          new RunTimeline.Request(
+              request.requestNanos(),
+              OptionalLong.of(stage.nowNanos()),
+              request.node(),
+              request.line(),
+              status,
+              failed ? errorMessage(response) : ""));
+    }
+  }
+
+  /** Returns the error message of a response. */
+  private static String errorMessage(HttpResponse response) {
+    if (!(response instanceof HttpResponse.Complete whole)) {
+      return "";
+    }
+    try {
+      return Json.parse(whole.body()) instanceof Map<?, ?> fields
+              && fields.get("message") instanceof String message
+          ? message
+          : whole.body();
+    } catch (JsonException text) {
+      return whole.body();
+    }
+  }
+}

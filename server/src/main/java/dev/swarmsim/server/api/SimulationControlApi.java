@@ -1,0 +1,168 @@
+package dev.swarmsim.server.api;
+
+import dev.swarmsim.server.http.HttpHandler;
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.run.Stage.Printed;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.scenario.text.TextException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Acts on a live world. Plain text in, plain text out:
+ *
+ * <ul>
+ *   <li>{@code POST /step} with a step of the scenario language, <code>{crash: m2, for: 20s}</code>
+ *   <li>{@code POST /docker?on=m1} with a docker command, typed on that node (default: the first);
+ *       answered in JSON when it ends, {@code {"exit": 0, "out": "...", "err": ""}}
+ *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
+ *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event)
+ * </ul>
+ */
+public final class SimulationControlApi implements HttpHandler {
+  private static final double NANOS = 1e9;
+
+  /** How long a typed docker command may take; after that somebody presses Ctrl-C. */
+  private static final long PATIENCE_NANOS = 120_000_000_000L;
+
+  private static final long LONGEST_SKIP_NANOS = 86_400_000_000_000L;
+
+  private final LiveWorld world;
+  private final ClusterPlan cluster;
+  private final ScenarioReader reader;
+  private int steps;
+
+  /** Acts on that world, whose machines are those of the plan. */
+  public SimulationControlApi(LiveWorld world, ClusterPlan cluster, ScenarioReader reader) {
+    this.world = world;
+    this.cluster = cluster;
+    this.reader = reader;
+  }
+
+  @Override
+  public CompletableFuture<HttpResponse> handle(HttpRequest request) {
+    try {
+      return act(request).exceptionally(SimulationControlApi::refused);
+    } catch (IllegalArgumentException mistake) {
+      return CompletableFuture.completedFuture(text(400, mistake.getMessage()));
+    }
+  }
+
+  private CompletableFuture<HttpResponse> act(HttpRequest request) {
+    return switch (request.method() + " " + request.path()) {
+      case "POST /step" -> step(request.body());
+      case "POST /docker" -> docker(request);
+      case "POST /pause" -> world.pause().thenApply(done -> text(200, "time stands still"));
+      case "POST /resume" -> world.resume().thenApply(done -> text(200, speed()));
+      case "POST /speed" ->
+          world.speed(number(request, "to")).thenApply(done -> text(200, speed()));
+      case "POST /skip" -> skip(request);
+      default -> CompletableFuture.completedFuture(text(404, "page not found"));
+    };
+  }
+
+  private static HttpResponse refused(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return cause instanceof IllegalArgumentException
+        ? text(400, cause.getMessage())
+        : text(500, "the simulation itself failed: " + cause.getMessage());
+  }
+
+  private String speed() {
+    double speed = world.speed();
+    return speed == 0
+        ? "time stands still"
+        : (speed == Math.rint(speed) ? Long.toString((long) speed) : Double.toString(speed))
+            + " virtual seconds for each real one";
+  }
+
+  private CompletableFuture<HttpResponse> skip(HttpRequest request) {
+    if (request.parameter("to").filter("next"::equals).isPresent()) {
+      return world.skipToNext().thenApply(now -> text(200, "one moment on"));
+    }
+    Optional<String> time = request.parameter("for");
+    long nanos =
+        time.isPresent() ? duration(time.get()) : (long) (number(request, "seconds") * NANOS);
+    if (nanos < 0 || nanos > LONGEST_SKIP_NANOS) {
+      throw new IllegalArgumentException("at most a day can be skipped at once: 0s to 24h");
+    }
+    return world.skip(nanos).thenApply(done -> text(200, Durations.format(nanos) + " on"));
+  }
+
+  private CompletableFuture<HttpResponse> step(String body) {
+    return world.submit(
+        stage -> {
+          try {
+            steps++;
+            var step = reader.step(cluster, body, "live-" + steps, stage.nowNanos());
+            stage.faults().aim();
+            Optional<String> wrong =
+                stage
+                    .act(step)
+                    .or(() -> stage.faults().missed().map(why -> "that hit nothing: " + why));
+            return wrong
+                .map(problem -> text(409, problem))
+                .orElseGet(() -> text(200, step.action().toString()));
+          } catch (ScenarioException mistake) {
+            return text(400, mistake.getMessage().strip());
+          }
+        });
+  }
+
+  private CompletableFuture<HttpResponse> docker(HttpRequest request) {
+    String node = request.parameter("on").orElseGet(cluster.names()::getFirst);
+    if (!cluster.names().contains(node)) {
+      throw new IllegalArgumentException(
+          "there is no node \"%s\"; the first is %s".formatted(node, cluster.names().getFirst()));
+    }
+    String line = request.body().strip();
+    String command = line.startsWith("docker ") ? line.substring("docker ".length()) : line;
+    return world
+        .submitAsync(stage -> stage.type(node, command, PATIENCE_NANOS))
+        .thenApply(SimulationControlApi::of);
+  }
+
+  private static HttpResponse of(Printed printed) {
+    return HttpResponse.json(
+        200,
+        Json.escaped(
+            new JsonObject()
+                .put("exit", printed.exitCode())
+                .put("out", printed.stdout())
+                .put("err", printed.stderr())
+                .build()));
+  }
+
+  private static long duration(String text) {
+    try {
+      return Durations.parse(text);
+    } catch (TextException mistake) {
+      throw new IllegalArgumentException(mistake.getMessage(), mistake);
+    }
+  }
+
+  private static double number(HttpRequest request, String name) {
+    String text = request.parameter(name).orElse("");
+    try {
+      return Double.parseDouble(text);
+    } catch (NumberFormatException mistake) {
+      throw new IllegalArgumentException(
+          "\"%s\" wants a number, not \"%s\"".formatted(name, text), mistake);
+    }
+  }
+
+  private static HttpResponse text(int status, String text) {
+    return HttpResponse.text(status, text + "\n");
+  }
+}

@@ -1,0 +1,21 @@
+package dev.swarmsim.server.session;
+
+import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.run.WorldStage;
+
+/**
+ * Position of a world in its trace.
+ *
+ * @param atNanos virtual time in nanoseconds
+ * @param events number of trace records so far
+ * @param hash trace hash at that position, 16 hexadecimal digits
+ */
+public record TracePosition(long atNanos, long events, String hash) {
+  static TracePosition of(WorldStage stage) {
+    return new TracePosition(stage.nowNanos(), stage.look().recorded(), stage.look().traceHash());
+  }
+
+  JsonObject into(JsonObject line) {
+    return line.put("at", atNanos).put("events", events).put("hash", hash);
+  }
+}

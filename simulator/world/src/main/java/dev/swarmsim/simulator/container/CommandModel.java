@@ -1,0 +1,173 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.container.shell.FileChange;
+import dev.swarmsim.simulator.container.shell.Printed;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.Script;
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.shell.ShellReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Model of a container's command: its exit time, exit code, output and file changes.
+ *
+ * <p>A command is an argument list or {@code sh -c SCRIPT} (also bash, ash), evaluated by {@link
+ * dev.swarmsim.simulator.container.shell}. A process that reaches an unsupported command keeps
+ * running forever.
+ */
+public final class CommandModel {
+  private static final Pattern SHELL = Pattern.compile("(/bin/|/usr/bin/)?(sh|bash|ash)");
+  private static final long FOREVER = Long.MAX_VALUE;
+  private static final Script NOTHING = new Script(List.of());
+
+  /** Empty if there is no command or it cannot be parsed. */
+  private final Optional<Script> script;
+
+  private final ProcessContext context;
+  private final boolean init;
+  private final long sigtermNanos;
+
+  private CommandModel(
+      Optional<Script> script, ProcessContext context, boolean init, long sigtermNanos) {
+    this.script = script;
+    this.context = context;
+    this.init = init;
+    this.sigtermNanos = sigtermNanos;
+  }
+
+  /**
+   * The exit of a command.
+   *
+   * @param afterNanos time since the start
+   * @param code the exit code
+   */
+  public record End(long afterNanos, int code) {}
+
+  /** Models a container's command in the given context. */
+  static CommandModel of(ContainerSpec spec, ProcessContext context) {
+    return new CommandModel(
+        script(isShell(spec) ? List.of("sh") : words(spec)), context, spec.getInit(), FOREVER);
+  }
+
+  /** Models an argument list in an empty context. */
+  public static CommandModel of(List<String> words) {
+    return of(words, Map.of());
+  }
+
+  /** Models an argument list that can read the given files. */
+  static CommandModel of(List<String> words, Map<String, String> files) {
+    return new CommandModel(
+        script(words), new ProcessContext("", Map.of(), files, 0), false, FOREVER);
+  }
+
+  /** Returns a container's command and arguments; empty if it uses the image's default. */
+  public static List<String> words(ContainerSpec spec) {
+    var words = new ArrayList<>(spec.getCommandList());
+    words.addAll(spec.getArgsList());
+    return words;
+  }
+
+  /** Returns whether a container runs a shell or {@code cat} with standard input open. */
+  static boolean isInteractive(ContainerSpec spec) {
+    return spec.getOpenStdin() && (isShell(spec) || words(spec).equals(List.of("cat")));
+  }
+
+  /**
+   * Returns whether the command is an interactive shell, which is assumed for an image that has a
+   * terminal and no command.
+   */
+  private static boolean isShell(ContainerSpec spec) {
+    List<String> words = words(spec);
+    return words.isEmpty()
+        ? spec.getOpenStdin() && spec.getTty()
+        : spec.getOpenStdin()
+            && SHELL.matcher(words.getFirst()).matches()
+            && words.stream().skip(1).allMatch(word -> word.matches("-[il]"));
+  }
+
+  private static Optional<Script> script(List<String> words) {
+    if (words.isEmpty()) {
+      return Optional.empty();
+    }
+    if (words.size() >= 3
+        && SHELL.matcher(words.getFirst()).matches()
+        && words.get(1).matches("-[eux]*c")) {
+      return read(words.get(1).contains("e") ? "set -e; " + words.get(2) : words.get(2));
+    }
+    return Optional.of(Script.ofWords(words));
+  }
+
+  private static Optional<Script> read(String text) {
+    try {
+      return Optional.of(ShellReader.read(text));
+    } catch (IllegalArgumentException notUnderstood) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the exit; empty if the command runs forever. */
+  public Optional<End> end() {
+    return ended().map(shell -> new End(shell.nanos(), shell.status()));
+  }
+
+  /** Returns the shell's final state; empty if the command runs forever. */
+  Optional<Shell> ended() {
+    return evaluate(FOREVER).filter(Shell::ended);
+  }
+
+  /**
+   * Returns a copy that receives SIGTERM.
+   *
+   * @param afterNanos time of the signal since the start
+   */
+  CommandModel withSigterm(long afterNanos) {
+    return new CommandModel(script, context, init, afterNanos);
+  }
+
+  /** Returns the exit that follows a SIGTERM {@code trap}; empty if there is none. */
+  Optional<End> exitAfterTrap() {
+    return evaluate(FOREVER)
+        .filter(shell -> shell.caught() && shell.ended())
+        .map(shell -> new End(shell.nanos(), shell.status()));
+  }
+
+  /**
+   * Returns whether SIGTERM has no default effect: the kernel does not deliver it to a container's
+   * PID 1 unless that has a handler.
+   */
+  public boolean ignoresSigterm() {
+    return !init && evaluate(FOREVER).filter(shell -> !shell.unknown()).isPresent();
+  }
+
+  /** Returns a copy that runs without an init process. */
+  CommandModel withoutInit() {
+    return new CommandModel(script, context, false, sigtermNanos);
+  }
+
+  /** Returns the lines printed up to a time since the start. */
+  public List<Printed> prints(long untilNanos) {
+    return evaluate(untilNanos).map(Shell::lines).orElse(List.of());
+  }
+
+  /** Returns the file contents by path at a time since the start. */
+  public Map<String, String> files(long untilNanos) {
+    return evaluate(untilNanos)
+        .orElseGet(() -> Shell.evaluate(NOTHING, context, untilNanos, FOREVER))
+        .files();
+  }
+
+  /** Returns the file changes up to a time since the start, oldest first. */
+  List<FileChange> changes(long untilNanos) {
+    return evaluate(untilNanos).map(Shell::changes).orElse(List.of());
+  }
+
+  /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */
+  Optional<Shell> evaluate(long untilNanos) {
+    return script.map(read -> Shell.evaluate(read, context, untilNanos, sigtermNanos));
+  }
+}

@@ -1,0 +1,56 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.EventQueue;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/** The machine as a container uses it: time, random streams, images, and events to the agent. */
+public interface ContainerHost {
+  /** Returns the virtual time in nanoseconds. */
+  long nowNanos();
+
+  /** Schedules an action after a delay in virtual time. */
+  EventQueue.Scheduled after(long nanos, Runnable action);
+
+  /** Scales the normal duration of an operation by the machine's current slowdown. */
+  long slowed(long nanos);
+
+  /** Sends a container event to the agent. */
+  void notifyAgent(ContainerEvent event);
+
+  /** Called when a container starts running. The agent is only notified once it is also healthy. */
+  default void running(Task task) {
+    // Optional callback.
+  }
+
+  /** Creates the random stream for a purpose and names. */
+  RandomGenerator randomStream(String purpose, String... names);
+
+  /** Returns whether the registry is unreachable for a pull that starts now. */
+  default boolean registryUnreachable() {
+    return false;
+  }
+
+  /** Starts an image pull and draws its duration and outcome. */
+  default ImageStore.Pull pull(Behaviour.Image image, RandomGenerator random) {
+    long takes = slowed(image.pull().draw(random));
+    boolean fails =
+        registryUnreachable() || image.missing() || image.pulling().happens(nowNanos(), random);
+    return new ImageStore.Pull(nowNanos() + takes, !fails);
+  }
+
+  /** Returns the contents of a task's secret and config files, by path in the container. */
+  default Map<String, String> payloads(Task task) {
+    return Map.of();
+  }
+
+  /** Returns the machine's local images. */
+  ImageStore images();
+
+  /** Returns the machine's settings from the scenario. */
+  NodePlan plan();
+}

@@ -1,0 +1,393 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.scheduler.model.HealthCheck;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.ChangedFile;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.ExecPlan;
+import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.HealthLog;
+import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/**
+ * Lifecycle of one container, from create to remove.
+ *
+ * <p>{@link ContainerStartup} pulls the image, then creates and starts the container. {@link
+ * PlannedExit} decides when it exits or runs out of memory, {@link StopReaction} how it reacts to a
+ * stop, and {@link HealthProbe} whether it is healthy.
+ */
+public final class ContainerLifecycle {
+  /** Exit code after SIGKILL (128 + 9): out of memory, stop grace period expired, or killed. */
+  public static final int KILLED = 137;
+
+  private static final String UNHEALTHY = "dockerexec: unhealthy container";
+
+  private final ContainerHost host;
+  private final Task task;
+  private final Behaviour behaviour;
+  private final Function<String, RandomGenerator> random;
+
+  /** The pending transition: create, start or exit. */
+  private final OneShotTimer timer;
+
+  private final ContainerStartup startup;
+  private final ExitTimer exitTimer;
+  private final Processes processes;
+  private final List<CompletableFuture<Integer>> awaitEnd = new ArrayList<>();
+  private Optional<Container> container = Optional.empty();
+  private Optional<HealthProbe> probe = Optional.empty();
+
+  /** Numbers of active faults that fail the health check and that hang the process. */
+  private int healthFaults;
+
+  private int hangs;
+
+  /** Whether a stop or kill is in progress, which overrides the command's planned exit. */
+  private boolean stopping;
+
+  /**
+   * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
+   *
+   * @param streamNames names that distinguish its random streams from those of other containers
+   */
+  public ContainerLifecycle(
+      ContainerHost host, Task task, Behaviour behaviour, String... streamNames) {
+    this(host, task, Optional.empty(), behaviour, streamNames);
+  }
+
+  /** Creates the lifecycle of a standalone container ({@code docker run}). */
+  public ContainerLifecycle(
+      ContainerHost host, ContainerPlan standalone, Behaviour behaviour, String... streamNames) {
+    this(host, standalone.task(), Optional.of(standalone), behaviour, streamNames);
+  }
+
+  private ContainerLifecycle(
+      ContainerHost host,
+      Task task,
+      Optional<ContainerPlan> standalone,
+      Behaviour behaviour,
+      String... streamNames) {
+    this.host = host;
+    this.task = standalone.isPresent() ? task : Templates.filled(task, host.plan().name());
+    this.behaviour = behaviour;
+    this.random = purpose -> host.randomStream(purpose, streamNames);
+    this.timer = new OneShotTimer(host);
+    this.startup = new ContainerStartup(host, timer, this.task, standalone, behaviour, random);
+    this.exitTimer = new ExitTimer(host, timer, end -> exited(end.code(), "", end.outOfMemory()));
+    this.processes =
+        new Processes(
+            host, this::container, this::rescheduleExit, () -> stopByUser(Long.MAX_VALUE));
+  }
+
+  /** Returns the container; empty until it is created. */
+  public Optional<Container> container() {
+    return container;
+  }
+
+  /** Returns the task that the container runs. */
+  public Task task() {
+    return task;
+  }
+
+  /** Returns whether the container has started and not exited. */
+  public boolean runs() {
+    return container.filter(known -> known.state().alive()).isPresent();
+  }
+
+  /**
+   * Pulls the image and creates the container. An existing container is reported as prepared
+   * immediately.
+   *
+   * @param command the command as {@code docker ps} shows it
+   */
+  public void prepare(String command) {
+    if (container.isPresent()) {
+      // The agent repeats the request after a daemon restart.
+      timer.after(0, () -> host.notifyAgent(new ContainerEvent.Prepared(task.getId())));
+      return;
+    }
+    startup.create(command, this::created);
+  }
+
+  private void created(Container now) {
+    container = Optional.of(now);
+    processes.put(host.payloads(task));
+    host.notifyAgent(new ContainerEvent.Prepared(task.getId()));
+  }
+
+  /** Starts the prepared container. */
+  public void start() {
+    if (runs()) {
+      // A restarted agent repeats the request. If the container is stopping, the exit event
+      // follows.
+      if (!stopping) {
+        timer.after(0, this::reportStarted);
+      }
+      return;
+    }
+    startup.start(this::started);
+  }
+
+  private void started() {
+    Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
+    var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
+    container = container.map(known -> known.running(host.nowNanos(), health));
+    stopping = false;
+    processes.begin();
+    exitTimer.begin(planExit());
+    probe =
+        check.map(
+            known ->
+                new HealthProbe(
+                    known,
+                    HealthChecks.modelOf(behaviour),
+                    host,
+                    random.apply("health"),
+                    new HealthListener()));
+    probe.ifPresent(HealthProbe::begin);
+    host.running(task);
+    reportStarted();
+  }
+
+  private Optional<PlannedExit> planExit() {
+    long start = container.orElseThrow().startedAtNanos();
+    return PlannedExit.of(
+        behaviour,
+        task.getSpec(),
+        processes.commandModel(),
+        start,
+        host.plan(),
+        random.apply("exit"));
+  }
+
+  /**
+   * Recomputes the exit time, because the command may have been waiting for a file or for input.
+   */
+  private void rescheduleExit() {
+    if (!stopping && processes.running()) {
+      exitTimer.reschedule(planExit(), processes.ageNanos());
+    }
+  }
+
+  /** Runs a command in the container ({@code docker exec}), which must be running. */
+  public ExecProcess exec(ExecPlan plan, ExecReader reader) {
+    return processes.exec(plan, reader);
+  }
+
+  /** Attaches a client to the main process's future output and returns its standard input. */
+  public ProcessStdin attach(ExecReader reader) {
+    return processes.attach(reader);
+  }
+
+  /** Reports the start to the agent, unless the health check has yet to pass. */
+  private void reportStarted() {
+    if (container.map(Container::health).orElseThrow() != Container.Health.STARTING) {
+      Container now = container.orElseThrow();
+      host.notifyAgent(new ContainerEvent.Started(task.getId(), now.id(), now.hostPorts()));
+    }
+  }
+
+  private final class HealthListener implements HealthProbe.Listener {
+    @Override
+    public HealthLog.Result runCheck(HealthCheck check) {
+      return behaviour.health().isPresent()
+          ? HealthChecks.PASSED
+          : HealthChecks.run(check, processes.files());
+    }
+
+    @Override
+    public void probed(HealthLog.Entry entry, long failures) {
+      container = container.map(known -> known.with(known.healthLog().with(entry, failures)));
+    }
+
+    @Override
+    public void healthy() {
+      container = container.map(known -> known.with(Container.Health.HEALTHY));
+      reportStarted();
+    }
+
+    /** Stops a task's container. An unhealthy process ignores SIGTERM, so it is killed. */
+    @Override
+    public void unhealthy() {
+      container = container.map(known -> known.with(Container.Health.UNHEALTHY));
+      if (container.orElseThrow().isOwn()) {
+        // A standalone container is not replaced: it keeps running and may recover.
+        return;
+      }
+      probe.ifPresent(HealthProbe::end);
+      stopping = true;
+      long grace = Defaults.stopGracePeriodNanos(task.getSpec().getContainer());
+      timer.after(grace, () -> exited(KILLED, UNHEALTHY, false));
+    }
+  }
+
+  private void exited(int code, String reason, boolean outOfMemory) {
+    ended(new ContainerEvent.Exited(task.getId(), code, reason), code, outOfMemory);
+  }
+
+  /** Records the exit and notifies the agent before any client that waits for it. */
+  private void ended(ContainerEvent event, int code, boolean outOfMemory) {
+    close(code, outOfMemory);
+    host.notifyAgent(event);
+    notifyWaiters(code);
+  }
+
+  /** Stops the container for the agent: SIGTERM, then SIGKILL after the grace period. */
+  public void stop(long graceNanos) {
+    if (!runs()) {
+      int code = container.map(Container::exitCode).orElse(0);
+      timer.after(0, () -> host.notifyAgent(new ContainerEvent.Stopped(task.getId(), code)));
+      return;
+    }
+    terminate(
+        graceNanos, code -> ended(new ContainerEvent.Stopped(task.getId(), code), code, false));
+  }
+
+  /**
+   * Stops the container for a user: SIGTERM, then SIGKILL after the grace period. The agent sees an
+   * unrequested exit.
+   *
+   * @param graceNanos the grace period; {@code Long.MAX_VALUE} to send only SIGTERM
+   */
+  public void stopByUser(long graceNanos) {
+    if (runs()) {
+      terminate(graceNanos, code -> exited(code, "", false));
+    }
+  }
+
+  private void terminate(long graceNanos, IntConsumer ended) {
+    Container now = container.orElseThrow();
+    var reaction =
+        StopReaction.of(
+            now,
+            hangs > 0,
+            behaviour.stop(),
+            processes.ageNanos(),
+            processes.commandModel(),
+            () -> host.slowed(behaviour.stop().takes().draw(random.apply("stop"))));
+    if (reaction.needsNanos() == StopReaction.NEVER && graceNanos == Long.MAX_VALUE) {
+      return;
+    }
+    processes.sendSigterm();
+    boolean killed = reaction.needsNanos() > graceNanos;
+    probe.ifPresent(HealthProbe::end);
+    stopping = true;
+    timer.after(
+        killed
+            ? graceNanos + host.slowed(behaviour.stop().killing().draw(random.apply("kill")))
+            : reaction.needsNanos(),
+        () -> ended.accept(killed ? KILLED : reaction.code()));
+  }
+
+  /** Pauses or unpauses the container. Its planned exit is postponed by the length of the pause. */
+  public void pause(boolean paused) {
+    hang(paused);
+    if (paused) {
+      exitTimer.pause();
+      container = container.map(known -> known.with(Container.State.PAUSED));
+    } else {
+      container = container.map(known -> known.with(Container.State.RUNNING));
+      exitTimer.resume();
+      processes.resume();
+    }
+  }
+
+  /** Returns a future for the exit code of the next exit, whatever its cause. */
+  public CompletableFuture<Integer> nextEnd() {
+    var waits = new CompletableFuture<Integer>();
+    awaitEnd.add(waits);
+    return waits;
+  }
+
+  /** Updates container attributes other than its lifecycle state. */
+  public void edit(UnaryOperator<Container> change) {
+    container = container.map(change);
+  }
+
+  /** Kills the container with the given exit code. The agent sees an unrequested exit. */
+  public void kill(int code) {
+    if (runs()) {
+      exited(code, "", false);
+    }
+  }
+
+  /** Ends the container without notifying the agent, and cancels its timers. */
+  public void end(int code, boolean outOfMemory) {
+    boolean ran = runs();
+    close(code, outOfMemory);
+    if (ran) {
+      notifyWaiters(code);
+    }
+  }
+
+  private void close(int code, boolean outOfMemory) {
+    cancel();
+    if (runs()) {
+      processes.end(code);
+      container = container.map(known -> known.ended(host.nowNanos(), code, outOfMemory));
+    }
+  }
+
+  private void notifyWaiters(int code) {
+    List<CompletableFuture<Integer>> waiting = List.copyOf(awaitEnd);
+    awaitEnd.clear();
+    waiting.forEach(waits -> waits.complete(code));
+  }
+
+  /** Adds ({@code true}) or removes one fault that makes every health probe fail. */
+  public void failHealthChecks(boolean now) {
+    healthFaults += now ? 1 : -1;
+    probe.ifPresent(known -> known.failing(healthFaults > 0));
+  }
+
+  /**
+   * Adds ({@code true}) or removes one fault that hangs the process, which then fails its health
+   * check and ignores signals.
+   */
+  public void hang(boolean now) {
+    hangs += now ? 1 : -1;
+    failHealthChecks(now);
+  }
+
+  /** Returns the command lines of the running processes, the main process first. */
+  public List<String> commands() {
+    return runs() ? processes.commands() : List.of();
+  }
+
+  /** Returns the files changed since the container was created. */
+  public List<ChangedFile> changedFiles() {
+    return processes.changedFiles();
+  }
+
+  /** Returns the container's log lines. */
+  public List<LogLine> logs() {
+    return container
+        .map(
+            known ->
+                Logs.of(
+                    known,
+                    processes.commandModel(),
+                    behaviour,
+                    host.nowNanos(),
+                    kind -> random.apply("logs " + kind)))
+        .orElse(List.of());
+  }
+
+  /** Cancels the pending transition and health probes. */
+  public void cancel() {
+    timer.cancel();
+    probe.ifPresent(HealthProbe::end);
+  }
+}

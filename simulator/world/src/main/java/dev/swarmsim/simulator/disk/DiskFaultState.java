@@ -1,0 +1,224 @@
+package dev.swarmsim.simulator.disk;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Active faults of one disk, and counters of their effects. */
+public final class DiskFaultState {
+  private static final long UNLIMITED = Long.MAX_VALUE;
+
+  private final List<Runnable> waiting = new ArrayList<>();
+  private final List<Runnable> lagging = new ArrayList<>();
+  private double machineSlowness = 1;
+  private double ownSlowness = 1;
+  private long capacityBytes = UNLIMITED;
+  private int failingWrites;
+  private int failingSyncs;
+  private int failingCalls;
+  private Optional<RandomGenerator> misdirection = Optional.empty();
+  private boolean stalled;
+  private long slowed;
+  private long failed;
+  private long waited;
+  private String misdirected = "";
+
+  DiskFaultState() {}
+
+  /** Sets the slowdown factor of the whole machine; 1 is normal. */
+  void machineSlowness(double factor) {
+    if (!(factor >= 0)) {
+      throw new IllegalArgumentException("the slowdown factor must be 0 or more, not " + factor);
+    }
+    machineSlowness = factor;
+    notifyIfRecovered();
+  }
+
+  /** Sets the slowdown factor of the disk alone; 1 is normal. */
+  public void slowness(double factor) {
+    ownSlowness = factor;
+    notifyIfRecovered();
+  }
+
+  /**
+   * Registers a callback for the end of the slowdown, so that slowed syncs can complete then. Does
+   * nothing if the disk is not slow.
+   */
+  public void onSlowdownEnd(Runnable quick) {
+    if (isSlow()) {
+      lagging.add(quick);
+    }
+  }
+
+  private boolean isSlow() {
+    return machineSlowness * ownSlowness > 1;
+  }
+
+  private void notifyIfRecovered() {
+    if (!isSlow()) {
+      List<Runnable> ended = List.copyOf(lagging);
+      lagging.clear();
+      ended.forEach(Runnable::run);
+    }
+  }
+
+  /** Makes the next {@code times} writes fail without writing anything. */
+  public void failWrites(int times) {
+    failingWrites = times;
+  }
+
+  /** Makes the next {@code times} syncs fail. */
+  public void failSyncs(int times) {
+    failingSyncs = times;
+  }
+
+  /** Makes the next {@code times} writes or syncs fail. */
+  public void failCalls(int times) {
+    failingCalls = times;
+  }
+
+  /** Cancels pending write and sync failures. */
+  public void failNothing() {
+    failingWrites = 0;
+    failingSyncs = 0;
+    failingCalls = 0;
+  }
+
+  /** Limits the total size of all files. */
+  public void capacity(long bytes) {
+    capacityBytes = bytes;
+  }
+
+  /** Removes the capacity limit. */
+  public void removeCapacityLimit() {
+    capacityBytes = UNLIMITED;
+  }
+
+  /** Misdirects the next write to a random offset in its file. */
+  public void misdirect(RandomGenerator random) {
+    misdirection = Optional.of(random);
+  }
+
+  /** Stalls the disk: no sync completes until {@link #release}. */
+  public void stall() {
+    stalled = true;
+  }
+
+  /** Ends a stall and runs the waiting callbacks. */
+  public void release() {
+    stalled = false;
+    List<Runnable> resumed = List.copyOf(waiting);
+    waiting.clear();
+    resumed.forEach(Runnable::run);
+  }
+
+  /** Returns whether the disk is stalled. */
+  public boolean stalled() {
+    return stalled;
+  }
+
+  /** Registers a callback for the end of the stall. */
+  public void await(Runnable resumed) {
+    waited++;
+    waiting.add(resumed);
+  }
+
+  /** Returns the number of slowed syncs. */
+  public long slowed() {
+    return slowed;
+  }
+
+  /** Returns the number of failed calls. */
+  public long failed() {
+    return failed;
+  }
+
+  /** Returns the number of syncs that waited during a stall. */
+  public long waited() {
+    return waited;
+  }
+
+  /** Describes the last misdirected write; empty if there was none. */
+  public String misdirected() {
+    return misdirected;
+  }
+
+  // ---- Called by the disk
+
+  double factor() {
+    double factor = machineSlowness * ownSlowness;
+    if (factor > 1) {
+      slowed++;
+    }
+    return factor;
+  }
+
+  boolean failsWrite() {
+    if (failingWrites > 0) {
+      failingWrites--;
+      failed++;
+      return true;
+    }
+    return failsCall();
+  }
+
+  boolean failsSync() {
+    if (failingSyncs > 0) {
+      failingSyncs--;
+      failed++;
+      return true;
+    }
+    return failsCall();
+  }
+
+  private boolean failsCall() {
+    if (failingCalls > 0) {
+      failingCalls--;
+      failed++;
+      return true;
+    }
+    return false;
+  }
+
+  boolean limited() {
+    return capacityBytes != UNLIMITED;
+  }
+
+  /** Returns by how many bytes a write would exceed the capacity. */
+  long missing(long usedBytes, long growth) {
+    long missing = usedBytes + growth - capacityBytes;
+    if (missing > 0) {
+      failed++;
+    }
+    return missing;
+  }
+
+  /** Returns the offset to which a write is misdirected; empty for a normal write. */
+  Optional<Integer> misdirectedOffset(String path, long offset, int bytes, int fileBytes) {
+    if (misdirection.isEmpty() || fileBytes < bytes) {
+      return Optional.empty();
+    }
+    int elsewhere = misdirection.get().nextInt(fileBytes - bytes + 1);
+    misdirection = Optional.empty();
+    misdirected =
+        "%d bytes for byte %d of %s went to byte %d".formatted(bytes, offset, path, elsewhere);
+    return Optional.of(elsewhere);
+  }
+
+  /** Drops the waiting callbacks after a power loss. */
+  void crashed() {
+    waiting.clear();
+    lagging.clear();
+  }
+
+  /** Clears all disk faults. */
+  public void clear() {
+    removeCapacityLimit();
+    failNothing();
+    misdirection = Optional.empty();
+    // Waiting operations resume immediately, so the other faults must be cleared first.
+    release();
+    slowness(1);
+  }
+}

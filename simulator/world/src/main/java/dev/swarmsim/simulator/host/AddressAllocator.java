@@ -1,0 +1,58 @@
+package dev.swarmsim.simulator.host;
+
+import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.scheduler.model.IpamConfig;
+import dev.swarmsim.scheduler.model.Network;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/**
+ * Allocates IP addresses for standalone containers.
+ *
+ * <p>On a local network it picks the lowest free address, as Docker does. On an overlay, where
+ * Docker would ask the managers, it picks the highest, to avoid the addresses that they allocate to
+ * tasks.
+ */
+public final class AddressAllocator {
+  private AddressAllocator() {}
+
+  /**
+   * Returns a free address with prefix length, such as {@code 172.17.0.2/16}, or an empty string if
+   * the network has no subnet.
+   *
+   * @param taken addresses in use, without prefix length
+   * @param requested the requested address; empty for any
+   * @return empty if the subnet is exhausted or the requested address is unavailable
+   */
+  public static Optional<String> next(
+      Network network, SortedSet<String> taken, String requested, boolean overlay) {
+    if (network.getIpam().getConfigsCount() == 0) {
+      return Optional.of("");
+    }
+    IpamConfig config = network.getIpam().getConfigs(0);
+    Optional<Subnet> subnet = Subnet.parse(config.getSubnet());
+    if (subnet.isEmpty()) {
+      return Optional.of("");
+    }
+    if (!requested.isEmpty()) {
+      boolean free = subnet.get().contains(requested) && !taken.contains(requested);
+      return free ? Optional.of(requested + "/" + subnet.get().prefix()) : Optional.empty();
+    }
+    return search(subnet.get(), config.getGateway(), taken, overlay);
+  }
+
+  private static Optional<String> search(
+      Subnet subnet, String gateway, SortedSet<String> taken, boolean overlay) {
+    // The first address is reserved for the gateway, even if none is configured.
+    long first = 2;
+    long last = subnet.size() - 2;
+    for (long step = 0; step <= last - first; step++) {
+      String address = subnet.address(overlay ? last - step : first + step);
+      String bare = address.substring(0, address.indexOf('/'));
+      if (!taken.contains(bare) && !bare.equals(gateway)) {
+        return Optional.of(address);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,188 @@
+package dev.swarmsim.simulator.host;
+
+import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.ContainerHost;
+import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * The environment of one machine's containers: resources, images, time and random streams. Faults
+ * can slow it down or make all registries unreachable.
+ */
+public final class MachinePlatform implements ContainerPlatform {
+  private final EventQueue queue;
+  private final TaskBehaviours workload;
+  private final RandomStreams streams;
+  private final ImageStore images = new ImageStore();
+  private NodePlan plan;
+  private double slowness = 1;
+  private long slowed;
+  private boolean registryDown;
+  private long pullsFailed;
+
+  public MachinePlatform(
+      EventQueue queue, TaskBehaviours workload, RandomStreams streams, NodePlan plan) {
+    this.queue = queue;
+    this.workload = workload;
+    this.streams = streams;
+    this.plan = plan;
+  }
+
+  ImageStore images() {
+    return images;
+  }
+
+  long nowNanos() {
+    return queue.nowNanos();
+  }
+
+  /** Changes the machine's resources. */
+  public void resize(NodePlan changed) {
+    plan = changed;
+  }
+
+  /** Multiplies the duration of future operations by a factor; 1 is normal speed. */
+  public void slow(double factor) {
+    slowness = factor;
+  }
+
+  /** Returns the number of operations that were slowed down. */
+  public long slowed() {
+    return slowed;
+  }
+
+  /** Makes all registries unreachable, or reachable again. */
+  public void registryDown(boolean down) {
+    registryDown = down;
+  }
+
+  /** Returns whether the registries are unreachable. */
+  public boolean registryIsDown() {
+    return registryDown;
+  }
+
+  /** Returns the number of pulls that failed because the registries were unreachable. */
+  public long pullsFailed() {
+    return pullsFailed;
+  }
+
+  /** Starts to pull an image without creating a container. */
+  public ImageStore.Pull pull(Behaviour.Image image, RandomGenerator random) {
+    return containerHost(event -> {}, task -> {}, task -> Map.of()).pull(image, random);
+  }
+
+  /** Returns the behaviour that the scenario defines for containers of an image. */
+  public Behaviour behaviour(String image) {
+    Task.Builder task = Task.newBuilder();
+    task.getSpecBuilder().getContainerBuilder().setImage(image);
+    return behaviour(task.build());
+  }
+
+  @Override
+  public Behaviour behaviour(Task task) {
+    return workload.of(task);
+  }
+
+  @Override
+  public String command(Task task) {
+    return workload.command(task);
+  }
+
+  @Override
+  public EventQueue.Scheduled after(long nanos, Runnable action) {
+    return queue.after(nanos, action);
+  }
+
+  @Override
+  public RandomGenerator randomStream(String purpose) {
+    return stream(purpose, "");
+  }
+
+  private RandomGenerator stream(String purpose, String names) {
+    return streams.stream("container", plan.name(), purpose, names);
+  }
+
+  @Override
+  public ContainerHost containerHost(
+      Consumer<ContainerEvent> events,
+      Consumer<Task> runs,
+      Function<Task, Map<String, String>> payloads) {
+    return new BoundHost(events, runs, payloads);
+  }
+
+  /** The machine's environment, bound to the callbacks of one group of containers. */
+  private final class BoundHost implements ContainerHost {
+    private final Consumer<ContainerEvent> events;
+    private final Consumer<Task> runs;
+    private final Function<Task, Map<String, String>> payloads;
+
+    private BoundHost(
+        Consumer<ContainerEvent> events,
+        Consumer<Task> runs,
+        Function<Task, Map<String, String>> payloads) {
+      this.events = events;
+      this.runs = runs;
+      this.payloads = payloads;
+    }
+
+    @Override
+    public long nowNanos() {
+      return queue.nowNanos();
+    }
+
+    @Override
+    public EventQueue.Scheduled after(long nanos, Runnable action) {
+      return queue.after(nanos, action);
+    }
+
+    @Override
+    public long slowed(long nanos) {
+      slowed += slowness > 1 ? 1 : 0;
+      return (long) (nanos * slowness);
+    }
+
+    @Override
+    public void notifyAgent(ContainerEvent event) {
+      events.accept(event);
+    }
+
+    @Override
+    public void running(Task task) {
+      runs.accept(task);
+    }
+
+    @Override
+    public RandomGenerator randomStream(String purpose, String... names) {
+      return stream(purpose, String.join(" ", names));
+    }
+
+    @Override
+    public boolean registryUnreachable() {
+      pullsFailed += registryDown ? 1 : 0;
+      return registryDown;
+    }
+
+    @Override
+    public Map<String, String> payloads(Task task) {
+      return payloads.apply(task);
+    }
+
+    @Override
+    public ImageStore images() {
+      return images;
+    }
+
+    @Override
+    public NodePlan plan() {
+      return plan;
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.swarmsim.simulator.host;
+
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+/** The standalone containers of one machine: those that belong to no swarm task. */
+public final class StandaloneContainers {
+  private final ContainerPlatform platform;
+  private final List<StandaloneContainer> containers = new ArrayList<>();
+  private final RandomGenerator names;
+  private Listener listener = Listener.NONE;
+  private int created;
+
+  /** Receives the events of standalone containers. */
+  public interface Listener {
+    /** Ignores all events. */
+    Listener NONE =
+        new Listener() {
+          @Override
+          public void onEvent(Container container, String action) {
+            // No daemon is running.
+          }
+
+          @Override
+          public void onAutoRemove(StandaloneContainer container) {
+            // No daemon is running.
+          }
+        };
+
+    /** Called with a Docker event action: create, start, kill or die. */
+    void onEvent(Container container, String action);
+
+    /** Called when a container with auto-removal has exited and must be removed. */
+    void onAutoRemove(StandaloneContainer container);
+  }
+
+  public StandaloneContainers(ContainerPlatform platform) {
+    this.platform = platform;
+    this.names = platform.randomStream("own names");
+  }
+
+  /** Replaces the listener. */
+  public void listen(Listener now) {
+    listener = now;
+  }
+
+  /** Detaches the daemon's listener. */
+  public void daemonGone() {
+    listener = Listener.NONE;
+  }
+
+  /** Generates an unused container name. */
+  public String freeName() {
+    String name = ContainerNames.draw(names);
+    while (named(name)) {
+      name = ContainerNames.draw(names);
+    }
+    return name;
+  }
+
+  private boolean named(String name) {
+    return containers.stream().anyMatch(own -> own.exists() && own.container().name().equals(name));
+  }
+
+  /** Creates a container without starting it. */
+  public CompletableFuture<StandaloneContainer> create(ContainerPlan plan) {
+    created++;
+    var own =
+        new StandaloneContainer(
+            platform,
+            plan,
+            new String[] {"own", Integer.toString(created)},
+            new Listener() {
+              @Override
+              public void onEvent(Container container, String action) {
+                listener.onEvent(container, action);
+              }
+
+              @Override
+              public void onAutoRemove(StandaloneContainer container) {
+                listener.onAutoRemove(container);
+              }
+            });
+    return own.create(platform.command(plan.task()))
+        .thenApply(
+            done -> {
+              containers.add(own);
+              return own;
+            });
+  }
+
+  /** Returns all standalone containers, oldest first. */
+  public List<StandaloneContainer> all() {
+    return List.copyOf(containers);
+  }
+
+  /** Returns the container with this full id. */
+  public Optional<StandaloneContainer> of(String id) {
+    return containers.stream().filter(own -> own.container().id().equals(id)).findFirst();
+  }
+
+  /** Removes a container, even if it is running. */
+  public void remove(StandaloneContainer own) {
+    containers.remove(own);
+    own.remove();
+  }
+
+  /**
+   * Terminates all containers without publishing events.
+   *
+   * @return the number of containers that were running
+   */
+  public int end(int exitCode) {
+    int ran = (int) containers.stream().filter(own -> own.container().state().alive()).count();
+    containers.forEach(own -> own.end(exitCode));
+    return ran;
+  }
+
+  /** Applies the restart policies after the daemon has started. */
+  public void engineStarted() {
+    for (StandaloneContainer own : all()) {
+      boolean stopped = !own.container().state().alive();
+      if (stopped && own.container().startedAtNanos() > 0 && own.startsWithDaemon()) {
+        var unused = own.start();
+      }
+    }
+  }
+
+  /** Removes all containers when the machine is replaced. */
+  public void wipe() {
+    containers.forEach(StandaloneContainer::remove);
+    containers.clear();
+  }
+}
