@@ -53,6 +53,6 @@ class BehaviourPageTest {
   }
 
   private static String page() throws IOException {
-    return Files.readString(SourceTree.root().resolve("docs/behaviours.md"));
+    return Files.readString(SourceTree.root().resolve("docs/generated/behaviours.md"));
   }
 }

@@ -31,7 +31,7 @@ class FormattingTest {
     }
 
     assertTrue(sources.size() > 100, "saw only " + sources.size() + " sources");
-    assertEquals(List.of(), unformatted, "not formatted; .ci/format does it");
+    assertEquals(List.of(), unformatted, "not formatted; scripts/format does it");
   }
 
   private String formatted(Path source, String text) {

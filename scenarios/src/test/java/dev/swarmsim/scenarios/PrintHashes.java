@@ -11,7 +11,7 @@ import java.util.Locale;
 
 /**
  * Runs scenarios and prints a trace hash for each: a program for tests that need a fresh JVM, and
- * for {@code .ci/trace-hashes}, which runs this file with the jar of any checkout. So it uses
+ * for {@code scripts/trace-hashes}, which runs this file with the jar of any checkout. So it uses
  * nothing but the simulator.
  */
 final class PrintHashes {

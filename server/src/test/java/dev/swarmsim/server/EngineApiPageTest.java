@@ -12,9 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/engine-api.md} says what is served; {@code -Dgolden.rewrite=true} writes it anew. */
+/**
+ * {@code docs/generated/engine-api.md} says what is served; {@code -Dgolden.rewrite=true} writes it
+ * anew.
+ */
 class EngineApiPageTest {
-  private static final Path PAGE = Path.of("..", "docs", "engine-api.md");
+  private static final Path PAGE = Path.of("..", "docs", "generated", "engine-api.md");
   private static final String INTRODUCTION =
       """
       # The Engine API, operation by operation

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Which keys a real Engine's answers had, and of which types; written by .ci/recorded-shapes. Keys
- * that no recording has are left to the published description.
+ * Which keys a real Engine's answers had, and of which types; written by scripts/recorded-shapes.
+ * Keys that no recording has are left to the published description.
  */
 final class RecordedShapes {
   /** What a client sent comes back as it is: the specs of services and tasks. */

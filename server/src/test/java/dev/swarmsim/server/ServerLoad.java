@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Measures how long a large served swarm takes to answer; run by {@code .ci/bench-server}. */
+/** Measures how long a large served swarm takes to answer; run by {@code scripts/bench-server}. */
 final class ServerLoad {
   private static final int MANAGERS = 3;
   private static final int SERVICES = 10;

@@ -33,7 +33,7 @@ import java.util.function.IntFunction;
  * benchmark: N ready nodes and T pending tasks are committed, and a watcher waits until it has seen
  * T assignments committed. Raft is left out, there as here.
  *
- * <p>Run by {@code .ci/bench-scheduler}. Arguments: {@code NODESxTASKS:KIND[:ROUNDS]}..., where
+ * <p>Run by {@code scripts/bench-scheduler}. Arguments: {@code NODESxTASKS:KIND[:ROUNDS]}..., where
  * KIND is «grouped» (one service), «alone» (one service, and every task's spec and spec version are
  * its own) or «services» (each task has a service of its own).
  */

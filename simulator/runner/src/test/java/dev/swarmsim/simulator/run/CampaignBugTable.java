@@ -110,7 +110,7 @@ final class CampaignBugTable {
       `swarmsim fuzz` runs when it is given no file, and a check has to notice. Seeds are tried one
       after the other from 0, from 10,000 and from 20,000; «median seeds» is how many it took, seconds
       are processor time for each beginning, that of compiling the bytecode included. Written by
-      `.ci/planted-bugs campaign`; see `CampaignBug` for the mutations.
+      `scripts/planted-bugs campaign`; see `CampaignBug` for the mutations.
 
       A row with «more than» was looked for with so many seeds from each beginning, not for ever. The check
       `raft-steps` names the rule of Raft that a single step breaks; what comes of it may need a sequence of

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The bugs that the default campaign finds are found again by the seeds that its table names.
- * {@code .ci/planted-bugs campaign} writes both.
+ * {@code scripts/planted-bugs campaign} writes both.
  */
 class CampaignBugTest {
   @Test

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
  * The times recorded from a real swarm (dockerd 20.10.24) lie within those that we simulate. The
  * build plays few seeds and therefore only asks that the two meet; {@code
  * -Dswarmsim.timing-seeds=30} plays more, asks for every recorded time, and with {@code
- * -Dgolden.rewrite=true} writes the table in {@code docs/timings.md} anew.
+ * -Dgolden.rewrite=true} writes the table in {@code docs/generated/timings.md} anew.
  */
 class RecordedTimingsTest {
   private static final int FEW = 6;
   private static final int MANY = 30;
   private static final int SEEDS = Integer.getInteger("swarmsim.timing-seeds", FEW);
-  private static final Path TABLE = Path.of("..", "docs", "timings.md");
+  private static final Path TABLE = Path.of("..", "docs", "generated", "timings.md");
 
   /**
    * What was recorded.

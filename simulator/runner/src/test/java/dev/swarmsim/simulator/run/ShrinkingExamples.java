@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Prints the examples of {@code docs/shrinking.md}: real runs with planted bugs, shrunk. */
+/** Prints the examples of {@code docs/debugging.md}: real runs with planted bugs, shrunk. */
 public final class ShrinkingExamples {
   private static final int JOBS = 2;
 

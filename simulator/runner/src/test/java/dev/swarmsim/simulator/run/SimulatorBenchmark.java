@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * How fast simulated time passes, per second of processor time. Started by {@code .ci/bench}.
+ * How fast simulated time passes, per second of processor time. Started by {@code scripts/bench}.
  *
  * <p>Each line is a {@link BenchmarkLine} in a JVM of its own: what the compiler learns from one
  * kind of work or wire makes another slower, and a campaign has but one.
