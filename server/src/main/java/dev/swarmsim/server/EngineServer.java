@@ -2,8 +2,8 @@ package dev.swarmsim.server;
 
 import dev.swarmsim.server.api.ControlDoor;
 import dev.swarmsim.server.http.HttpHandler;
-import dev.swarmsim.server.http.HttpLimits;
 import dev.swarmsim.server.http.HttpServer;
+import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -79,7 +79,7 @@ public final class EngineServer implements AutoCloseable {
    */
   public static EngineServer open(SessionWorld world, List<String> nodes, ListenOptions options)
       throws IOException {
-    var server = new HttpServer(HttpLimits.DEFAULT);
+    var server = new HttpServer(Limits.DEFAULT);
     try {
       return new EngineServer(world, nodes, options, server);
     } catch (IOException | IllegalArgumentException taken) {

@@ -3,9 +3,9 @@ package dev.swarmsim.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.server.http.HttpLimits;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
+import dev.swarmsim.server.http.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HttpServerTest {
-  private static final HttpLimits SMALL =
-      new HttpLimits(1_000, 500, 200, 10_000, Duration.ofMillis(400), 100);
+  private static final Limits SMALL =
+      new Limits(1_000, 500, 200, 10_000, Duration.ofMillis(400), 100);
 
   private HttpServer server;
   private InetSocketAddress address;

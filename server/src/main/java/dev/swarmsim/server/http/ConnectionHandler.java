@@ -43,12 +43,12 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   private static final String TRANSFER_ENCODING = "Transfer-Encoding";
 
   private final HttpHandler handler;
-  private final HttpLimits limits;
+  private final Limits limits;
   private final RequestTimeout timeout;
   private final ArrayDeque<FullHttpRequest> waiting = new ArrayDeque<>();
   private boolean responding;
 
-  ConnectionHandler(HttpHandler handler, HttpLimits limits, RequestTimeout timeout) {
+  ConnectionHandler(HttpHandler handler, Limits limits, RequestTimeout timeout) {
     this.timeout = timeout;
     this.handler = handler;
     this.limits = limits;

@@ -28,13 +28,13 @@ public final class HttpServer implements AutoCloseable {
   private static final long QUIET_MILLIS = 0;
   static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
-  private final HttpLimits limits;
+  private final Limits limits;
   private final Optional<ByteBufAllocator> buffers;
   private final ListeningSockets sockets;
   private final MultiThreadIoEventLoopGroup loops;
 
   /** Creates a server without listeners. */
-  public HttpServer(HttpLimits limits) {
+  public HttpServer(Limits limits) {
     this(limits, Optional.empty(), ListeningSockets.best());
   }
 
@@ -44,7 +44,7 @@ public final class HttpServer implements AutoCloseable {
    * @param buffers empty for Netty's default allocator
    * @param sockets epoll or NIO
    */
-  HttpServer(HttpLimits limits, Optional<ByteBufAllocator> buffers, ListeningSockets sockets) {
+  HttpServer(Limits limits, Optional<ByteBufAllocator> buffers, ListeningSockets sockets) {
     this.limits = limits;
     this.buffers = buffers;
     this.sockets = sockets;

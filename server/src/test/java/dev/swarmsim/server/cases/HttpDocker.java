@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.swarmsim.server.api.EngineApi;
 import dev.swarmsim.server.http.HttpHandler;
-import dev.swarmsim.server.http.HttpLimits;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
+import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -37,7 +37,7 @@ final class HttpDocker implements AutoCloseable {
   /** Virtual time in which the progress stream of a pull ends. */
   private static final long PULL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private final HttpServer server = new HttpServer(HttpLimits.DEFAULT);
+  private final HttpServer server = new HttpServer(Limits.DEFAULT);
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
   private final Map<String, Integer> ports = new HashMap<>();
   private final WorldStage stage;

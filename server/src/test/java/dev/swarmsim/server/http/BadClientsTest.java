@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
  * given back: the server takes them from an allocator that counts to the byte.
  */
 class BadClientsTest {
-  private static final HttpLimits LIMITS =
-      new HttpLimits(1_000, 500, 200, 100_000, Duration.ofMillis(1_500), 150);
+  private static final Limits LIMITS =
+      new Limits(1_000, 500, 200, 100_000, Duration.ofMillis(1_500), 150);
   private static final int PATIENCE_MILLIS = 20_000;
   private static final byte[] PIECE = new byte[10_000];
 

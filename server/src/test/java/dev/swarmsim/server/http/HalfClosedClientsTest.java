@@ -34,7 +34,7 @@ class HalfClosedClientsTest {
   void aClientAtAnyPortIsAnsweredAfterItHasClosedItsSide() throws IOException {
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     for (ListeningSockets sockets : ListeningSockets.all()) {
-      try (var server = new HttpServer(HttpLimits.DEFAULT, Optional.empty(), sockets)) {
+      try (var server = new HttpServer(Limits.DEFAULT, Optional.empty(), sockets)) {
         SocketAddress address = server.open(loopback, this::answerAtTheEnd).address();
 
         assertEquals("heard it all", asked(address));
@@ -46,7 +46,7 @@ class HalfClosedClientsTest {
   void aClientAtAUnixSocketIsAnsweredAfterItHasClosedItsSide() throws IOException {
     assumeTrue(Epoll.isAvailable());
     Path path = folder.resolve("m1.sock");
-    try (var server = new HttpServer(HttpLimits.DEFAULT)) {
+    try (var server = new HttpServer(Limits.DEFAULT)) {
       server.open(path, this::answerAtTheEnd);
 
       assertEquals("heard it all", asked(UnixDomainSocketAddress.of(path)));
@@ -57,7 +57,7 @@ class HalfClosedClientsTest {
   void withoutEpollTheEndOfWhatIsSentToAUnixSocketIsHeardAllTheSame() throws Exception {
     Path path = folder.resolve("m1.sock");
     try (var server =
-        new HttpServer(HttpLimits.DEFAULT, Optional.empty(), ListeningSockets.all().getLast())) {
+        new HttpServer(Limits.DEFAULT, Optional.empty(), ListeningSockets.all().getLast())) {
       server.open(path, this::answerAtTheEnd);
 
       asked(UnixDomainSocketAddress.of(path));

@@ -13,7 +13,7 @@ import java.time.Duration;
  *     for reading a response
  * @param connections maximum number of concurrent connections per listener; more are closed
  */
-public record HttpLimits(
+public record Limits(
     int bodyBytes,
     int headerBytes,
     int lineBytes,
@@ -21,6 +21,6 @@ public record HttpLimits(
     Duration timeout,
     int connections) {
   /** 8 MiB body, 64 KiB headers, 16 KiB request line, 4 MiB buffer, 60 s, 4,096 connections. */
-  public static final HttpLimits DEFAULT =
-      new HttpLimits(8 << 20, 64 << 10, 16 << 10, 4 << 20, Duration.ofSeconds(60), 4_096);
+  public static final Limits DEFAULT =
+      new Limits(8 << 20, 64 << 10, 16 << 10, 4 << 20, Duration.ofSeconds(60), 4_096);
 }
