@@ -11,6 +11,14 @@ public interface VirtualClock {
   /** Returns virtual time now, in nanoseconds since the world began. */
   long nowNanos();
 
+  /**
+   * Returns the date, in nanoseconds since {@link #EPOCH}. On a machine it can jump and be
+   * negative, so use it for timestamps and certificates, never for timeouts.
+   */
+  default long wallNanos() {
+    return nowNanos();
+  }
+
   /** Completes after a delay, on virtual time. */
   CompletableFuture<Void> sleep(long delayNanos);
 }

@@ -29,6 +29,11 @@ public final class DaemonProcess implements VirtualClock {
     return clock.nowNanos();
   }
 
+  @Override
+  public long wallNanos() {
+    return clock.nowNanos();
+  }
+
   public boolean paused() {
     return gate.paused();
   }
