@@ -36,37 +36,37 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A daemon's Engine: decides what this node may answer, and asks the part that knows. */
+/** The Engine of a daemon: checks that the node may handle a request, then delegates it. */
 final class NodeEngine implements Engine {
   private final Daemon daemon;
 
   private final NodeNetworks networks;
-  private final NodeContainers life;
+  private final NodeContainers containers;
   private final NodeExecs execs;
   private final NodeImages images;
   private final NodeVolumes volumes;
-  private final OperationQueue turns;
+  private final OperationQueue operations;
   private final EventLog events;
 
   NodeEngine(Daemon daemon, EngineHost host) {
     this.events = host.events();
     this.daemon = daemon;
-    this.turns = new OperationQueue(host);
+    this.operations = new OperationQueue(host);
     this.networks = new NodeNetworks(host, this::control);
     this.volumes = new NodeVolumes(host);
-    this.images = new NodeImages(host, turns);
-    this.life = new NodeContainers(host, networks, volumes, turns);
-    this.execs = new NodeExecs(host, turns);
+    this.images = new NodeImages(host, operations);
+    this.containers = new NodeContainers(host, networks, volumes, operations);
+    this.execs = new NodeExecs(host, operations);
   }
 
-  /** The daemon has started. */
+  /** Restores the standalone containers after the daemon has started. */
   void started() {
-    life.started();
+    containers.started();
   }
 
   @Override
   public EngineContainers life() {
-    return life;
+    return containers;
   }
 
   @Override
@@ -89,9 +89,9 @@ final class NodeEngine implements Engine {
     return networks;
   }
 
-  /** The daemon ends: whoever waits for an answer will get none. */
+  /** Fails all pending operations because the daemon has exited. */
   void gone() {
-    turns.close();
+    operations.close();
   }
 
   @Override
@@ -106,8 +106,8 @@ final class NodeEngine implements Engine {
 
   @Override
   public CompletableFuture<ControlReply> control(ControlRequest request) {
-    if (turns.isClosed()) {
-      // What the machine holds by now says nothing of an Engine that is no more.
+    if (operations.isClosed()) {
+      // The machine's current state does not apply to an Engine that has exited.
       return CompletableFuture.failedFuture(new EngineLostException(hostname()));
     }
     if (daemon.machine().saved().isEmpty()) {
@@ -129,13 +129,13 @@ final class NodeEngine implements Engine {
       return CompletableFuture.failedFuture(Refusals.managerStopped());
     }
     CompletableFuture<ControlReply> done =
-        turns.submitAsync(() -> daemon.gateway().submit(request));
-    tell(request, done);
+        operations.submitAsync(() -> daemon.gateway().submit(request));
+    report(request, done);
     return done;
   }
 
-  /** What this Engine answers is a promise of its group, which others watch over. */
-  private void tell(ControlRequest request, CompletableFuture<ControlReply> done) {
+  /** Reports a control call and its result to the checks, together with its Raft group. */
+  private void report(ControlRequest request, CompletableFuture<ControlReply> done) {
     Environment world = daemon.world();
     long calledNanos = world.nowNanos();
     String group = daemon.manager().map(Manager::group).orElse("");
@@ -156,30 +156,30 @@ final class NodeEngine implements Engine {
                             Optional.ofNullable(reply),
                             Optional.ofNullable(failure)),
                         same);
-              } catch (RuntimeException mistake) {
-                world.fail(mistake);
+              } catch (RuntimeException bug) {
+                world.fail(bug);
               }
             });
   }
 
   @Override
   public CompletableFuture<String> swarmInit(SwarmInit request) {
-    return turns.submitAsync(() -> daemon.membership().init(request));
+    return operations.submitAsync(() -> daemon.membership().init(request));
   }
 
   @Override
   public CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request) {
-    return turns.submitAsync(() -> daemon.membership().join(request));
+    return operations.submitAsync(() -> daemon.membership().join(request));
   }
 
   @Override
   public CompletableFuture<Void> swarmUnlock(String key) {
-    return turns.submitAsync(() -> daemon.membership().unlock(key));
+    return operations.submitAsync(() -> daemon.membership().unlock(key));
   }
 
   @Override
   public CompletableFuture<Void> swarmLeave(boolean force) {
-    return turns.submitAsync(() -> daemon.membership().leave(force));
+    return operations.submitAsync(() -> daemon.membership().leave(force));
   }
 
   @Override
@@ -188,8 +188,8 @@ final class NodeEngine implements Engine {
   }
 
   @Override
-  public CompletableFuture<Void> kill(String wanted) {
-    return life.kill(wanted, "");
+  public CompletableFuture<Void> kill(String reference) {
+    return containers.kill(reference, "");
   }
 
   @Override

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Where a daemon's own containers are reached: networks, addresses, ports of the host. */
+/** Assigns networks, addresses and host ports to standalone containers. */
 final class ContainerEndpoints {
   private static final String SHARED = "container:";
 
@@ -37,9 +37,9 @@ final class ContainerEndpoints {
     this.volumes = volumes;
   }
 
-  // ---- Before it is made
+  // ---- Create
 
-  /** The wish with its networks found, and with names for the volumes that were given none. */
+  /** Resolves the networks of a plan and creates its volumes, naming the anonymous ones. */
   CompletableFuture<ContainerPlan> planned(ContainerPlan plan) {
     Task.Builder task = plan.task().toBuilder();
     for (Mount.Builder mount : task.getSpecBuilder().getContainerBuilder().getMountsBuilderList()) {
@@ -87,20 +87,20 @@ final class ContainerEndpoints {
       aliases.forEach(alias -> attachment.addAliases(String.valueOf(alias)));
     }
     if (endpoint.get("IPAMConfig") instanceof Map<?, ?> ipam
-        && ipam.get("IPv4Address") instanceof String wanted
-        && !wanted.isEmpty()) {
-      // Without its prefix length until it is taken.
-      attachment.addAddresses(wanted);
+        && ipam.get("IPv4Address") instanceof String requested
+        && !requested.isEmpty()) {
+      // A requested address has no prefix length until it is allocated.
+      attachment.addAddresses(requested);
     }
     return attachment.build();
   }
 
-  // ---- When it starts
+  // ---- Start
 
   /**
-   * Gives a container its addresses and its host's ports.
+   * Allocates the addresses and host ports of a container.
    *
-   * @throws EngineException if one is not to be had
+   * @throws EngineException if one of them is unavailable
    */
   void take(StandaloneContainer own) {
     Container container = own.container();
@@ -117,7 +117,7 @@ final class ContainerEndpoints {
     own.edit(known -> known.with(task.build()));
   }
 
-  /** The swarm is asked only when a container is to be on its network, not when it is made. */
+  /** Rejects a swarm network that is not attachable. Docker checks at start, not at create. */
   private void requireAttachable(Network network) {
     boolean ofMachine =
         host.networks().own().stream().anyMatch(own -> own.getId().equals(network.getId()));
@@ -128,11 +128,11 @@ final class ContainerEndpoints {
 
   private String address(NetworkAttachment attachment, Container container) {
     String before = attachment.getAddressesCount() == 0 ? "" : attachment.getAddresses(0);
-    String wanted = before.contains("/") ? "" : before;
+    String requested = before.contains("/") ? "" : before;
     return AddressAllocator.next(
             attachment.getNetwork(),
             taken(attachment.getNetwork().getId(), container),
-            wanted,
+            requested,
             Networks.OVERLAY.equals(attachment.getNetwork().getDriverState().getName()))
         .orElseThrow(
             () ->
@@ -140,7 +140,7 @@ final class ContainerEndpoints {
                     attachment.getNetwork().getSpec().getAnnotations().getName()));
   }
 
-  /** What other containers that run have there, on all machines. */
+  /** Returns the addresses of the other running containers on a network, on all machines. */
   private SortedSet<String> taken(String networkId, Container except) {
     var taken = new TreeSet<String>();
     for (Container container : host.containersEverywhere()) {
@@ -155,15 +155,15 @@ final class ContainerEndpoints {
   }
 
   private Endpoint ports(Container container) {
-    List<Container> others =
+    List<Container> remaining =
         host.containers().all().stream()
             .filter(other -> !other.id().equals(container.id()))
             .toList();
-    var free = new HostPorts(others);
+    var free = new HostPorts(remaining);
     Endpoint.Builder endpoint = Endpoint.newBuilder();
-    List<PortConfig> wanted =
+    List<PortConfig> requested =
         container.own().orElseThrow().task().getEndpoint().getSpec().getPortsList();
-    for (PortConfig port : wanted) {
+    for (PortConfig port : requested) {
       endpoint.addPorts(
           free.allocate(port)
               .orElseThrow(() -> ContainerRefusals.portTaken(container, port.getPublishedPort())));
@@ -171,7 +171,7 @@ final class ContainerEndpoints {
     return endpoint.setSpec(container.own().orElseThrow().task().getEndpoint().getSpec()).build();
   }
 
-  // ---- While it is there
+  // ---- Connect and disconnect
 
   CompletableFuture<Void> connect(
       String network, StandaloneContainer own, Map<String, Object> endpoint) {
@@ -189,7 +189,7 @@ final class ContainerEndpoints {
               }
               own.edit(
                   known -> known.with(known.task().toBuilder().addNetworks(attachment).build()));
-              tell("connect", found, own);
+              publish("connect", found, own);
             });
   }
 
@@ -205,7 +205,7 @@ final class ContainerEndpoints {
               Task.Builder task = own.container().task().toBuilder();
               task.removeNetworks(task.getNetworksList().indexOf(attachment));
               own.edit(known -> known.with(task.build()));
-              tell("disconnect", found, own);
+              publish("disconnect", found, own);
             });
   }
 
@@ -215,7 +215,7 @@ final class ContainerEndpoints {
         .findFirst();
   }
 
-  private void tell(String action, NetworkInfo network, StandaloneContainer own) {
+  private void publish(String action, NetworkInfo network, StandaloneContainer own) {
     var attributes = new TreeMap<String, String>();
     attributes.put("container", own.container().id());
     attributes.put("name", network.name());

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells what becomes of a node's containers, as its Engine does. */
+/** Publishes the Engine events of task containers. */
 public final class ContainerEvents {
   static final String SIGKILL = "9";
   private static final String SIGTERM = "15";
@@ -22,25 +22,25 @@ public final class ContainerEvents {
 
   public void heard(ContainerEvent event) {
     switch (event) {
-      case ContainerEvent.Prepared(var taskId) -> tell(taskId, "create", "", "");
+      case ContainerEvent.Prepared(var taskId) -> publish(taskId, "create", "", "");
       case ContainerEvent.Started(var taskId, var containerId, var ports) -> {
         network(taskId, "connect");
-        tell(taskId, "start", "", "");
+        publish(taskId, "start", "", "");
       }
       case ContainerEvent.Exited(var taskId, var code, var reason) -> {
-        tell(taskId, "die", "exitCode", Integer.toString(code));
+        publish(taskId, "die", "exitCode", Integer.toString(code));
         network(taskId, "disconnect");
       }
       case ContainerEvent.Stopped(var taskId, var code) -> {
         if (code == ContainerRuntime.KILLED) {
-          tell(taskId, "kill", "signal", SIGKILL);
+          publish(taskId, "kill", "signal", SIGKILL);
         }
-        tell(taskId, "die", "exitCode", Integer.toString(code));
+        publish(taskId, "die", "exitCode", Integer.toString(code));
         network(taskId, "disconnect");
-        tell(taskId, "stop", "", "");
+        publish(taskId, "stop", "", "");
       }
       case ContainerEvent.PrepareFailed failed -> {
-        // There is no container to tell of.
+        // No container was created.
       }
       case ContainerEvent.Failed failed -> {
         // It never ran.
@@ -48,7 +48,7 @@ public final class ContainerEvents {
     }
   }
 
-  /** A running container is asked to stop. */
+  /** Publishes the SIGTERM that stops a running container. */
   void stopping(String taskId) {
     boolean runs =
         host.containers()
@@ -57,19 +57,22 @@ public final class ContainerEvents {
             .filter(container -> container.state() == Container.State.RUNNING)
             .isPresent();
     if (runs) {
-      tell(taskId, "kill", "signal", SIGTERM);
+      publish(taskId, "kill", "signal", SIGTERM);
     }
   }
 
   public void removing(String taskId) {
-    tell(taskId, "destroy", "", "");
+    publish(taskId, "destroy", "", "");
   }
 
   private void network(String taskId, String action) {
-    host.containers().tasks().of(taskId).ifPresent(container -> overlays.tell(action, container));
+    host.containers()
+        .tasks()
+        .of(taskId)
+        .ifPresent(container -> overlays.publish(action, container));
   }
 
-  private void tell(String taskId, String action, String extra, String value) {
+  private void publish(String taskId, String action, String extra, String value) {
     host.containers()
         .tasks()
         .of(taskId)

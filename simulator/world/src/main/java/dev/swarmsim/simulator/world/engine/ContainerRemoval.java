@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** How a daemon removes containers, and with them the volumes that were made for them alone. */
+/** Removes containers and their anonymous volumes. */
 final class ContainerRemoval {
   private final ContainerRuntime containers;
   private final StandaloneContainerEvents events;
@@ -24,9 +24,10 @@ final class ContainerRemoval {
   /**
    * Removes a container.
    *
-   * @param force also if it runs
-   * @param volumes with the volumes without a name that were made for it
-   * @throws dev.swarmsim.simulator.engine.EngineException if it runs and is not forced to go
+   * @param force whether to kill it if it is running
+   * @param volumes whether to remove its anonymous volumes
+   * @throws dev.swarmsim.simulator.engine.EngineException if it is running and {@code force} is
+   *     false
    */
   void remove(HostContainer found, boolean force, boolean volumes) {
     Container container = found.container();
@@ -34,20 +35,20 @@ final class ContainerRemoval {
       if (!force) {
         throw ContainerRefusals.removesRunning(container);
       }
-      events.tell(container, "kill", Map.of("signal", "9"));
+      events.publish(container, "kill", Map.of("signal", "9"));
     }
     switch (found) {
-      case StandaloneContainer own -> removeOwn(own, volumes);
+      case StandaloneContainer own -> removeStandalone(own, volumes);
       case TaskContainer ofTask -> {
         ofTask.kill();
         containers.tasks().remove(container.task().getId());
-        events.tell(container, "destroy", Map.of());
+        events.publish(container, "destroy", Map.of());
       }
     }
   }
 
-  /** Removes one of one's own, whatever it does. */
-  void removeOwn(StandaloneContainer own, boolean volumes) {
+  /** Removes a standalone container in any state. */
+  void removeStandalone(StandaloneContainer own, boolean volumes) {
     if (own.container().state().alive()) {
       own.kill();
     }
@@ -56,17 +57,17 @@ final class ContainerRemoval {
     if (volumes) {
       NodeVolumes.removeAnonymous(containers, gone);
     }
-    events.tell(gone, "destroy", Map.of());
+    events.publish(gone, "destroy", Map.of());
   }
 
-  /** Removes those chosen that do not run, those of tasks too; their ids. */
-  List<String> prune(Predicate<Container> chosen) {
+  /** Removes the matching stopped containers, including those of tasks, and returns their IDs. */
+  List<String> prune(Predicate<Container> filter) {
     var removed = new ArrayList<String>();
     for (Container container : containers.all()) {
-      boolean stands =
+      boolean stopped =
           container.state() == Container.State.CREATED
               || container.state() == Container.State.EXITED;
-      if (stands && chosen.test(container)) {
+      if (stopped && filter.test(container)) {
         removed.add(container.id());
         remove(containers.withId(container.id()).orElseThrow(), false, true);
       }

@@ -8,50 +8,50 @@ import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What the parts of an Engine know of their process, its machine and the other machines. */
+/** The view that Engine operations have of their daemon, its machine and the other machines. */
 public interface EngineHost {
-  /** The machine's host name. */
+  /** Returns the machine's host name. */
   String hostname();
 
-  /** The time by the machine's own clock. */
+  /** Returns the time on the machine's clock. */
   long nowNanos();
 
-  /** The machine's containers. */
+  /** Returns the machine's container runtime. */
   ContainerRuntime containers();
 
-  /** The networks that the machine has itself. */
+  /** Returns the machine's local networks. */
   LocalNetworks networks();
 
-  /** What this Engine tells those who listen. */
+  /** Returns the Engine's event log. */
   EventLog events();
 
-  /** The world's random streams. */
+  /** Returns the random streams of the simulation. */
   RandomStreams streams();
 
-  /** Does something when the process runs, at once if it is not paused. */
+  /** Runs work immediately, or when the daemon resumes if it is paused. */
   void run(Runnable work);
 
-  /** Does something later, by the machine's own clock. */
+  /** Schedules work after a delay on the machine's clock. */
   EventQueue.Scheduled after(long delayNanos, Runnable work);
 
-  /** Completes when so much virtual time has passed. */
+  /** Returns a future that completes after the given virtual time. */
   CompletableFuture<Void> sleep(long nanos);
 
-  /** Whether the node is in a swarm. */
+  /** Returns whether the node is in a swarm. */
   boolean inSwarm();
 
-  /** Whether the node has a manager's certificate. */
+  /** Returns whether the node has a manager certificate. */
   boolean isManager();
 
-  /** Whether its manager runs. */
+  /** Returns whether the node's manager is running. */
   boolean managerRuns();
 
-  /** The containers of all machines. */
+  /** Returns the containers of all machines. */
   List<Container> containersEverywhere();
 
-  /** The machines that this one reaches over an overlay network, itself among them. */
+  /** Returns the machines that are reachable over an overlay network, including this one. */
   List<String> peersOn(String networkId);
 
-  /** The tasks that this node believes to run, on whichever node. */
+  /** Returns the tasks on all nodes that are running according to this node's gossip state. */
   List<KnownTask> knownTasks();
 }

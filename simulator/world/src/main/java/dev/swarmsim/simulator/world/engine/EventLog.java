@@ -12,27 +12,29 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * What one daemon tells those who listen for events, and the last 256 of it, as the Engine keeps
- * them. A manager tells of nodes, services, networks, secrets and configs; tasks are not told of.
+ * Publishes a daemon's events to listeners and keeps the last 256, as the Engine does.
+ *
+ * <p>A manager also publishes events for nodes, services, networks, secrets and configs, but not
+ * for tasks.
  */
 public final class EventLog {
   private static final int KEPT = 256;
 
   private final VirtualClock clock;
-  private final Deque<Happened> past = new ArrayDeque<>();
+  private final Deque<Entry> past = new ArrayDeque<>();
   private final List<Consumer<EngineEvent>> listeners = new ArrayList<>();
   private boolean listens;
 
-  /** Something to be told of. Put into words only when somebody asks: mostly nobody does. */
-  private sealed interface Happened {
-    EngineEvent told();
+  /** A stored event. It is converted lazily because most events are never read. */
+  private sealed interface Entry {
+    EngineEvent toEngineEvent();
 
-    record Here(EngineEvent told) implements Happened {}
+    record Local(EngineEvent toEngineEvent) implements Entry {}
 
-    record InSwarm(long timeNanos, StoreEvent<?> event) implements Happened {
+    record InSwarm(long timeNanos, StoreEvent<?> event) implements Entry {
       @Override
-      public EngineEvent told() {
-        return SwarmEvents.told(timeNanos, event);
+      public EngineEvent toEngineEvent() {
+        return SwarmEvents.toEngineEvent(timeNanos, event);
       }
     }
   }
@@ -42,7 +44,7 @@ public final class EventLog {
   }
 
   public List<EngineEvent> past() {
-    return past.stream().map(Happened::told).toList();
+    return past.stream().map(Entry::toEngineEvent).toList();
   }
 
   public Runnable listen(Consumer<EngineEvent> listener) {
@@ -56,14 +58,14 @@ public final class EventLog {
 
   void publish(
       String scope, String type, String action, String id, SortedMap<String, String> attributes) {
-    keep(new Happened.Here(new EngineEvent(clock.nowNanos(), scope, type, action, id, attributes)));
+    keep(new Entry.Local(new EngineEvent(clock.nowNanos(), scope, type, action, id, attributes)));
   }
 
   /**
-   * A transaction of the swarm was committed, and this manager has it. An Engine listens to its
-   * swarm from when its node is ready on: of what was before it tells nothing.
+   * Publishes the changes of a transaction that this manager has applied. An Engine starts to watch
+   * the store when its node is ready, so earlier changes produce no events.
    *
-   * @param ready whether this node is ready by now
+   * @param ready whether this node is ready
    */
   public void committed(List<StoreEvent<?>> events, BooleanSupplier ready) {
     listens = listens || ready.getAsBoolean();
@@ -71,20 +73,20 @@ public final class EventLog {
       return;
     }
     for (StoreEvent<?> event : events) {
-      if (SwarmEvents.isTold(event)) {
-        keep(new Happened.InSwarm(clock.nowNanos(), event));
+      if (SwarmEvents.isPublished(event)) {
+        keep(new Entry.InSwarm(clock.nowNanos(), event));
       }
     }
   }
 
-  private void keep(Happened happened) {
-    past.addLast(happened);
+  private void keep(Entry entry) {
+    past.addLast(entry);
     if (past.size() > KEPT) {
       past.removeFirst();
     }
     if (!listeners.isEmpty()) {
-      EngineEvent told = happened.told();
-      List.copyOf(listeners).forEach(listener -> listener.accept(told));
+      EngineEvent event = entry.toEngineEvent();
+      List.copyOf(listeners).forEach(listener -> listener.accept(event));
     }
   }
 }

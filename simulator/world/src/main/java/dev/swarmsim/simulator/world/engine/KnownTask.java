@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.scheduler.model.Task;
 
 /**
- * A task that a node believes to run somewhere.
+ * A task that is running according to a node's gossip state.
  *
- * @param hostname where
+ * @param hostname the machine that runs it
  */
 public record KnownTask(Task task, String hostname) {}

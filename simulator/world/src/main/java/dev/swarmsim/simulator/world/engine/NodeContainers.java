@@ -26,7 +26,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** What a daemon does with single containers: those of its own, and tasks' by hand. */
+/** The Engine's container operations, for standalone containers and those of tasks. */
 public final class NodeContainers implements EngineContainers {
   private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]+";
 
@@ -34,30 +34,30 @@ public final class NodeContainers implements EngineContainers {
   private final ContainerEndpoints endpoints;
   private final StandaloneContainerEvents events;
   private final ContainerRemoval removal;
-  private final OperationQueue turns;
+  private final OperationQueue operations;
 
   public NodeContainers(
-      EngineHost host, NodeNetworks networks, NodeVolumes volumes, OperationQueue turns) {
+      EngineHost host, NodeNetworks networks, NodeVolumes volumes, OperationQueue operations) {
     this.host = host;
     this.endpoints = new ContainerEndpoints(host, networks, volumes);
     this.events = new StandaloneContainerEvents(host);
     this.removal = new ContainerRemoval(host.containers(), events);
-    this.turns = turns;
+    this.operations = operations;
   }
 
-  /** The daemon has started: it hears of its containers, and starts those that are to be. */
+  /** Subscribes to container events and applies restart policies after the daemon has started. */
   public void started() {
     own()
         .listen(
             new StandaloneContainers.Listener() {
               @Override
               public void onEvent(Container container, String action) {
-                events.tell(container, action, Map.of());
+                events.publish(container, action, Map.of());
               }
 
               @Override
               public void onAutoRemove(StandaloneContainer container) {
-                removal.removeOwn(container, true);
+                removal.removeStandalone(container, true);
               }
             });
     own().engineStarted();
@@ -81,7 +81,7 @@ public final class NodeContainers implements EngineContainers {
     return containers().find(reference).lifecycle().commands();
   }
 
-  /** That of a container; a task's has its life with the swarm's agent, and is refused. */
+  /** Finds a standalone container. Rejects that of a task, whose lifecycle the agent controls. */
   private StandaloneContainer own(String reference, String what) {
     return switch (containers().find(reference)) {
       case StandaloneContainer own -> own;
@@ -89,11 +89,11 @@ public final class NodeContainers implements EngineContainers {
     };
   }
 
-  // ---- Coming
+  // ---- Create and start
 
   @Override
   public CompletableFuture<String> create(ContainerPlan plan) {
-    return turns.submitAsync(
+    return operations.submitAsync(
         () -> {
           ContainerPlan named = plan.name().isEmpty() ? plan.named(own().freeName()) : plan;
           checkName(named.name());
@@ -124,7 +124,7 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Boolean> start(String reference) {
-    return turns.submitAsync(
+    return operations.submitAsync(
         () -> {
           StandaloneContainer container = own(reference, "start");
           return switch (container.container().state()) {
@@ -140,11 +140,11 @@ public final class NodeContainers implements EngineContainers {
     return container.start().thenApply(done -> true);
   }
 
-  // ---- Going
+  // ---- Stop and remove
 
   @Override
   public CompletableFuture<Boolean> stop(String reference, OptionalLong graceNanos) {
-    return turns.submitAsync(
+    return operations.submitAsync(
         () -> {
           HostContainer found = containers().find(reference);
           Container before = found.container();
@@ -154,12 +154,12 @@ public final class NodeContainers implements EngineContainers {
           long grace =
               graceNanos.orElse(
                   Defaults.stopGracePeriodNanos(before.task().getSpec().getContainer()));
-          events.tell(before, "kill", Map.of("signal", "15"));
+          events.publish(before, "kill", Map.of("signal", "15"));
           return found
               .stop(grace)
               .thenApply(
                   code -> {
-                    events.tell(before, "stop", Map.of());
+                    events.publish(before, "stop", Map.of());
                     return true;
                   });
         });
@@ -170,25 +170,26 @@ public final class NodeContainers implements EngineContainers {
     StandaloneContainer container;
     try {
       container = own(reference, "restart");
-    } catch (EngineException refused) {
-      return CompletableFuture.failedFuture(refused);
+    } catch (EngineException rejected) {
+      return CompletableFuture.failedFuture(rejected);
     }
     String id = container.container().id();
     return stop(id, graceNanos)
         .thenCompose(stopped -> start(id))
-        .thenAccept(done -> events.tell(container.container(), "restart", Map.of()));
+        .thenAccept(done -> events.publish(container.container(), "restart", Map.of()));
   }
 
   @Override
   public CompletableFuture<Void> kill(String reference, String signal) {
-    return turns.submit(
+    return operations.submit(
         () -> {
           Signal sent = Signal.of(signal).orElseThrow(() -> ContainerRefusals.badSignal(signal));
           HostContainer found = containers().find(reference);
           if (!found.container().state().alive()) {
             throw Refusals.notRunning(reference);
           }
-          events.tell(found.container(), "kill", Map.of("signal", Integer.toString(sent.number())));
+          events.publish(
+              found.container(), "kill", Map.of("signal", Integer.toString(sent.number())));
           send(found, sent);
           return null;
         });
@@ -201,32 +202,32 @@ public final class NodeContainers implements EngineContainers {
       case PAUSE -> container.lifecycle().hang(true);
       case RESUME -> container.lifecycle().hang(false);
       case NOTHING -> {
-        // Its process does not mind.
+        // The process ignores the signal.
       }
     }
   }
 
   @Override
-  public CompletableFuture<Void> pause(String reference, boolean still) {
-    return turns.submit(
+  public CompletableFuture<Void> pause(String reference, boolean paused) {
+    return operations.submit(
         () -> {
           HostContainer found = containers().find(reference);
           Container before = found.container();
           if (!before.state().alive()) {
             throw ContainerRefusals.notRunning(before);
           }
-          if (still == (before.state() == Container.State.PAUSED)) {
-            throw ContainerRefusals.pausedAlready(before, still);
+          if (paused == (before.state() == Container.State.PAUSED)) {
+            throw ContainerRefusals.pausedAlready(before, paused);
           }
-          found.lifecycle().pause(still);
-          events.tell(before, still ? "pause" : "unpause", Map.of());
+          found.lifecycle().pause(paused);
+          events.publish(before, paused ? "pause" : "unpause", Map.of());
           return null;
         });
   }
 
   @Override
   public CompletableFuture<Void> remove(String reference, boolean force, boolean volumes) {
-    return turns.submit(
+    return operations.submit(
         () -> {
           removal.remove(containers().find(reference), force, volumes);
           return null;
@@ -234,13 +235,13 @@ public final class NodeContainers implements EngineContainers {
   }
 
   @Override
-  public CompletableFuture<List<String>> prune(Predicate<Container> chosen) {
-    return turns.submit(() -> removal.prune(chosen));
+  public CompletableFuture<List<String>> prune(Predicate<Container> filter) {
+    return operations.submit(() -> removal.prune(filter));
   }
 
   @Override
   public CompletableFuture<Integer> end(String reference, Until until) {
-    return turns.submitAsync(
+    return operations.submitAsync(
         () -> {
           HostContainer found = containers().find(reference);
           Container now = found.container();
@@ -277,17 +278,17 @@ public final class NodeContainers implements EngineContainers {
     return containers().find(reference).lifecycle().changedFiles();
   }
 
-  // ---- Changing
+  // ---- Update
 
   @Override
   public CompletableFuture<Void> rename(String reference, String name) {
-    return turns.submit(
+    return operations.submit(
         () -> {
           StandaloneContainer container = own(reference, "rename");
           checkName(name);
           String before = container.container().name();
           container.edit(known -> known.with(known.own().orElseThrow().named(name)));
-          events.tell(container.container(), "rename", Map.of("oldName", "/" + before));
+          events.publish(container.container(), "rename", Map.of("oldName", "/" + before));
           return null;
         });
   }
@@ -295,7 +296,7 @@ public final class NodeContainers implements EngineContainers {
   @Override
   public CompletableFuture<Void> update(
       String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> host) {
-    return turns.submit(
+    return operations.submit(
         () -> {
           StandaloneContainer container = own(reference, "update");
           ContainerPlan plan = container.container().own().orElseThrow();
@@ -312,7 +313,7 @@ public final class NodeContainers implements EngineContainers {
                           plan.autoRemove(),
                           plan.config(),
                           all)));
-          events.tell(container.container(), "update", Map.of());
+          events.publish(container.container(), "update", Map.of());
           return null;
         });
   }
@@ -320,11 +321,13 @@ public final class NodeContainers implements EngineContainers {
   @Override
   public CompletableFuture<Void> connect(
       String network, String reference, Map<String, Object> endpoint) {
-    return turns.submitAsync(() -> endpoints.connect(network, own(reference, "connect"), endpoint));
+    return operations.submitAsync(
+        () -> endpoints.connect(network, own(reference, "connect"), endpoint));
   }
 
   @Override
   public CompletableFuture<Void> disconnect(String network, String reference, boolean force) {
-    return turns.submitAsync(() -> endpoints.disconnect(network, own(reference, "disconnect")));
+    return operations.submitAsync(
+        () -> endpoints.disconnect(network, own(reference, "disconnect")));
   }
 }

@@ -20,22 +20,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** The commands that a daemon runs in containers. It forgets them some time after their end. */
+/** Runs {@code docker exec} commands and keeps their results for five minutes. */
 public final class NodeExecs implements EngineExecs {
   private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
   private static final long FIRST_PID = 20_000;
 
-  /** What something ends with that cannot be started. */
+  /** Exit code of a command that cannot be started. */
   private static final int CANNOT_START = 126;
 
   private final EngineHost host;
   private final StandaloneContainerEvents events;
-  private final OperationQueue turns;
+  private final OperationQueue operations;
   private final TreeMap<String, Entry> entries = new TreeMap<>();
   private final RandomGenerator ids;
   private long started;
 
-  /** One of them. */
+  /** State of one exec instance. */
   private static final class Entry {
     private final String id;
     private final String container;
@@ -56,16 +56,16 @@ public final class NodeExecs implements EngineExecs {
     }
   }
 
-  public NodeExecs(EngineHost host, OperationQueue turns) {
+  public NodeExecs(EngineHost host, OperationQueue operations) {
     this.host = host;
     this.events = new StandaloneContainerEvents(host);
-    this.turns = turns;
+    this.operations = operations;
     this.ids = host.streams().stream("execs", host.hostname(), Long.toString(host.nowNanos()));
   }
 
   @Override
   public CompletableFuture<String> create(String container, ExecPlan plan) {
-    return turns.submit(
+    return operations.submit(
         () -> {
           Container found = running(container).container();
           entries
@@ -82,7 +82,7 @@ public final class NodeExecs implements EngineExecs {
                   ids.nextLong(),
                   ids.nextLong());
           entries.put(id, new Entry(id, found.id(), plan));
-          tell(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
+          publish(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
           return id;
         });
   }
@@ -98,10 +98,10 @@ public final class NodeExecs implements EngineExecs {
     };
   }
 
-  private void tell(Container container, String action, String id, Map<String, String> more) {
+  private void publish(Container container, String action, String id, Map<String, String> more) {
     var attributes = new TreeMap<>(more);
     attributes.put("execID", id);
-    events.tell(container, action, attributes);
+    events.publish(container, action, attributes);
   }
 
   private Entry entry(String id) {
@@ -122,7 +122,7 @@ public final class NodeExecs implements EngineExecs {
 
   @Override
   public CompletableFuture<Void> start(String id, ExecReader reader) {
-    return turns.submit(
+    return operations.submit(
         () -> {
           Entry entry = entry(id);
           if (entry.begun()) {
@@ -131,7 +131,7 @@ public final class NodeExecs implements EngineExecs {
           HostContainer container = running(entry.container);
           started++;
           entry.pid = FIRST_PID + started;
-          tell(
+          publish(
               container.container(),
               "exec_start: " + String.join(" ", entry.plan.command()),
               id,
@@ -164,7 +164,7 @@ public final class NodeExecs implements EngineExecs {
           @Override
           public void ended(int exitCode) {
             NodeExecs.this.ended(entry, exitCode);
-            tell(
+            publish(
                 container.container(),
                 "exec_die",
                 entry.id,

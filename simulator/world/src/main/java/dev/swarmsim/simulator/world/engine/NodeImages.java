@@ -18,20 +18,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The images that a daemon answers for: its machine's, and a registry's that has all there are. */
+/** The Engine's image operations, on the machine's image store and the simulated registry. */
 public final class NodeImages implements EngineImages {
-  /** How long a daemon waits for a registry that nobody answers for. */
-  private static final long REGISTRY_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+  /** Timeout for an unreachable registry. */
+  private static final long REGISTRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** How long a registry takes to answer a question. */
-  private static final long REGISTRY_ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** Response time of the registry. */
+  private static final long REGISTRY_LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final EngineHost host;
-  private final OperationQueue turns;
+  private final OperationQueue operations;
 
-  public NodeImages(EngineHost host, OperationQueue turns) {
+  public NodeImages(EngineHost host, OperationQueue operations) {
     this.host = host;
-    this.turns = turns;
+    this.operations = operations;
   }
 
   private ContainerRuntime containers() {
@@ -80,29 +80,29 @@ public final class NodeImages implements EngineImages {
     boolean here = store().find(name.tagged(), host.nowNanos()).isPresent();
     if (here && !containers().platform().registryIsDown() && !image.missing()) {
       return new Pull(
-          true, Optional.empty(), after(REGISTRY_ANSWER_NANOS, () -> pulled(name, reference)));
+          true, Optional.empty(), after(REGISTRY_LATENCY_NANOS, () -> pulled(name, reference)));
     }
-    var dice =
+    var random =
         host.streams().stream(
             "pull", host.hostname(), name.tagged(), Long.toString(host.nowNanos()));
     ImageStore.Pull pull =
         here
-            ? new ImageStore.Pull(host.nowNanos() + REGISTRY_ANSWER_NANOS, false)
+            ? new ImageStore.Pull(host.nowNanos() + REGISTRY_LATENCY_NANOS, false)
             : store()
                 .fetch(
                     name.tagged(),
                     host.nowNanos(),
-                    () -> containers().platform().pull(image, dice));
-    Optional<EngineException> refusal =
-        pull.succeeds() ? Optional.empty() : Optional.of(refusal(name, image));
+                    () -> containers().platform().pull(image, random));
+    Optional<EngineException> error =
+        pull.succeeds() ? Optional.empty() : Optional.of(error(name, image));
     return new Pull(
         here,
-        refusal,
+        error,
         after(
             Math.max(0, pull.readyNanos() - host.nowNanos()),
             () -> {
-              if (refusal.isPresent()) {
-                throw refusal.get();
+              if (error.isPresent()) {
+                throw error.get();
               }
               return pulled(name, reference);
             }));
@@ -115,7 +115,7 @@ public final class NodeImages implements EngineImages {
     return find(name.tagged()).orElseThrow(() -> ContainerRefusals.noSuchImage(name.tagged()));
   }
 
-  private EngineException refusal(ImageName name, Behaviour.Image image) {
+  private EngineException error(ImageName name, Behaviour.Image image) {
     if (containers().platform().registryIsDown()) {
       return ContainerRefusals.registryUnreachable();
     }
@@ -128,7 +128,7 @@ public final class NodeImages implements EngineImages {
   }
 
   private <T> CompletableFuture<T> after(long nanos, Supplier<T> what) {
-    return turns.submitAsync(() -> host.sleep(nanos).thenApply(slept -> what.get()));
+    return operations.submitAsync(() -> host.sleep(nanos).thenApply(slept -> what.get()));
   }
 
   @Override
@@ -136,13 +136,13 @@ public final class NodeImages implements EngineImages {
     ImageName name = ImageName.of(reference);
     if (containers().platform().registryIsDown()) {
       return after(
-          REGISTRY_PATIENCE_NANOS,
+          REGISTRY_TIMEOUT_NANOS,
           () -> {
             throw ContainerRefusals.registryUnreachable();
           });
     }
     return after(
-        REGISTRY_ANSWER_NANOS,
+        REGISTRY_LATENCY_NANOS,
         () -> {
           if (containers().platform().behaviour(name.tagged()).image().missing()) {
             throw ContainerRefusals.distributionDenied();
@@ -158,10 +158,10 @@ public final class NodeImages implements EngineImages {
             .find(source, host.nowNanos())
             .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(source).tagged()));
     store().tag(image, target, host.nowNanos());
-    tell("tag", image.id(), ImageName.of(target).tagged());
+    publish("tag", image.id(), ImageName.of(target).tagged());
   }
 
-  private void tell(String action, String id, String name) {
+  private void publish(String action, String id, String name) {
     var attributes = new TreeMap<String, String>();
     attributes.put("name", name);
     host.events().publish("local", "image", action, id, attributes);
@@ -185,24 +185,24 @@ public final class NodeImages implements EngineImages {
     for (String name : byTag ? List.of(tag) : List.copyOf(image.tags())) {
       store().untag(name);
       removed.add(new Removal("Untagged", name));
-      tell("untag", image.id(), image.id());
+      publish("untag", image.id(), image.id());
     }
     if (last) {
       removed.add(
           new Removal(
               "Untagged", image.content().repository() + "@" + image.content().manifestDigest()));
       removed.add(new Removal("Deleted", image.id()));
-      tell("delete", image.id(), image.id());
+      publish("delete", image.id(), image.id());
     }
     return removed;
   }
 
   @Override
-  public List<Removal> prune(boolean all, Predicate<ImageInfo> chosen) {
+  public List<Removal> prune(boolean all, Predicate<ImageInfo> filter) {
     var removed = new ArrayList<Removal>();
     if (all) {
       for (ImageStore.Image image : store().images(host.nowNanos())) {
-        if (users(image).isEmpty() && chosen.test(info(image))) {
+        if (users(image).isEmpty() && filter.test(info(image))) {
           removed.addAll(remove(image.id(), false));
         }
       }

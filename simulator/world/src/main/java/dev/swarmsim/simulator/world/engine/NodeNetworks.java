@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The networks that an Engine answers for: its machine's, and its swarm's if it is a manager. */
+/** The Engine's network operations: local networks and, on a manager, swarm networks. */
 public final class NodeNetworks implements EngineNetworks {
-  /** How long an Engine looks for a driver that nobody has. */
+  /** Timeout of the search for an unknown driver plugin. */
   private static final long DRIVER_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private static final int NOT_FOUND = 404;
@@ -45,7 +45,7 @@ public final class NodeNetworks implements EngineNetworks {
     return host.networks();
   }
 
-  // ---- Reading
+  // ---- List and inspect
 
   @Override
   public CompletableFuture<List<NetworkInfo>> list() {
@@ -57,7 +57,7 @@ public final class NodeNetworks implements EngineNetworks {
     return onMachine().own().stream().map(this::here).toList();
   }
 
-  /** The swarm's networks by the managers; none where they do not answer. */
+  /** Lists the swarm's networks, or none if the request to the managers fails. */
   private CompletableFuture<List<Network>> ofSwarm() {
     if (!host.managerRuns()) {
       return CompletableFuture.completedFuture(List.of());
@@ -73,7 +73,7 @@ public final class NodeNetworks implements EngineNetworks {
         .thenApply(all -> all.stream().filter(network -> !Networks.isPredefined(network)).toList());
   }
 
-  /** What the managers say of the swarm's networks; beside it what only this node can say. */
+  /** Merges the swarm's networks with this node's overlays and local networks. */
   private List<NetworkInfo> merged(List<Network> ofSwarm) {
     var all = new ArrayList<NetworkInfo>();
     ofSwarm.forEach(network -> all.add(new NetworkInfo(network, true, Optional.empty())));
@@ -110,7 +110,7 @@ public final class NodeNetworks implements EngineNetworks {
                 own.getMeta().getCreatedAt(), attachments, List.of(), List.of())));
   }
 
-  /** The routing mesh of a node reaches the outside over its bridge, as the first that does. */
+  /** Returns the ingress sandbox's endpoint, which has the first address on the gateway bridge. */
   private static NetworkInfo.Attachment sandboxOfIngress(Network bridge) {
     return new NetworkInfo.Attachment(
         "ingress-sbox",
@@ -119,9 +119,9 @@ public final class NodeNetworks implements EngineNetworks {
   }
 
   /**
-   * The containers that run here and are on a network.
+   * Returns the endpoints of this node's running containers on a network.
    *
-   * @param prefix the prefix length that addresses of tasks lack
+   * @param prefix the prefix length to append to task addresses
    */
   private List<NetworkInfo.Attachment> attached(String networkId, String prefix) {
     var attachments = new ArrayList<NetworkInfo.Attachment>();
@@ -188,7 +188,7 @@ public final class NodeNetworks implements EngineNetworks {
     return List.copyOf(services.values());
   }
 
-  // ---- Making
+  // ---- Create
 
   @Override
   public CompletableFuture<String> create(NetworkSpec spec, boolean swarmWide) {
@@ -237,7 +237,7 @@ public final class NodeNetworks implements EngineNetworks {
         .create(host.nowNanos(), spec)
         .map(
             id -> {
-              tell("create", id, spec.getAnnotations().getName(), spec.getDriver().getName());
+              publish("create", id, spec.getAnnotations().getName(), spec.getDriver().getName());
               return CompletableFuture.completedFuture(id);
             })
         .orElseGet(
@@ -249,7 +249,7 @@ public final class NodeNetworks implements EngineNetworks {
                             : spec.getIpam().getConfigs(0).getSubnet())));
   }
 
-  // ---- Removing
+  // ---- Remove
 
   @Override
   public CompletableFuture<Void> remove(String reference) {
@@ -267,31 +267,31 @@ public final class NodeNetworks implements EngineNetworks {
           .exceptionallyCompose(
               failure -> CompletableFuture.failedFuture(goneOr(failure, network.id())));
     }
-    return refusal(network)
+    return error(network)
         .<CompletableFuture<Void>>map(CompletableFuture::failedFuture)
         .orElseGet(
             () -> {
               onMachine().remove(network.name());
-              tell("destroy", network.id(), network.name(), network.driver());
+              publish("destroy", network.id(), network.name(), network.driver());
               return CompletableFuture.completedFuture(null);
             });
   }
 
-  /** The Engine looks for the swarm's network before it asks for its removal, in its own words. */
+  /** Maps "not found" to the Engine's own message: it looks the network up before removing it. */
   private static Throwable goneOr(Throwable failure, String id) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    boolean gone = cause instanceof EngineException refusal && refusal.status() == NOT_FOUND;
+    boolean gone = cause instanceof EngineException error && error.status() == NOT_FOUND;
     return gone ? Refusals.networkGone(id) : cause;
   }
 
-  private void tell(String action, String id, String name, String driver) {
+  private void publish(String action, String id, String name, String driver) {
     var attributes = new TreeMap<String, String>();
     attributes.put("name", name);
     attributes.put("type", driver.isEmpty() ? "bridge" : driver);
     host.events().publish("local", "network", action, id, attributes);
   }
 
-  private Optional<EngineException> refusal(NetworkInfo own) {
+  private Optional<EngineException> error(NetworkInfo own) {
     if (LocalNetworks.isPredefined(own.name())) {
       return Optional.of(Refusals.predefinedNetwork(own.name()));
     }
@@ -303,13 +303,13 @@ public final class NodeNetworks implements EngineNetworks {
   }
 
   @Override
-  public CompletableFuture<List<String>> prune(Predicate<NetworkInfo> chosen) {
+  public CompletableFuture<List<String>> prune(Predicate<NetworkInfo> filter) {
     return ofSwarm()
         .thenCompose(
             all -> {
               var removed = new ArrayList<String>();
               CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-              for (NetworkInfo network : prunable(all).stream().filter(chosen).toList()) {
+              for (NetworkInfo network : prunable(all).stream().filter(filter).toList()) {
                 done =
                     done.thenCompose(unused -> remove(network))
                         .handle(

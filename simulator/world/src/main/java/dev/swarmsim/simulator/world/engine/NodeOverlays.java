@@ -10,9 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The overlays that a node takes part in. One comes when the managers say so, and goes when they
- * say so and no container here is on it any more: what is removed from the swarm stays listed on a
- * node whose tasks still end. The node's Engine tells of both.
+ * Creates and removes a node's overlay networks and publishes their events.
+ *
+ * <p>An overlay is created when the managers attach the node. It is removed when they have detached
+ * the node and no local container uses it, so a removed network stays listed while its tasks are
+ * stopping.
  */
 public final class NodeOverlays {
   private final EngineHost host;
@@ -25,15 +27,15 @@ public final class NodeOverlays {
     return host.networks();
   }
 
-  /** The managers say on which overlays the node has an address. */
+  /** Applies the node's network attachments as sent by the managers. */
   public void attached(List<NetworkAttachment> attachments) {
-    telling(() -> networks().attached(host.nowNanos(), attachments, this::isUsed));
+    publishChanges(() -> networks().attached(host.nowNanos(), attachments, this::isUsed));
   }
 
-  /** A container has ended or gone, and with it its hold on its networks. */
+  /** Removes detached overlays that are unused after a container has exited or been removed. */
   public void released() {
     if (networks().anyLeaving()) {
-      telling(() -> networks().releaseLeaving(this::isUsed));
+      publishChanges(() -> networks().releaseLeaving(this::isUsed));
     }
   }
 
@@ -43,34 +45,35 @@ public final class NodeOverlays {
         .anyMatch(container -> !Dns.address(container.task(), networkId).isEmpty());
   }
 
-  private void telling(Runnable change) {
+  private void publishChanges(Runnable change) {
     List<LocalNetworks.Overlay> before = networks().overlays();
     change.run();
     List<LocalNetworks.Overlay> after = networks().overlays();
-    without(before, after).forEach(gone -> tell("destroy", gone, new TreeMap<>()));
-    without(after, before).forEach(come -> tell("create", come, new TreeMap<>()));
+    without(before, after).forEach(gone -> publish("destroy", gone, new TreeMap<>()));
+    without(after, before).forEach(added -> publish("create", added, new TreeMap<>()));
   }
 
   private static List<Network> without(
-      List<LocalNetworks.Overlay> some, List<LocalNetworks.Overlay> others) {
+      List<LocalNetworks.Overlay> some, List<LocalNetworks.Overlay> excluded) {
     return some.stream()
         .map(LocalNetworks.Overlay::network)
         .filter(
-            network -> others.stream().noneMatch(o -> o.network().getId().equals(network.getId())))
+            network ->
+                excluded.stream().noneMatch(o -> o.network().getId().equals(network.getId())))
         .toList();
   }
 
-  /** A task's container takes up its addresses, or gives them up. */
-  void tell(String action, Container container) {
+  /** Publishes a connect or disconnect event for each network of a container. */
+  void publish(String action, Container container) {
     for (NetworkAttachment attachment : container.task().getNetworksList()) {
       var attributes = new TreeMap<String, String>();
       attributes.put("container", container.id());
-      tell(action, attachment.getNetwork(), attributes);
+      publish(action, attachment.getNetwork(), attributes);
     }
   }
 
-  /** An Engine tells of overlays as of its own networks: to those at this node alone. */
-  private void tell(String action, Network network, SortedMap<String, String> attributes) {
+  /** Publishes an overlay event with local scope, as for a local network. */
+  private void publish(String action, Network network, SortedMap<String, String> attributes) {
     attributes.put("name", network.getSpec().getAnnotations().getName());
     attributes.put("type", network.getDriverState().getName());
     host.events().publish("local", "network", action, network.getId(), attributes);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The volumes that a daemon answers for: its machine's. */
+/** The Engine's volume operations. */
 public final class NodeVolumes implements EngineVolumes {
   private static final String LOCAL = "local";
   private static final int ID_DIGITS = 64;
@@ -71,15 +71,15 @@ public final class NodeVolumes implements EngineVolumes {
     if (!driver.isEmpty() && !driver.equals(LOCAL)) {
       throw ContainerRefusals.noVolumeDriver(chosen, driver);
     }
-    var wanted = new VolumeInfo(chosen, LOCAL, labels, options, anonymous, host.nowNanos(), 0);
-    VolumeInfo kept = volumes().addIfAbsent(wanted);
-    if (kept.equals(wanted)) {
-      tell("create", chosen);
+    var requested = new VolumeInfo(chosen, LOCAL, labels, options, anonymous, host.nowNanos(), 0);
+    VolumeInfo kept = volumes().addIfAbsent(requested);
+    if (kept.equals(requested)) {
+      publish("create", chosen);
     }
     return counted(kept);
   }
 
-  private void tell(String action, String name) {
+  private void publish(String action, String name) {
     var attributes = new TreeMap<String, String>();
     attributes.put("driver", LOCAL);
     host.events().publish(LOCAL, "volume", action, name, attributes);
@@ -98,7 +98,7 @@ public final class NodeVolumes implements EngineVolumes {
       throw ContainerRefusals.volumeInUse(name, users.getFirst().id());
     }
     volumes().remove(name);
-    tell("destroy", name);
+    publish("destroy", name);
   }
 
   @Override
@@ -107,14 +107,14 @@ public final class NodeVolumes implements EngineVolumes {
     for (VolumeInfo volume : list()) {
       if (volume.users() == 0 && (all || volume.anonymous()) && chosen.test(volume)) {
         volumes().remove(volume.name());
-        tell("destroy", volume.name());
+        publish("destroy", volume.name());
         removed.add(volume.name());
       }
     }
     return removed;
   }
 
-  /** A container is gone, and with it the volumes without a name that were made for it. */
+  /** Removes the anonymous volumes of a removed container unless another container uses them. */
   static void removeAnonymous(ContainerRuntime containers, Container gone) {
     Volumes volumes = containers.volumes();
     for (String name : mounts(gone)) {

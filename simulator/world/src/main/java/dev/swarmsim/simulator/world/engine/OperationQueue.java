@@ -8,43 +8,43 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * What a daemon is asked to do: it does it when it is its turn, so that a paused one does nothing,
- * and whoever still waits when it ends gets no answer.
+ * Runs Engine operations on the daemon's event loop. They wait while the daemon is paused and fail
+ * when it exits.
  */
 public final class OperationQueue {
   private final EngineHost host;
   private final List<CompletableFuture<?>> open = new ArrayList<>();
-  private boolean over;
+  private boolean closed;
 
   public OperationQueue(EngineHost host) {
     this.host = host;
   }
 
   /**
-   * Completes as the operation does, which may throw its refusal; exceptionally if the daemon ends
-   * before, or has ended.
+   * Submits an asynchronous operation, which may throw an {@link EngineException}. The result fails
+   * if the daemon has exited or exits before the operation completes.
    */
   public <T> CompletableFuture<T> submitAsync(Supplier<CompletableFuture<T>> operation) {
-    if (over) {
+    if (closed) {
       return CompletableFuture.failedFuture(new EngineLostException(host.hostname()));
     }
     var done = new CompletableFuture<T>();
     open.removeIf(CompletableFuture::isDone);
     open.add(done);
-    host.run(() -> pass(answer(operation), done));
+    host.run(() -> pass(invoke(operation), done));
     return done;
   }
 
-  /** The same of an operation that takes no time. */
+  /** Submits an operation that takes no virtual time. */
   <T> CompletableFuture<T> submit(Supplier<T> operation) {
     return submitAsync(() -> CompletableFuture.completedFuture(operation.get()));
   }
 
-  private static <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> operation) {
+  private static <T> CompletableFuture<T> invoke(Supplier<CompletableFuture<T>> operation) {
     try {
       return operation.get();
-    } catch (EngineException refused) {
-      return CompletableFuture.failedFuture(refused);
+    } catch (EngineException rejected) {
+      return CompletableFuture.failedFuture(rejected);
     }
   }
 
@@ -60,14 +60,14 @@ public final class OperationQueue {
             });
   }
 
-  /** Whether the daemon has ended. */
+  /** Returns whether the daemon has exited. */
   public boolean isClosed() {
-    return over;
+    return closed;
   }
 
-  /** The daemon ends. */
+  /** Fails all pending operations and rejects new ones. */
   public void close() {
-    over = true;
+    closed = true;
     List<CompletableFuture<?>> waiting = List.copyOf(open);
     open.clear();
     waiting.forEach(

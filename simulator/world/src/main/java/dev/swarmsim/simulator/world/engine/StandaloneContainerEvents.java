@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells what somebody does by hand with a node's containers, volumes and images. */
+/** Publishes the events of standalone containers and of API operations on any container. */
 final class StandaloneContainerEvents {
   private final EngineHost host;
 
@@ -14,7 +14,7 @@ final class StandaloneContainerEvents {
     this.host = host;
   }
 
-  void tell(Container container, String action, Map<String, String> more) {
+  void publish(Container container, String action, Map<String, String> more) {
     SortedMap<String, String> attributes = new TreeMap<>(ContainerJson.labels(container));
     attributes.put("image", container.task().getSpec().getContainer().getImage());
     attributes.put("name", container.name());

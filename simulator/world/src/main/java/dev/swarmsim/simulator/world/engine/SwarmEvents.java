@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** How a manager tells of changes of the swarm's objects: functions of what was committed. */
+/** Converts committed changes of swarm objects to Engine events. */
 final class SwarmEvents {
-  /** What is told of; tasks and the cluster are not. */
+  /** Object kinds that have events; tasks and the cluster have none. */
   private static final List<ObjectKind<?>> KINDS =
       List.of(
           ObjectKind.NODE,
@@ -26,13 +26,13 @@ final class SwarmEvents {
 
   private SwarmEvents() {}
 
-  /** Whether listeners hear of that. */
-  static boolean isTold(StoreEvent<?> event) {
+  /** Returns whether a change produces an Engine event. */
+  static boolean isPublished(StoreEvent<?> event) {
     return KINDS.contains(event.kind());
   }
 
-  /** What listeners hear of a change that {@link #isTold}. */
-  static <T> EngineEvent told(long timeNanos, StoreEvent<T> event) {
+  /** Converts a change for which {@link #isPublished} is true. */
+  static <T> EngineEvent toEngineEvent(long timeNanos, StoreEvent<T> event) {
     ObjectKind<T> kind = event.kind();
     SortedMap<String, String> attributes = new TreeMap<>();
     attributes.put("name", kind.name(event.object()));
@@ -75,7 +75,7 @@ final class SwarmEvents {
                 : word(service.getUpdateStatus().getState()));
   }
 
-  /** Tells the old and the new value of what an update changed. */
+  /** Adds the old and the new value of a field if an update changed it. */
   private static <T> void changed(
       StoreEvent<T> event,
       SortedMap<String, String> attributes,

@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Puts the container of a task that names no network on its machine's bridge, as an Engine does
- * with every container. Neither managers nor other nodes know of it.
+ * Connects the container of a task without networks to the default bridge, as the Engine does for
+ * any container. Managers and other nodes do not see this attachment.
  */
 public final class TaskBridge {
   private static final String NAME = "bridge";
@@ -23,17 +23,17 @@ public final class TaskBridge {
     this.host = host;
   }
 
-  /** A task's container has started. */
+  /** Connects a task container that has just started. */
   public void started(String containerId) {
     host.containers()
         .tasks()
         .withId(containerId)
         .map(TaskContainer::lifecycle)
-        .filter(life -> life.container().orElseThrow().task().getNetworksCount() == 0)
+        .filter(lifecycle -> lifecycle.container().orElseThrow().task().getNetworksCount() == 0)
         .ifPresent(this::connect);
   }
 
-  private void connect(ContainerLifecycle life) {
+  private void connect(ContainerLifecycle lifecycle) {
     Network bridge =
         host.networks().own().stream()
             .filter(network -> network.getSpec().getAnnotations().getName().equals(NAME))
@@ -42,7 +42,7 @@ public final class TaskBridge {
     var attachment = NetworkAttachment.newBuilder().setNetwork(bridge);
     AddressAllocator.next(bridge, taken(bridge.getId()), "", false)
         .ifPresent(attachment::addAddresses);
-    life.edit(
+    lifecycle.edit(
         known -> {
           Task task = known.task();
           return known.with(task.toBuilder().addNetworks(attachment).build());

@@ -8,17 +8,16 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks the containers of tasks to end. One that others may reach over a network is first taken out
- * of load balancing, and hears of its end only when all nodes are sure to know (moby, {@code
- * executor/container/controller.go}).
+ * Stops task containers. A container on a swarm network is first removed from load balancing and
+ * receives its signal after gossip has converged (moby, {@code executor/container/controller.go}).
  */
 public final class TaskStops {
-  /** How long the nodes are given to learn that a task answers no more. */
+  /** Time allowed for all nodes to remove a task from their load balancers. */
   static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final EngineHost host;
   private final ContainerEvents events;
-  private final TreeMap<String, EventQueue.Scheduled> coming = new TreeMap<>();
+  private final TreeMap<String, EventQueue.Scheduled> pending = new TreeMap<>();
 
   public TaskStops(EngineHost host, ContainerEvents events) {
     this.host = host;
@@ -26,50 +25,50 @@ public final class TaskStops {
   }
 
   /**
-   * Lets a task's container end.
+   * Stops the container of a task.
    *
-   * @param afterNanos how long the agent leaves it alone before
-   * @param graceNanos how long it may take before it is killed
+   * @param afterNanos the agent's delay before the stop begins
+   * @param graceNanos time between the stop signal and SIGKILL
    */
   public void stop(Task task, long afterNanos, long graceNanos) {
-    long waitNanos = afterNanos + (isReached(task) ? SPREAD_NANOS : 0);
+    long waitNanos = afterNanos + (isLoadBalanced(task) ? SPREAD_NANOS : 0);
     if (waitNanos == 0) {
-      ask(task, graceNanos);
+      signal(task, graceNanos);
     } else {
-      coming.put(task.getId(), host.after(waitNanos, () -> ask(task, graceNanos)));
+      pending.put(task.getId(), host.after(waitNanos, () -> signal(task, graceNanos)));
     }
   }
 
-  private void ask(Task task, long graceNanos) {
-    coming.remove(task.getId());
+  private void signal(Task task, long graceNanos) {
+    pending.remove(task.getId());
     events.stopping(task.getId());
     host.containers().tasks().stop(task, graceNanos);
   }
 
-  private static boolean isReached(Task task) {
+  private static boolean isLoadBalanced(Task task) {
     return task.getNetworksList().stream()
         .map(NetworkAttachment::getNetwork)
         .anyMatch(network -> !network.getSpec().getAnnotations().getName().equals("bridge"));
   }
 
-  /** What has ended by itself need not be asked. */
+  /** Cancels the pending stop of a container that has exited. */
   public void heard(ContainerEvent event) {
     if (event instanceof ContainerEvent.Exited exited) {
       forget(exited.taskId());
     }
   }
 
-  /** The container of a task is removed, whatever was to come. */
+  /** Cancels the pending stop of a task's container. */
   public void forget(String taskId) {
-    EventQueue.Scheduled stop = coming.remove(taskId);
+    EventQueue.Scheduled stop = pending.remove(taskId);
     if (stop != null) {
       stop.cancel();
     }
   }
 
-  /** The agent ends; nobody is asked any more. */
+  /** Cancels all pending stops when the agent shuts down. */
   public void forgetAll() {
-    coming.values().forEach(EventQueue.Scheduled::cancel);
-    coming.clear();
+    pending.values().forEach(EventQueue.Scheduled::cancel);
+    pending.clear();
   }
 }
