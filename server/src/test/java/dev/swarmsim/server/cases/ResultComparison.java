@@ -35,6 +35,9 @@ final class ResultComparison {
   private static final Pattern ASSIGNED_IN_ORDER =
       Pattern.compile("Task |Network \\S+\\.(IPAM|Options)|Service \\S+\\.Endpoint\\.");
 
+  /** Lists that docker passes through a Go map, which shuffles them. */
+  private static final Pattern SHUFFLED_LIST = Pattern.compile("\\.(Env|Secrets|Configs)$");
+
   private ResultComparison() {}
 
   /** Returns the lines that differ, or empty if the results are equal. */
@@ -92,8 +95,7 @@ final class ResultComparison {
     switch (json) {
       case Map<?, ?> map when !map.isEmpty() ->
           map.forEach((key, value) -> flatten(path + "." + key, value, lines));
-      // docker service update passes the variables through a Go map, which shuffles them.
-      case List<?> list when path.endsWith(".Env") ->
+      case List<?> list when SHUFFLED_LIST.matcher(path).find() ->
           lines.add(path + " = " + list.stream().map(String::valueOf).sorted().toList());
       case List<?> list -> list.forEach(value -> flatten(path + "[]", value, lines));
       case null, default -> lines.add(path + " = " + json);
