@@ -9,10 +9,9 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /**
- * Commands that are ready to read flags. Making one takes many times longer than reading a line
- * with it, so that those that have ended are used again. Shared by all worlds of the process; which
- * of equal commands is taken makes no difference. A command that keeps something besides its flags
- * sets it anew in its {@code run}.
+ * Pool of reusable command objects, shared by all worlds of the process. Building a command takes
+ * many times longer than parsing a line with it. Instances are interchangeable, so a command with
+ * state besides its flags must reset it in {@code run}.
  */
 final class CommandPool {
   private static final int KEPT = 16;
@@ -20,13 +19,13 @@ final class CommandPool {
 
   private CommandPool() {}
 
-  /** A command that nobody else uses until it is released. */
+  /** Returns a command for exclusive use until it is released. */
   static CommandLine take(String name, Supplier<Subcommand> maker) {
     CommandLine idle = idle(name).poll();
     return idle == null ? new CommandLine(maker.get()) : idle;
   }
 
-  /** The command has ended, or was refused: the next one may use it. */
+  /** Returns a finished or rejected command to the pool. */
   static void release(String name, CommandLine line) {
     Queue<CommandLine> idle = idle(name);
     if (idle.size() < KEPT) {

@@ -23,11 +23,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** The table of commands, and the way from words to a command that is ready to run. */
+/** Command table: finds the command for a command line and parses its flags. */
 final class Commands {
   private static final SortedMap<String, Supplier<Subcommand>> TABLE = new TreeMap<>();
 
-  /** Commands that docker has and the simulation has not. */
+  /** Docker commands that are not simulated. */
   private static final Set<String> NOT_SIMULATED =
       new TreeSet<>(
           List.of(
@@ -72,15 +72,15 @@ final class Commands {
     }
   }
 
-  /** The names of all commands, sorted. */
+  /** Returns the names of all commands, sorted. */
   static Set<String> names() {
     return TABLE.keySet();
   }
 
   /**
-   * The command that these words ask for, its flags read and checked.
+   * Finds the command, then parses and validates its flags.
    *
-   * @throws DockerException what docker would say
+   * @throws DockerException with docker's message
    */
   static Parsed parse(List<String> words) {
     List<String> args = orHelp(words);
@@ -93,9 +93,9 @@ final class Commands {
       parsed.command().argumentCount().check(parsed.command().arguments().size(), parsed.command());
       parsed.command().check();
       return parsed;
-    } catch (DockerException refused) {
+    } catch (DockerException rejected) {
       parsed.release();
-      throw refused;
+      throw rejected;
     } catch (EngineException invalid) {
       parsed.release();
       throw DockerException.daemon(invalid.getMessage());
@@ -103,8 +103,8 @@ final class Commands {
   }
 
   /**
-   * The words; or {@code help} on the command that they begin with, if {@code --help} is among its
-   * flags and not among the words that run in a container.
+   * Rewrites the line to {@code help COMMAND} if {@code --help} is a flag of the command, rather
+   * than an argument for the container.
    */
   private static List<String> orHelp(List<String> words) {
     int flag = words.indexOf(DockerHelpCommand.FLAG);
@@ -125,7 +125,7 @@ final class Commands {
     return help;
   }
 
-  /** How many of the first words name a command or a group. */
+  /** Returns the number of leading words that name a command or a group. */
   private static int named(List<String> words) {
     if (words.size() > 1 && TABLE.containsKey(words.get(0) + " " + words.get(1))) {
       return 2;
@@ -135,14 +135,14 @@ final class Commands {
 
   /** A command whose flags have been read and checked. */
   record Parsed(String name, CommandLine line, Subcommand command) {
-    /** It has ended, and nobody looks at it any more. */
+    /** Returns the command to the pool; it must not be used afterwards. */
     void release() {
       CommandPool.release(name, line);
     }
   }
 
   /**
-   * A command without its flags and arguments checked.
+   * Finds a command without validating its flags and arguments.
    *
    * @return null if there is none of that name
    */
@@ -151,7 +151,7 @@ final class Commands {
     return command == null ? null : new CommandLine(command.get());
   }
 
-  /** How many of the words name the command. */
+  /** Returns the number of words in the command's name. */
   private static int depth(List<String> args) {
     if (args.isEmpty()) {
       throw DockerException.refusal(

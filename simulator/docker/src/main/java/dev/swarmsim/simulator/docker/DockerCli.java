@@ -14,22 +14,22 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The docker command of one node.
  *
- * <p>Single-threaded, like the simulation: {@link #run} returns at once, and the result completes
- * on virtual time. Differences from docker: nothing is read from the environment, there is no
- * terminal (progress is printed as into a pipe), and no registry is asked for digests, so that the
- * warning about them is missing.
+ * <p>Single-threaded, like the simulation: {@link #run} returns immediately, and the result
+ * completes on virtual time. Differences from docker: nothing is read from the environment, there
+ * is no terminal (progress is printed as into a pipe), and no registry is asked for digests, so
+ * that the warning about them is missing.
  */
 public final class DockerCli {
   private final Engine engine;
   private final VirtualClock clock;
   private final Workspace files;
 
-  /** A command that talks to this Engine only. */
+  /** Creates a client for one Engine, without user files. */
   public DockerCli(Engine engine, VirtualClock clock) {
     this(engine, clock, Workspace.EMPTY);
   }
 
-  /** The same, by a user who has files. */
+  /** Creates a client that can read the user's files. */
   public DockerCli(Engine engine, VirtualClock clock, Workspace files) {
     this.engine = engine;
     this.clock = clock;
@@ -39,12 +39,12 @@ public final class DockerCli {
   /**
    * Runs a command line.
    *
-   * <p>Commands that wait for a service to converge wait without end, as docker does; cancel the
-   * future to stop them. What the swarm was told by then stays.
+   * <p>As in docker, waiting for convergence has no timeout; cancel the future to stop it. Changes
+   * that were already sent remain.
    *
-   * @param args the words after {@code docker}; the last two may be {@code <<<} and a text, which
-   *     is the command's standard input
-   * @return the result; a refusal is a result too. The future fails only by a fault of ours
+   * @param args the words after {@code docker}; the last two may be {@code <<<} and a text for
+   *     standard input
+   * @return the result, also for a command that fails. The future itself fails only on a bug
    */
   public CompletableFuture<DockerResult> run(List<String> args) {
     Running running = start(args);
@@ -83,7 +83,7 @@ public final class DockerCli {
     return ended;
   }
 
-  /** A command that is under way. */
+  /** A running command. */
   public static final class Running {
     private static final int INTERRUPTED = 130;
 
@@ -100,7 +100,7 @@ public final class DockerCli {
       return result;
     }
 
-    /** As if somebody pressed Ctrl-C: the command ends, what it has told the swarm stays. */
+    /** Interrupts the command like Ctrl-C. Changes that were already sent remain. */
     public void interrupt() {
       context.interrupt();
       if (!result.isDone()) {
@@ -125,16 +125,16 @@ public final class DockerCli {
       return;
     }
     switch (Futures.cause(failure)) {
-      case DockerException refused -> {
-        context.complain(refused.getMessage());
-        result.complete(resultOf(context, refused.exitCode()));
+      case DockerException rejected -> {
+        context.printError(rejected.getMessage());
+        result.complete(resultOf(context, rejected.exitCode()));
       }
-      case EngineException refused -> {
-        context.complain(DockerException.DAEMON + refused.getMessage());
+      case EngineException rejected -> {
+        context.printError(DockerException.DAEMON + rejected.getMessage());
         result.complete(resultOf(context, 1));
       }
       case EngineLostException lost -> {
-        context.complain(lost.getMessage());
+        context.printError(lost.getMessage());
         result.complete(resultOf(context, 1));
       }
       case Throwable fault -> result.completeExceptionally(fault);
@@ -142,9 +142,8 @@ public final class DockerCli {
   }
 
   /**
-   * Checks a command line without running it: does the command exist, do its flags, are there as
-   * many arguments as it needs, and can their values be read? Whether a service of that name exists
-   * is not asked.
+   * Validates a command line without running it: the command name, flags, values and argument
+   * count. Does not check that the named objects exist.
    *
    * @param args the words after {@code docker}
    * @return what is wrong, in one line, with the nearest correct word if there is one; empty if
@@ -154,8 +153,8 @@ public final class DockerCli {
     try {
       Commands.parse(HereString.of(args).words()).release();
       return Optional.empty();
-    } catch (DockerException refused) {
-      String text = refused.getMessage().lines().findFirst().orElse("");
+    } catch (DockerException rejected) {
+      String text = rejected.getMessage().lines().findFirst().orElse("");
       return Optional.of(
           RefusalAdvice.suggest(args, text)
               .map(word -> text + "; did you mean " + word + "?")

@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Prints what a command, a group of them, or docker itself can do, in docker's form; whoever writes
- * {@code --help} gets here, too.
+ * Prints help for a command, a group or docker itself, in docker's layout. Also handles {@code
+ * --help}.
  */
 @Command(
     name = "docker help",
@@ -58,13 +58,13 @@ final class DockerHelpCommand extends Subcommand {
         + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
   }
 
-  /** A group of commands; the empty one is docker itself. */
+  /** Help for a command group; the empty name means docker itself. */
   private static String group(String group) {
     String begin = group.isEmpty() ? "" : group + " ";
     SortedMap<String, String> commands = new TreeMap<>();
     for (String name : Commands.names()) {
       Subcommand command = Commands.find(name).getCommand();
-      // Other names of the same command are left out.
+      // Skip aliases.
       if (name.startsWith(begin) && command.name().equals("docker " + name)) {
         commands.put(name.substring(begin.length()), command.summary());
       }

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker;
 
 /**
- * What a docker command came to.
+ * Result of a docker command.
  *
- * @param exitCode 0 for success, 1 for a refusal, 125 for flags that docker does not understand
- * @param stdout what it printed, each line ended by a newline
- * @param stderr what it complained about, each line ended by a newline
+ * @param exitCode 0 for success, 1 for an error, 125 for invalid flags
+ * @param stdout standard output; each line ends with a newline
+ * @param stderr standard error; each line ends with a newline
  */
 public record DockerResult(int exitCode, String stdout, String stderr) {}

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Reads flags with picocli, by docker's rules, and complains in docker's words. */
+/** Parses flags with picocli, using docker's rules and error messages. */
 final class FlagParser {
   /** Docker's exit code for flags it cannot read. */
   private static final int BAD_FLAGS = 125;

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a command finds on its standard input. A line may end with {@code <<< TEXT}, as in {@code
- * secret create s1 - <<< "s3cret"}; that is the only input there is. Unlike in bash, no line break
- * is added to the text.
+ * Standard input of a command. A line may end with {@code <<< TEXT}, as in {@code secret create s1
+ * - <<< "s3cret"}; there is no other input. Unlike bash, this adds no newline.
  *
  * @param words the command itself
  * @param text its input, if there is any

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 final class RefusalAdvice {
   private RefusalAdvice() {}
 
-  /** The nearest known command or flag, if the refusal is about an unknown one. */
+  /** Returns the nearest known command or flag, if the refusal is about an unknown one. */
   static Optional<String> suggest(List<String> args, String refusal) {
     String unknownCommand = "docker: unknown command: docker ";
     if (refusal.startsWith(unknownCommand)) {

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Flags that docker 28.2 has and the simulation has not, so that they are refused honestly. */
+/** Flags of docker 28.2 that are not simulated, so that they are not reported as unknown. */
 final class UnsimulatedFlags {
   private static final SortedMap<String, SortedSet<String>> FLAGS = new TreeMap<>();
 
@@ -22,7 +22,7 @@ final class UnsimulatedFlags {
 
   private UnsimulatedFlags() {}
 
-  /** Whether docker has that flag and the simulation has not. */
+  /** Returns whether the flag exists in docker but is not simulated. */
   static boolean has(String command, String flag) {
     return FLAGS.getOrDefault(command, new TreeSet<>()).contains(flag);
   }

@@ -9,7 +9,7 @@ public interface Workspace {
   Workspace EMPTY = path -> Optional.empty();
 
   /**
-   * The text of a file.
+   * Returns the text of a file.
    *
    * @param path as the user wrote it, relative to where the user works
    * @return empty if there is no such file

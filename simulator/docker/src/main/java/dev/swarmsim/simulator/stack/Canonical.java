@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes every short form of a service out, so that what follows knows one form each: lists of
- * {@code KEY=VALUE} become mappings, one text where a list may stand becomes a list, commands
- * become words, sizes bytes, and ports, volumes, networks, secrets and configs their long forms.
+ * Normalizes a service to long forms: {@code KEY=VALUE} lists become mappings, single strings
+ * become lists, commands become words and sizes become bytes. Ports, volumes, networks, secrets and
+ * configs are expanded.
  */
 final class Canonical {
   private static final List<String> WORDS = List.of("command", "entrypoint");
@@ -24,7 +24,7 @@ final class Canonical {
 
   /** Reads the files that {@code env_file} names. */
   interface EnvFiles {
-    /** The variables of a file. */
+    /** Returns the variables of a file. */
     Map<String, String> read(String path, Place place) throws ComposeException;
   }
 
@@ -34,7 +34,7 @@ final class Canonical {
     this.volumes = volumes;
   }
 
-  /** A service, written out. */
+  /** Normalizes a service. */
   Mapping service(Mapping service) throws ComposeException {
     Map<String, ComposeValue> out = new LinkedHashMap<>();
     for (var entry : service.entries().entrySet()) {
@@ -71,7 +71,7 @@ final class Canonical {
     };
   }
 
-  /** Words of a command line, as a shell tells them apart. */
+  /** Splits a command line like a shell. */
   private static ComposeValue words(ComposeValue value) throws ComposeException {
     if (!(value instanceof Scalar line)) {
       return value;
@@ -83,7 +83,7 @@ final class Canonical {
     }
   }
 
-  /** A mapping, or a list of pairs; a key without a value is kept without one. */
+  /** Parses a mapping, or a list of pairs; a key without a value is kept without one. */
   static Mapping pairs(ComposeValue value, String separator) {
     if (value instanceof Mapping mapping) {
       Map<String, ComposeValue> texts = new LinkedHashMap<>();

@@ -6,9 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One or more compose files, checked, written out and merged.
+ * One or more compose files, validated, normalized and merged.
  *
- * <p>Made by {@link ComposeLoader}; {@link StackConverter} makes a swarm's objects of it.
+ * <p>Created by {@link ComposeLoader} and converted to swarm objects by {@link StackConverter}.
  */
 public final class Compose {
   private final Mapping top;
@@ -19,27 +19,27 @@ public final class Compose {
     this.warnings = List.copyOf(warnings);
   }
 
-  /** What docker says on stderr about keys that it ignores, each text with its line ends. */
+  /** Returns docker's warnings about ignored keys, including line ends. */
   public List<String> warnings() {
     return warnings;
   }
 
-  /** The names of its services, sorted. */
+  /** Returns the names of its services, sorted. */
   public List<String> serviceNames() {
     return List.copyOf(section("services").keySet());
   }
 
-  /** As `docker stack config` prints it. */
+  /** Formats the file like {@code docker stack config}. */
   public String print() {
     return ComposePrinter.print(top);
   }
 
-  /** Whether some service uses objects of that section. */
+  /** Returns whether some service uses objects of that section. */
   public boolean uses(String section) {
     return section("services").values().stream().anyMatch(service -> service.has(section));
   }
 
-  /** The mappings of a section by name; what stands there without keys is an empty mapping. */
+  /** Returns the entries of a section by name; an entry without keys is an empty mapping. */
   SortedMap<String, Mapping> section(String name) {
     var found = new TreeMap<String, Mapping>();
     top.mapping(name)

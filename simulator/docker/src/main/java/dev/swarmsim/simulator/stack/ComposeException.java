@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.stack;
 
-/** A compose file that docker refuses. The message is docker's, the place is ours. */
+/** Error in a compose file, with docker's message and the position. */
 public final class ComposeException extends Exception {
   private static final long serialVersionUID = 1L;
   private final transient Place place;
@@ -10,7 +10,7 @@ public final class ComposeException extends Exception {
     this.place = place;
   }
 
-  /** Where in the file; may be {@link Place#NOWHERE}. */
+  /** Returns the position in the file; may be {@link Place#NOWHERE}. */
   public Place place() {
     return place == null ? Place.NOWHERE : place;
   }

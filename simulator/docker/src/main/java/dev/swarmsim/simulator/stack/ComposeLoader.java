@@ -17,7 +17,7 @@ import java.util.function.Function;
  * the directory of the first.
  */
 public final class ComposeLoader {
-  /** Where simulated users work, for paths that a container's host must know. */
+  /** Working directory of the simulated user, for resolving host paths. */
   private static final String HOME = "/root";
 
   private static final List<String> SECTIONS =
@@ -65,7 +65,7 @@ public final class ComposeLoader {
   }
 
   /**
-   * Refuses services without an image; docker does so after it has said what it ignores.
+   * Rejects services without an image. Docker checks this after printing its warnings.
    *
    * @throws ComposeException naming the first such service
    */
@@ -148,7 +148,7 @@ public final class ComposeLoader {
     return out;
   }
 
-  /** Lines of {@code KEY=VALUE}; a key alone takes its value from the environment. */
+  /** Parses lines of {@code KEY=VALUE}; a key alone takes its value from the environment. */
   private Map<String, String> envFile(String directory, String path, Place place)
       throws ComposeException {
     String whole = path.startsWith("/") ? path : Paths.join(directory, path);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Writes a compose file as `docker stack config` does: keys sorted, but for those whose order
- * docker's own types fix.
+ * Writes a compose file as {@code docker stack config} does: keys sorted, except for those whose
+ * order docker's own types fix.
  */
 final class ComposePrinter {
   private static final List<String> UPDATE =

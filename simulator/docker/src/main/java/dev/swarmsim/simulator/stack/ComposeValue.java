@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A value of a compose file that knows where it stands. */
+/** A value of a compose file, with its position. */
 sealed interface ComposeValue {
   Place place();
 
-  /** What a single value is. */
+  /** Type of a scalar. */
   enum Type {
     STRING,
     INTEGER,
@@ -21,7 +21,7 @@ sealed interface ComposeValue {
     NULL
   }
 
-  /** A single value. */
+  /** A scalar. */
   record Scalar(String text, Type type, Place place) implements ComposeValue {
     static Scalar string(String text, Place place) {
       return new Scalar(text, Type.STRING, place);
@@ -67,22 +67,22 @@ sealed interface ComposeValue {
       return Optional.ofNullable(entries.get(key)).filter(value -> !isNull(value));
     }
 
-    /** The mapping under a key; an empty one if there is none. */
+    /** Returns the mapping under a key; an empty one if there is none. */
     Mapping mapping(String key) {
       return get(key).orElse(null) instanceof Mapping found ? found : empty(place);
     }
 
-    /** The items of the list under a key; none if there is no list. */
+    /** Returns the items of the list under a key; none if there is no list. */
     List<ComposeValue> items(String key) {
       return get(key).orElse(null) instanceof Sequence found ? found.items() : List.of();
     }
 
-    /** The text of the single value under a key; empty if there is none. */
+    /** Returns the text of the scalar under a key; empty if there is none. */
     String text(String key) {
       return get(key).map(ComposeValue::text).orElse("");
     }
 
-    /** The texts of the list under a key. */
+    /** Returns the texts of the list under a key. */
     List<String> texts(String key) {
       return items(key).stream().map(ComposeValue::text).toList();
     }
@@ -95,12 +95,12 @@ sealed interface ComposeValue {
       return get(key).isPresent();
     }
 
-    /** The whole number under a key; 0 if there is none. */
+    /** Returns the whole number under a key; 0 if there is none. */
     long number(String key) {
       return get(key).map(value -> Numbers.whole(text(value))).orElse(0L);
     }
 
-    /** The Go duration under a key, in nanoseconds; empty if there is none. */
+    /** Returns the Go duration under a key, in nanoseconds; empty if there is none. */
     Optional<Long> duration(String key) {
       return get(key).map(value -> GoDuration.parse(text(value)).orElse(0L));
     }
@@ -109,14 +109,14 @@ sealed interface ComposeValue {
       return ComposeValue.text(value);
     }
 
-    /** The single values by key, in the order of the file. */
+    /** Returns the scalars by key, in the order of the file. */
     Map<String, String> strings() {
       var strings = new LinkedHashMap<String, String>();
       entries.forEach((key, value) -> strings.put(key, ComposeValue.text(value)));
       return strings;
     }
 
-    /** The same with another value under a key; at its end if the key is new. */
+    /** Returns a copy with the key set; a new key comes last. */
     Mapping with(String key, ComposeValue value) {
       var changed = new LinkedHashMap<>(entries);
       changed.put(key, value);
@@ -124,7 +124,7 @@ sealed interface ComposeValue {
     }
   }
 
-  /** The text of a single value; empty for others. */
+  /** Returns the text of a scalar; empty for lists and mappings. */
   static String text(ComposeValue value) {
     return value instanceof Scalar scalar ? scalar.text() : "";
   }

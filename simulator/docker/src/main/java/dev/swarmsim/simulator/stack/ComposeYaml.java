@@ -114,7 +114,7 @@ final class ComposeYaml {
       case Mapping mapping -> mapping.entries().forEach(inherited::putIfAbsent);
       case Sequence sequence -> sequence.items().forEach(item -> inherit(item, inherited));
       case Scalar scalar -> {
-        // Nothing is inherited from a single value.
+        // Nothing is inherited from a scalar.
       }
     }
   }
@@ -126,7 +126,7 @@ final class ComposeYaml {
         : resolve(node.getValue(), place(node));
   }
 
-  /** What a text without quotes is. */
+  /** Resolves the type of an unquoted scalar. */
   static Scalar resolve(String text, Place place) {
     return switch (text) {
       case "", "~", "null", "Null", "NULL" -> Scalar.nothing(place);

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a service says of its containers. */
+/** Converts a compose service to a container spec. */
 final class ContainerConverter {
   private static final int READABLE = 0444;
 
@@ -77,7 +77,7 @@ final class ContainerConverter {
     return addFiles(service, spec).build();
   }
 
-  /** Sorted, each once, as the API has them: {@code CAP_NET_ADMIN}. */
+  /** Normalizes capabilities to sorted, distinct API names such as {@code CAP_NET_ADMIN}. */
   private static List<String> capabilities(List<String> named) {
     var capabilities = new TreeSet<String>();
     for (String name : named) {

@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import java.math.BigDecimal;
 
-/** What stands under {@code deploy:} of a service. */
+/** Converts the {@code deploy:} section of a service. */
 final class DeployConverter {
   private static final BigDecimal NANOS_PER_CPU = BigDecimal.valueOf(1_000_000_000L);
 
@@ -18,7 +18,7 @@ final class DeployConverter {
   static void mode(Mapping deploy, ServiceSpec.Builder spec) throws ComposeException {
     String mode = deploy.text("mode");
     boolean counted = deploy.has("replicas");
-    // Where nothing is said the daemon makes one.
+    // The daemon defaults to one replica.
     long replicas = counted ? deploy.number("replicas") : 1;
     switch (mode) {
       case "", "replicated" -> spec.getReplicatedBuilder().setReplicas(replicas);
@@ -125,7 +125,7 @@ final class DeployConverter {
     String[] words = service.text("restart").split(":", 2);
     switch (words[0]) {
       case "", "no" -> {
-        // Nothing is asked for.
+        // No policy is requested.
       }
       case "always", "unless-stopped" ->
           task.getRestartBuilder().setCondition(RestartPolicy.Condition.ANY);

@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts variables' values in the place of {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}},
- * {@code ${NAME-default}}, {@code ${NAME:?why}} and {@code ${NAME?why}}; {@code $$} is a dollar
- * sign. A variable without a value and default is empty (docker/cli, {@code
- * cli/compose/interpolation} and {@code template}).
+ * Substitutes variables: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}}, {@code
+ * ${NAME-default}}, {@code ${NAME:?why}} and {@code ${NAME?why}}; {@code $$} is a dollar sign. A
+ * variable without a value and default is empty (docker/cli, {@code cli/compose/interpolation} and
+ * {@code template}).
  */
 final class Interpolation {
   private static final Pattern DOLLAR =
@@ -24,7 +24,7 @@ final class Interpolation {
   private static final List<String> SECTIONS =
       List.of("services", "volumes", "networks", "secrets", "configs");
 
-  /** Where a text is read as a number or a flag after variables were put in. */
+  /** Paths where a string is cast to a number or boolean after interpolation. */
   private static final Pattern TYPED =
       Pattern.compile(
           "services\\.[^.]+\\.("
@@ -42,7 +42,7 @@ final class Interpolation {
     this.environment = environment;
   }
 
-  /** A file with all variables put in. */
+  /** Substitutes the variables in a whole file. */
   Mapping apply(Mapping top) throws ComposeException {
     Mapping done = top;
     for (String section : SECTIONS) {

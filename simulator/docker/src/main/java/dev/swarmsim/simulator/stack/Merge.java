@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Lays a later file over an earlier one, both written out: mappings are merged key by key, single
- * values replaced. Lists are joined, but for commands, which are replaced, and lists whose items
- * have an identity: ports (target and all), volumes (target), secrets and configs (source), where
- * the later item wins (docker/cli, loader/merge).
+ * Merges two normalized files: mappings are merged key by key, scalars replaced. Lists are joined,
+ * except for commands, which are replaced, and lists whose items have an identity: ports (target
+ * and all), volumes (target), secrets and configs (source), where the later item wins (docker/cli,
+ * loader/merge).
  */
 final class Merge {
   private static final List<String> REPLACED = List.of("command", "entrypoint", "test");

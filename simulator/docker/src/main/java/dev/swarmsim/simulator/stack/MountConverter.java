@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import java.util.SortedMap;
 
 /**
- * Volumes of a service into mounts (docker/cli, convert/volume).
+ * Converts a service's volumes to mounts (docker/cli, convert/volume).
  *
  * @param volumes the volumes that the file defines
  */

@@ -17,24 +17,27 @@ public record Namespace(String name) {
   /** The label that keeps a service's image as the file names it. */
   public static final String IMAGE_LABEL = "com.docker.stack.image";
 
-  /** The stack that an object of the swarm belongs to; empty for none. */
+  /** Returns the stack that an object of the swarm belongs to; empty for none. */
   public static String of(Annotations annotations) {
     return annotations.getLabelsOrDefault(LABEL, "");
   }
 
-  /** What an object is called in the swarm. */
+  /** Prefixes a name with the stack's name. */
   public String scope(String object) {
     return name + "_" + object;
   }
 
-  /** Labels with that of the stack. */
+  /** Adds the stack's label. */
   SortedMap<String, String> labels(Map<String, String> own) {
     var labels = new TreeMap<>(own);
     labels.put(LABEL, name);
     return labels;
   }
 
-  /** What a network, volume, secret or config is called: as the file says, else scoped. */
+  /**
+   * Returns the name of a network, volume, secret or config: the explicit one, or else the scoped
+   * key.
+   */
   String nameOf(String key, ComposeValue.Mapping definition) {
     return definition.has("name") ? definition.text("name") : scope(key);
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers and sizes as compose files have them. */
+/** Parses numbers and sizes in compose files. */
 final class Numbers {
   private static final Pattern SIZE =
       Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*([kmgtp]?)(i?b)?", Pattern.CASE_INSENSITIVE);
@@ -15,7 +15,7 @@ final class Numbers {
 
   private Numbers() {}
 
-  /** A whole number; fractions are cut off, what is none is 0. */
+  /** Parses an integer, truncating fractions; 0 if malformed. */
   static long whole(String text) {
     try {
       return new BigDecimal(text).longValue();
@@ -24,7 +24,7 @@ final class Numbers {
     }
   }
 
-  /** A decimal number; what is none is 0. */
+  /** Parses a decimal number; 0 if malformed. */
   static BigDecimal decimal(String text) {
     try {
       return new BigDecimal(text);
@@ -33,7 +33,7 @@ final class Numbers {
     }
   }
 
-  /** A size in bytes, units being powers of 1,024 (docker/go-units, RAMInBytes). */
+  /** Parses a size in bytes, units being powers of 1,024 (docker/go-units, RAMInBytes). */
   static Optional<Long> bytes(String text) {
     Matcher size = SIZE.matcher(text.strip());
     if (!size.matches()) {

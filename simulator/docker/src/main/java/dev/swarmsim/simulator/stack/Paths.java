@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 final class Paths {
   private Paths() {}
 
-  /** A path seen from a directory, without {@code .} and {@code ..}. */
+  /** Resolves a path against a directory, removing {@code .} and {@code ..}. */
   static String join(String directory, String path) {
     String whole = directory.isEmpty() ? path : directory + "/" + path;
     var names = new ArrayDeque<String>();
@@ -21,7 +21,7 @@ final class Paths {
     return whole.startsWith("/") ? "/" + joined : joined;
   }
 
-  /** The directory that a file lies in; empty for the current one. */
+  /** Returns a file's directory; empty for the current one. */
   static String directory(String file) {
     int slash = file.lastIndexOf('/');
     return slash <= 0 ? "" : file.substring(0, slash);

@@ -3,14 +3,14 @@ package dev.swarmsim.simulator.stack;
 import java.util.Locale;
 
 /**
- * Where something stands in a compose file.
+ * Position in a compose file.
  *
  * @param file as the user named it
- * @param line from 1; 0 for what stands in no file
+ * @param line from 1; 0 for a generated value
  * @param column from 1
  */
 public record Place(String file, int line, int column) {
-  /** Of what was made and not read. */
+  /** Position of generated values. */
   static final Place NOWHERE = new Place("", 0, 0);
 
   /** {@code stack.yml:4:7}. */

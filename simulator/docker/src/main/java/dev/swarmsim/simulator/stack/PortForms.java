@@ -39,7 +39,7 @@ final class PortForms {
     return new Sequence(ports, value.place());
   }
 
-  /** Whether docker can read it as a port, or ports, in a word. */
+  /** Returns whether the text is a valid short port specification. */
   static boolean isShortForm(Scalar port) {
     try {
       return !shortForm(port.text(), port.place()).isEmpty();

@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Keys of services that a stack refuses, ignores, or ignores with advice (docker/cli, loader). */
+/** Forbidden, unsupported and deprecated service keys (docker/cli, loader). */
 final class Properties {
   private static final String IN_DEPLOY = "Set resource limits using deploy.resources";
   private static final Map<String, String> FORBIDDEN =
@@ -55,7 +55,7 @@ final class Properties {
 
   private Properties() {}
 
-  /** Refuses a file that has keys which a stack must not have. */
+  /** Rejects a file with forbidden keys. */
   static void refuseForbidden(Mapping file) throws ComposeException {
     SortedMap<String, String> found = new TreeMap<>();
     Place place = file.place();
@@ -75,7 +75,7 @@ final class Properties {
     }
   }
 
-  /** What docker says on stderr about keys that it ignores, each text with its line ends. */
+  /** Returns docker's warnings about ignored keys, including line ends. */
   static List<String> warnings(List<Mapping> files) {
     SortedSet<String> unsupported = new TreeSet<>();
     SortedMap<String, String> deprecated = new TreeMap<>();

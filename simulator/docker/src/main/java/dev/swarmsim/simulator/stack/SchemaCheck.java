@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Checks a file by docker's own JSON Schema, and says what docker says: of all flaws the one that
- * lies deepest, one about a type first (docker/cli, {@code cli/compose/schema}).
+ * Validates a file against docker's JSON Schema. Like docker, reports the deepest violation,
+ * preferring type errors (docker/cli, {@code cli/compose/schema}).
  */
 final class SchemaCheck {
   private static final String RESOURCE = "config_schema_v3.13.json";
@@ -30,7 +30,7 @@ final class SchemaCheck {
     this.schema = schema;
   }
 
-  /** Something that is not as the schema wants it. */
+  /** A schema violation. */
   private record Flaw(String field, boolean aboutType, String text, Place place) {
     int depth() {
       return field.split("\\.", -1).length;
@@ -53,9 +53,9 @@ final class SchemaCheck {
   }
 
   /**
-   * Refuses a file that is not as the schema wants it.
+   * Validates a file.
    *
-   * @throws ComposeException in docker's words
+   * @throws ComposeException with docker's message
    */
   static void check(Mapping file) throws ComposeException {
     String version = version(file);
@@ -70,14 +70,14 @@ final class SchemaCheck {
         worst = flaws.get(i).isClearerThan(flaws.get(worst)) ? i : worst;
       }
       Flaw flaw = flaws.get(worst);
-      // Of several schemas the nearest one's flaw comes next, and says more.
+      // The violation of the closest alternative comes next and is more specific.
       boolean choice = flaw.text().equals(NO_SCHEMA) && worst + 1 < flaws.size();
       String text = choice ? flaws.get(worst + 1).text() : flaw.text();
       throw new ComposeException(flaw.place(), flaw.field() + " " + text);
     }
   }
 
-  /** The version a file says it has; without one the newest. */
+  /** Returns the declared version, or the latest if there is none. */
   static String version(Mapping file) {
     String version = file.text("version");
     return switch (version) {
@@ -208,7 +208,7 @@ final class SchemaCheck {
     }
   }
 
-  /** What the schema says of a key; empty if it does not know the key. */
+  /** Returns the schema of a key; empty if the key is unknown. */
   private static Optional<Mapping> schemaOf(String key, Mapping schema) {
     if (schema.mapping("properties").entries().get(key) instanceof Mapping named) {
       return Optional.of(named);

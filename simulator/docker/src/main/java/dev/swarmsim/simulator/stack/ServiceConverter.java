@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A service of a compose file into a service of the swarm (docker/cli, convert/service). */
+/** Converts a compose service to a service spec (docker/cli, convert/service). */
 final class ServiceConverter {
-  /** Networks that every host has; they know no aliases. */
-  private static final List<String> OF_THE_HOST = List.of("bridge", "host", "none", "default");
+  /** Predefined networks of every host, which do not support aliases. */
+  private static final List<String> PREDEFINED = List.of("bridge", "host", "none", "default");
 
   private final Namespace namespace;
   private final SortedMap<String, Mapping> networks;
@@ -63,7 +63,7 @@ final class ServiceConverter {
     task.addAllNetworks(networks(name, service.mapping("networks")));
   }
 
-  /** Where a service is attached, by the networks' names; its own name is an alias everywhere. */
+  /** Returns the network attachments by name. The service's name is an alias on each. */
   private List<NetworkAttachmentConfig> networks(String service, Mapping named)
       throws ComposeException {
     var attachments = new ArrayList<NetworkAttachmentConfig>();
@@ -82,7 +82,7 @@ final class ServiceConverter {
               .setTarget(target)
               .addAllAliases(options.texts("aliases"))
               .putAllDriverOptions(new TreeMap<>(options.mapping("driver_opts").strings()));
-      if (!OF_THE_HOST.contains(target)) {
+      if (!PREDEFINED.contains(target)) {
         attachment.addAliases(service);
       }
       attachments.add(attachment.build());

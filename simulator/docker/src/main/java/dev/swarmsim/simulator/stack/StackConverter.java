@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Makes the objects of a stack, kind by kind, as docker does while it deploys: a mistake in a
- * service is found only when networks, secrets and configs have been made. Each kind comes in the
- * order of names, where docker goes through a map in no order.
+ * Converts a stack one kind of object at a time, as docker does while deploying: an error in a
+ * service surfaces only after networks, secrets and configs exist. Objects are sorted by name,
+ * whereas docker's order is random.
  */
 public final class StackConverter {
   private static final String DEFAULT_NETWORK = "default";
@@ -41,7 +41,7 @@ public final class StackConverter {
     this.files = files;
   }
 
-  /** The networks to make: those that services are on and that are not external. */
+  /** Returns the networks to create: those that services are on and that are not external. */
   public List<NetworkSpec> networks() {
     SortedMap<String, NetworkSpec> specs = new TreeMap<>();
     SortedMap<String, Mapping> definitions = compose.section("networks");
@@ -55,7 +55,7 @@ public final class StackConverter {
     return List.copyOf(specs.values());
   }
 
-  /** The names of networks that must be there already. */
+  /** Returns the names of networks that must be there already. */
   public List<String> externalNetworks() {
     var names = new ArrayList<String>();
     SortedMap<String, Mapping> definitions = compose.section("networks");
@@ -109,9 +109,9 @@ public final class StackConverter {
   }
 
   /**
-   * The secrets to make.
+   * Returns the secrets to create.
    *
-   * @throws ComposeException if a file is not there
+   * @throws ComposeException if a file is missing
    */
   public List<SecretSpec> secrets() throws ComposeException {
     var specs = new ArrayList<SecretSpec>();
@@ -138,9 +138,9 @@ public final class StackConverter {
   }
 
   /**
-   * The configs to make.
+   * Returns the configs to create.
    *
-   * @throws ComposeException if a file is not there
+   * @throws ComposeException if a file is missing
    */
   public List<ConfigSpec> configs() throws ComposeException {
     var specs = new ArrayList<ConfigSpec>();
@@ -173,12 +173,11 @@ public final class StackConverter {
   }
 
   /**
-   * The services to make or update.
+   * Returns the services to create or update.
    *
    * @param secretIds ids of the swarm's secrets by name
    * @param configIds ids of the swarm's configs by name
-   * @throws ComposeException if one names what is nowhere defined, or a value is none that docker
-   *     takes
+   * @throws ComposeException if one names what is nowhere defined, or a value is invalid
    */
   public List<ServiceSpec> services(Map<String, String> secretIds, Map<String, String> configIds)
       throws ComposeException {

@@ -67,7 +67,7 @@ record VolumeForms(String directory, String home) {
     return new Mapping(form, spec.place());
   }
 
-  /** Options that are not known are left out, as docker does. */
+  /** Applies an option; unknown ones are ignored, as in docker. */
   private static void option(String option, Map<String, ComposeValue> form, Place place) {
     if (option.equals("ro")) {
       form.put("read_only", Scalar.flag(true, place));

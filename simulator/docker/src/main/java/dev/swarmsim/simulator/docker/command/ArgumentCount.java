@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
-/** How many arguments a command takes, and docker's complaint about another number. */
+/** Number of arguments that a command accepts, with docker's error messages. */
 public record ArgumentCount(int min, int max) {
   public static final ArgumentCount NONE = new ArgumentCount(0, 0);
   public static final ArgumentCount ANY = new ArgumentCount(0, Integer.MAX_VALUE);
@@ -20,7 +20,7 @@ public record ArgumentCount(int min, int max) {
   /**
    * Validates the number of arguments.
    *
-   * @throws DockerException if that number does not do
+   * @throws DockerException if there are too few or too many
    */
   public void check(int count, Subcommand command) {
     if (count >= min && count <= max) {

@@ -40,12 +40,12 @@ public final class CommandContext {
     return daemon;
   }
 
-  /** The files that the user has. */
+  /** Returns the user's files. */
   public UserFiles files() {
     return files;
   }
 
-  /** What stands on the standard input; empty if nothing does. */
+  /** Returns the standard input; empty if there is none. */
   public Optional<String> stdin() {
     return stdin;
   }
@@ -54,9 +54,9 @@ public final class CommandContext {
     return clock;
   }
 
-  /** How long ago a moment was, in nanoseconds. */
-  public long age(long momentNanos) {
-    return clock.nowNanos() - momentNanos;
+  /** Returns the nanoseconds elapsed since a time. */
+  public long age(long timeNanos) {
+    return clock.nowNanos() - timeNanos;
   }
 
   /** Prints a line. */
@@ -64,39 +64,39 @@ public final class CommandContext {
     out.append(line).append('\n');
   }
 
-  /** Prints a text that brings its own newlines. */
+  /** Prints text without adding a newline. */
   public void printText(String text) {
     out.append(text);
   }
 
   /** Prints a line on stderr. */
-  public void complain(String line) {
+  public void printError(String line) {
     err.append(line).append('\n');
   }
 
-  /** What is to be done when nobody waits for the command any more. */
+  /** Registers a callback for an interrupt. */
   public void whenInterrupted(Runnable action) {
     onInterrupt = action;
   }
 
-  /** Prints a text on stderr that brings its own newlines. */
-  public void complainText(String text) {
+  /** Prints text on stderr without adding a newline. */
+  public void printErrorText(String text) {
     err.append(text);
   }
 
-  /** Nobody waits for the command any more. */
+  /** Marks the command as interrupted and runs the callback. */
   public void interrupt() {
     interrupted = true;
     onInterrupt.run();
   }
 
-  /** The command has done its work and only watches what becomes of it. */
+  /** Records that the command has sent its changes and is only waiting for convergence. */
   public void watchConvergence(String service) {
     waitsForConvergence = true;
     watched = service;
   }
 
-  /** The service whose convergence is watched, as the user named it. */
+  /** Returns the service whose convergence is watched, as the user named it. */
   public String watched() {
     return watched;
   }

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** The docker command itself gives up, with the text it prints and the code it exits with. */
+/** Failure of a docker command, with its message and exit code. */
 public final class DockerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** How docker introduces what its daemon says. */
+  /** Prefix of errors that come from the daemon. */
   public static final String DAEMON = "Error response from daemon: ";
 
   private final int exitCode;
@@ -16,17 +16,17 @@ public final class DockerException extends RuntimeException {
     this.exitCode = exitCode;
   }
 
-  /** A refusal by the client, exit code 1. */
+  /** Creates a client error with exit code 1. */
   public static DockerException refusal(String message) {
     return new DockerException(1, message);
   }
 
-  /** A refusal that docker would hear from its daemon, exit code 1. */
+  /** Creates a daemon error with exit code 1. */
   public static DockerException daemon(String message) {
     return new DockerException(1, DAEMON + message);
   }
 
-  /** Something that Docker has and the simulation has not, exit code 125. */
+  /** Creates the error for a Docker feature that is not simulated, with exit code 125. */
   public static DockerException notSimulated(String what) {
     return new DockerException(125, Phrase.NOT_SIMULATED.with(what));
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** One thing after another, on futures. */
+/** Sequencing and error handling for futures. */
 public final class Futures {
   private Futures() {}
 
@@ -17,8 +17,8 @@ public final class Futures {
   }
 
   /**
-   * Does something for each item in turn, going on after refusals. If there were any, the future
-   * fails in the end with their texts, a line each.
+   * Runs an action for each item in order, continuing after errors. The future then fails with
+   * their messages, one per line.
    */
   public static <T> CompletableFuture<Void> forEach(
       List<T> items, Function<T, CompletableFuture<Void>> action) {
@@ -49,25 +49,25 @@ public final class Futures {
   }
 
   /**
-   * What docker prints about a failure.
+   * Returns docker's message for a failure.
    *
-   * @throws RuntimeException the failure itself, if it is no refusal but a fault of our own
+   * @throws RuntimeException the failure itself, if it is a bug
    */
   public static String refusal(Throwable failure) {
     return switch (cause(failure)) {
-      case EngineException refused -> DockerException.DAEMON + refused.getMessage();
-      case DockerException refused -> refused.getMessage();
+      case EngineException rejected -> DockerException.DAEMON + rejected.getMessage();
+      case DockerException rejected -> rejected.getMessage();
       case RuntimeException fault -> throw fault;
       case Throwable fault -> throw new CompletionException(fault);
     };
   }
 
-  /** Calls back when a future has ended, well or not. The callback itself must not fail. */
+  /** Calls back when a future succeeds or fails. The callback must not throw. */
   public static <T> void whenEnded(CompletableFuture<T> future, BiConsumer<T, Throwable> callback) {
     var unused = future.whenComplete(callback);
   }
 
-  /** What is inside the wrappings that futures put around a failure. */
+  /** Unwraps the cause of a future's failure. */
   public static Throwable cause(Throwable failure) {
     Throwable inner = failure;
     while (inner instanceof CompletionException && inner.getCause() != null) {

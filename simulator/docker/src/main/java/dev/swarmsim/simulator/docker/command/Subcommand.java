@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * One command: it holds its flags, asks the Engine, and prints one thing.
+ * Base class of commands: holds the flags, calls the Engine and prints the result.
  *
  * <p>Its picocli annotation has docker's name ({@code docker service ls}) and usage line.
  */
@@ -17,32 +17,32 @@ public abstract class Subcommand {
 
   @Parameters private final List<String> arguments = new ArrayList<>();
 
-  /** Docker's name for it, e.g. {@code docker service ls}. */
+  /** Returns docker's name for it, e.g. {@code docker service ls}. */
   public final String name() {
     return spec.name();
   }
 
-  /** Docker's usage line for it. */
+  /** Returns docker's usage line for it. */
   public final String usage() {
     return spec.usageMessage().customSynopsis()[0];
   }
 
-  /** What docker's help says it does, in one sentence. */
+  /** Returns the one-sentence description from docker's help. */
   public final String summary() {
     return spec.usageMessage().description()[0];
   }
 
-  /** The arguments that are not flags. */
+  /** Returns the arguments that are not flags. */
   public final List<String> arguments() {
     return arguments;
   }
 
-  /** Whether that flag was given, by its long name. */
+  /** Returns whether that flag was given, by its long name. */
   public final boolean given(String flag) {
     return spec.commandLine().getParseResult().hasMatchedOption(flag);
   }
 
-  /** The long names of all flags that were given. */
+  /** Returns the long names of all flags that were given. */
   public final List<String> given() {
     return spec.commandLine().getParseResult().matchedOptions().stream()
         .map(option -> option.longestName())
@@ -51,18 +51,21 @@ public abstract class Subcommand {
 
   public abstract ArgumentCount argumentCount();
 
-  /** Whether flags end at the first argument, what follows being another command's. */
+  /**
+   * Returns whether flag parsing stops at the first argument, because a container's command
+   * follows.
+   */
   public boolean flagsEndAtFirstArgument() {
     return false;
   }
 
   /**
-   * Refuses what can be refused without asking anybody.
+   * Validates the command without contacting the daemon.
    *
-   * @throws DockerException what docker, or its daemon, would say
+   * @throws DockerException with the message of docker or its daemon
    */
   public void check() {}
 
-  /** Does it. A failure of the future is a {@link DockerException} or the Engine's. */
+  /** Runs the command. The future fails with a {@link DockerException} or an Engine error. */
   public abstract CompletableFuture<Void> run(CommandContext context);
 }

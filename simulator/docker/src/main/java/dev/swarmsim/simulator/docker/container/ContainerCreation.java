@@ -8,16 +8,16 @@ import dev.swarmsim.simulator.engine.EngineException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes a container of one's own, pulling its image first if it is not here. */
+/** Creates a standalone container, pulling its image if necessary. */
 final class ContainerCreation {
-  /** What {@code docker run} exits with if there is no container in the end. */
-  private static final int NOT_MADE = 125;
+  /** Exit code of {@code docker run} if the container cannot be created. */
+  private static final int CREATE_FAILED = 125;
 
   private ContainerCreation() {}
 
-  /** Completes with its id; a refusal exits with 125. */
+  /** Creates the container and returns its id; errors have exit code 125. */
   static CompletableFuture<String> create(
-      CommandContext context, OwnContainerOptions options, List<String> words) {
+      CommandContext context, StandaloneOptions options, List<String> words) {
     return Futures.done()
         .thenCompose(ignored -> image(context, words.getFirst()))
         .thenCompose(
@@ -26,7 +26,7 @@ final class ContainerCreation {
                     .daemon()
                     .containers()
                     .create(options.name(), options.body(words, context.files())))
-        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(failure)));
+        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(runError(failure)));
   }
 
   private static CompletableFuture<?> image(CommandContext context, String image) {
@@ -36,7 +36,7 @@ final class ContainerCreation {
     }
     boolean tagged = image.lastIndexOf(':') > image.lastIndexOf('/');
     String name = tagged ? image : image + ":latest";
-    context.complain("Unable to find image '" + name + "' locally");
+    context.printError("Unable to find image '" + name + "' locally");
     ImagePull pull = context.daemon().images().pull(name);
     return pull.accepted()
         .thenCompose(
@@ -44,13 +44,13 @@ final class ContainerCreation {
                 pull.follow(
                     (id, status) -> {
                       if (status.startsWith("Status: ")) {
-                        context.complain(status);
+                        context.printError(status);
                       }
                     }));
   }
 
-  /** A refusal as {@code docker run} tells it. */
-  static Throwable refused(Throwable failure) {
+  /** Converts a failure to the error that {@code docker run} prints. */
+  static Throwable runError(Throwable failure) {
     String text =
         switch (Futures.cause(failure)) {
           case EngineException engine -> DockerException.DAEMON + engine.getMessage();
@@ -60,6 +60,6 @@ final class ContainerCreation {
     return text.isEmpty()
         ? Futures.cause(failure)
         : new DockerException(
-            NOT_MADE, "docker: " + text + "\n\nRun 'docker run --help' for more information");
+            CREATE_FAILED, "docker: " + text + "\n\nRun 'docker run --help' for more information");
   }
 }

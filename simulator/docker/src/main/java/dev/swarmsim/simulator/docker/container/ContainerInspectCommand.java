@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Prints containers of this node as the API shows them. */
+/** Prints containers of this node as API JSON. */
 @Command(
     name = "docker container inspect",
     customSynopsis = "docker container inspect [OPTIONS] CONTAINER [CONTAINER...]",

@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Makes a container of one's own and starts it. Unless it is detached its output is printed at its
- * end, and its exit code is the command's.
+ * Creates and starts a standalone container. Unless detached, prints its output when it exits and
+ * returns its exit code.
  */
 @Command(
     name = "docker run",
@@ -28,7 +28,7 @@ final class ContainerRunCommand extends Subcommand {
       description = "Prints its id and does not wait for its end.")
   private boolean detach;
 
-  @Mixin private OwnContainerOptions container;
+  @Mixin private StandaloneOptions container;
 
   @Override
   public ArgumentCount argumentCount() {
@@ -59,7 +59,7 @@ final class ContainerRunCommand extends Subcommand {
         .life()
         .start(id)
         .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(ContainerCreation.refused(failure)));
+            failure -> CompletableFuture.failedFuture(ContainerCreation.runError(failure)));
   }
 
   private static CompletableFuture<Void> watched(CommandContext context, String id, boolean reads) {

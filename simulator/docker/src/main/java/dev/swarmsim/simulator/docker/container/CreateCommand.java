@@ -7,13 +7,13 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Makes a container of one's own that does not run yet. */
+/** Creates a standalone container without starting it. */
 @Command(
     name = "docker create",
     customSynopsis = "docker create [OPTIONS] IMAGE [COMMAND] [ARG...]",
     description = "Create a new container")
 final class CreateCommand extends Subcommand {
-  @Mixin private OwnContainerOptions container;
+  @Mixin private StandaloneOptions container;
 
   @Override
   public ArgumentCount argumentCount() {

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.engine.ChangedFile;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Lists what processes have done to a container's files. */
+/** Lists the changes to a container's files. */
 @Command(
     name = "docker diff",
     customSynopsis = "docker diff CONTAINER",

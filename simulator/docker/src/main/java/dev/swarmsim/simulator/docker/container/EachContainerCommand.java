@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 
-/** Does one thing to each container that is named, and prints the name. */
+/** Base class of commands that act on each named container and print its name. */
 abstract class EachContainerCommand extends Subcommand {
   @Override
   public final ArgumentCount argumentCount() {
@@ -21,10 +21,10 @@ abstract class EachContainerCommand extends Subcommand {
             act(context, reference).thenAccept(ignored -> context.print(printed(reference))));
   }
 
-  /** Does it; what is refused is told after the others had their turn. */
+  /** Acts on one container. Errors are reported after all containers are processed. */
   abstract CompletableFuture<?> act(CommandContext context, String reference);
 
-  /** What is printed once it is done. */
+  /** Returns the line to print on success. */
   String printed(String reference) {
     return reference;
   }

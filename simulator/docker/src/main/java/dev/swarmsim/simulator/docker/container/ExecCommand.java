@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs a command in a container, and ends as it does. */
+/** Runs a command in a container and returns its exit code. */
 @Command(
     name = "docker exec",
     customSynopsis = "docker exec [OPTIONS] CONTAINER COMMAND [ARG...]",
@@ -26,7 +26,7 @@ final class ExecCommand extends Subcommand {
 
   @Option(
       names = {"-i", "--interactive"},
-      description = "Hands on the standard input.")
+      description = "Forwards standard input.")
   private boolean interactive;
 
   @Option(
@@ -43,10 +43,10 @@ final class ExecCommand extends Subcommand {
   @Option(
       names = {"-u", "--user"},
       paramLabel = "USER",
-      description = "Taken and kept; nothing depends on it.")
+      description = "Stored, but has no effect.")
   private String user = "";
 
-  @Option(names = "--privileged", description = "Taken and kept; nothing depends on it.")
+  @Option(names = "--privileged", description = "Stored, but has no effect.")
   private boolean privileged;
 
   @Override

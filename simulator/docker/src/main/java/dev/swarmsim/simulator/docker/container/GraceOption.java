@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import java.util.OptionalLong;
 import picocli.CommandLine.Option;
 
-/** How long a container may take to end. */
+/** Flag for a container's stop timeout. */
 final class GraceOption {
   @Option(
       names = {"-t", "--timeout", "--time"},
@@ -12,7 +12,7 @@ final class GraceOption {
       description = "Seconds until it is killed (default 10); a negative number is for ever.")
   private Integer seconds;
 
-  /** In nanoseconds; empty for what the container was made with. */
+  /** Returns the timeout; empty to use the container's own. */
   OptionalLong nanos() {
     if (seconds == null) {
       return OptionalLong.empty();

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Sends a signal to containers of this node; the swarm replaces those of tasks that end by it. */
+/** Sends a signal to containers of this node. The swarm replaces tasks that exit as a result. */
 @Command(
     name = "docker kill",
     customSynopsis = "docker kill [OPTIONS] CONTAINER [CONTAINER...]",

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Prints what a container of this node has printed. */
+/** Prints the log of a container on this node. */
 @Command(
     name = "docker logs",
     customSynopsis = "docker logs [OPTIONS] CONTAINER",

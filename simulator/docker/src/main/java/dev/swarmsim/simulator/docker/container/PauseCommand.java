@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Lets the processes of containers stand still. */
+/** Pauses containers. */
 @Command(
     name = "docker pause",
     customSynopsis = "docker pause CONTAINER [CONTAINER...]",

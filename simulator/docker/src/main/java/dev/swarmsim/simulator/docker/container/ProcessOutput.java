@@ -22,7 +22,7 @@ final class ProcessOutput implements ExecReader {
   @Override
   public void printed(String text, boolean error) {
     if (error) {
-      context.complainText(text);
+      context.printErrorText(text);
     } else {
       context.printText(text);
     }

@@ -121,7 +121,7 @@ final class PsCommand extends Subcommand {
       description = "Shows ended containers, too.")
   private boolean all;
 
-  @Option(names = "--no-trunc", description = "Does not cut ids and commands.")
+  @Option(names = "--no-trunc", description = "Does not truncate ids and commands.")
   private boolean noTrunc;
 
   @Option(
@@ -132,7 +132,7 @@ final class PsCommand extends Subcommand {
 
   @Option(
       names = {"-l", "--latest"},
-      description = "Shows the newest, be it ended.")
+      description = "Shows the newest container, in any state.")
   private boolean latest;
 
   @Override

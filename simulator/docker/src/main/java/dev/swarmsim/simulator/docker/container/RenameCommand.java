@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Gives a container of one's own another name. */
+/** Renames a standalone container. */
 @Command(
     name = "docker rename",
     customSynopsis = "docker rename CONTAINER NEW_NAME",

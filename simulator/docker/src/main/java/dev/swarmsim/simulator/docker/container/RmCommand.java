@@ -24,7 +24,7 @@ final class RmCommand extends Subcommand {
 
   @Option(
       names = {"-v", "--volumes"},
-      description = "With their volumes that have no name.")
+      description = "Also removes their anonymous volumes.")
   private boolean volumes;
 
   @Override
@@ -49,7 +49,7 @@ final class RmCommand extends Subcommand {
               if (force
                   && Futures.cause(failure) instanceof EngineException error
                   && error.status() == NOT_FOUND) {
-                context.complain(Futures.refusal(failure));
+                context.printError(Futures.refusal(failure));
                 return Futures.done();
               }
               return CompletableFuture.failedFuture(failure);

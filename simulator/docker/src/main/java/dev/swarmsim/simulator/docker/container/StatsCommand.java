@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Shows what containers use at the moment. Simulated processes do no work: all figures are 0 but
- * the limit of memory and the number of processes.
+ * Shows the current resource usage of containers. Simulated processes do no work, so all figures
+ * are 0 except the memory limit and the process count.
  */
 @Command(
     name = "docker stats",
@@ -60,7 +60,7 @@ final class StatsCommand extends Subcommand {
   @Option(names = "--no-stream", description = "Shows the present figures only.")
   private boolean once;
 
-  @Option(names = "--no-trunc", description = "Does not cut ids.")
+  @Option(names = "--no-trunc", description = "Does not truncate ids.")
   private boolean noTrunc;
 
   @Option(names = "--format", description = "Prints each by a Go template, or as json.")

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Asks containers of this node to end, and kills them if they do not. */
+/** Stops containers of this node, killing them after the timeout. */
 @Command(
     name = "docker stop",
     customSynopsis = "docker stop [OPTIONS] CONTAINER [CONTAINER...]",

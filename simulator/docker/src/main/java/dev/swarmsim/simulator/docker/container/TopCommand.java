@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Lists the processes of a running container: its own, and the one that it waits for. */
+/** Lists the processes of a running container: the main process and its child. */
 @Command(
     name = "docker top",
     customSynopsis = "docker top CONTAINER [ps OPTIONS]",

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Lets the processes of containers go on. */
+/** Resumes paused containers. */
 @Command(
     name = "docker unpause",
     customSynopsis = "docker unpause CONTAINER [CONTAINER...]",

@@ -51,7 +51,7 @@ public final class Converters {
     }
   }
 
-  /** An address to listen at, such as {@code 0.0.0.0:2377}; either half may be missing. */
+  /** Parses an address to listen at, such as {@code 0.0.0.0:2377}; either half may be missing. */
   public static final class ListenAddress implements ITypeConverter<String> {
     private static final Pattern FORM = Pattern.compile("[^:]*(?::(\\d{1,5}))?");
     private static final int LAST_PORT = 65_535;
@@ -69,7 +69,7 @@ public final class Converters {
     }
   }
 
-  /** A subnet such as {@code 10.20.0.0/16}; gives it with its host bits cleared. */
+  /** Parses a subnet such as {@code 10.20.0.0/16} and clears its host bits. */
   public static final class Cidr implements ITypeConverter<String> {
     private static final Pattern FORM =
         Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})/(\\d{1,2})");
@@ -100,7 +100,7 @@ public final class Converters {
     }
   }
 
-  /** A variable for the container: a name, or name=value. */
+  /** Parses a variable for the container: a name, or name=value. */
   public static final class Variable implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -111,7 +111,7 @@ public final class Converters {
     }
   }
 
-  /** A placement preference; gives the descriptor to spread over. */
+  /** Parses a placement preference into its spread descriptor. */
   public static final class Spread implements ITypeConverter<String> {
     @Override
     public String convert(String text) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The variables of a container: those of files first, then those given one by one. */
+/** Flags for a container's environment. Variables from files come first. */
 public final class EnvironmentOptions {
   @Option(
       names = {"-e", "--env"},
@@ -22,9 +22,9 @@ public final class EnvironmentOptions {
   private List<String> files = new ArrayList<>();
 
   /**
-   * All of them, those without a value with the user's own.
+   * Returns all variables; a bare name takes its value from the user's environment.
    *
-   * @throws DockerException if a file is missing or holds something else
+   * @throws DockerException if a file is missing or malformed
    */
   public List<String> read(UserFiles workspace) {
     List<String> all = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class EnvironmentOptions {
     return UserEnvironment.filled(all);
   }
 
-  /** A line without a value may end in blanks; a value keeps its own. */
+  /** Parses a line. Trailing spaces are dropped after a bare name and kept in a value. */
   private static String variable(String line) {
     int equals = line.indexOf('=');
     if (equals == 0) {

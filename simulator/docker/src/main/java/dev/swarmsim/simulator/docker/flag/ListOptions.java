@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The flags of commands that list things. */
+/** Flags shared by list commands. */
 public final class ListOptions {
   @Option(names = "--format", paramLabel = "FORMAT", description = "table, json or a template.")
   private String format = "";

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 
 /**
- * Reads {@code --publish}: short ({@code 8080:80}, {@code 53:53/udp}, {@code 8080-8082:80-82}) or
+ * Parses {@code --publish}: short ({@code 8080:80}, {@code 53:53/udp}, {@code 8080-8082:80-82}) or
  * long ({@code published=8080,target=80,mode=host}).
  */
 public class PortSpec implements ITypeConverter<PortSpec.Ports> {
-  /** Ports of a container of one's own, which docker can publish on one address only. */
+  /** Ports of a standalone container, which can be bound to a single address. */
   public static final class OfContainer extends PortSpec {
     @Override
     public Ports convert(String text) {

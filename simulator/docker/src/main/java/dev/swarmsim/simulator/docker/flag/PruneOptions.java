@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 public final class PruneOptions {
   @Option(
       names = {"-f", "--force"},
-      description = "Does not ask.")
+      description = "Does not ask for confirmation.")
   private boolean force;
 
   @Option(names = "--filter", paramLabel = "KEY=VALUE", description = "Removes only what matches.")
@@ -21,7 +21,7 @@ public final class PruneOptions {
   }
 
   /**
-   * Whether it may be done: the flag is there, or a {@code y} on standard input.
+   * Returns whether the user confirmed, with the flag or with {@code y} on standard input.
    *
    * @param warning what docker prints before it asks
    */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 public final class SpecEdits {
   private SpecEdits() {}
 
-  /** {@code key=value} each; a key alone has the empty value. */
+  /** Parses {@code key=value} labels; a bare key has an empty value. */
   public static SortedMap<String, String> labels(List<String> flags) {
     SortedMap<String, String> labels = new TreeMap<>();
     for (String flag : flags) {
@@ -23,7 +23,7 @@ public final class SpecEdits {
     return labels;
   }
 
-  /** Labels after adding and removing; what is both removed and added stays. */
+  /** Returns labels after adding and removing; what is both removed and added stays. */
   public static SortedMap<String, String> labels(
       Map<String, String> before, List<String> add, List<String> remove) {
     SortedMap<String, String> labels = new TreeMap<>(before);
@@ -34,7 +34,7 @@ public final class SpecEdits {
     return labels;
   }
 
-  /** Variables after removing and adding; sorted if something was added. */
+  /** Returns variables after removing and adding; sorted if something was added. */
   public static List<String> variables(List<String> before, List<String> add, List<String> remove) {
     List<String> kept = new ArrayList<>(before);
     kept.removeIf(variable -> remove.contains(key(variable)));
@@ -47,7 +47,7 @@ public final class SpecEdits {
     return byKey.values().stream().sorted().toList();
   }
 
-  /** Constraints after adding and removing, sorted. */
+  /** Returns constraints after adding and removing, sorted. */
   public static List<String> constraints(
       List<String> before, List<String> add, List<String> remove) {
     List<String> all = new ArrayList<>(before);
@@ -56,7 +56,7 @@ public final class SpecEdits {
     return all.stream().sorted().toList();
   }
 
-  /** Descriptors to spread over after adding and removing, in the order of preference. */
+  /** Returns descriptors to spread over after adding and removing, in the order of preference. */
   public static List<String> spread(List<String> before, List<String> add, List<String> remove) {
     List<String> all = new ArrayList<>(before);
     all.removeIf(remove::contains);
@@ -65,7 +65,7 @@ public final class SpecEdits {
   }
 
   /**
-   * Ports after adding and removing; one that is already there is not added twice.
+   * Returns ports after adding and removing; one that is already there is not added twice.
    *
    * @param remove target ports, {@code 80} or {@code 80/tcp}
    */

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the values of flags as docker does, and refuses them in its words (those of Go's strconv
- * and time packages and of Docker's opts and units).
+ * Parses flag values with docker's rules and messages (Go's strconv and time packages, Docker's
+ * opts and units).
  */
 public final class Values {
   private static final Pattern DURATION_PART =
@@ -18,7 +18,7 @@ public final class Values {
 
   private Values() {}
 
-  /** A count from 0 to 2^63-1. */
+  /** Parses a count from 0 to 2^63-1. */
   public static long uint(String text) {
     if (!text.matches("\\d+")) {
       throw new IllegalArgumentException(
@@ -32,7 +32,7 @@ public final class Values {
     }
   }
 
-  /** A whole number. */
+  /** Parses a whole number. */
   public static long integer(String text) {
     try {
       return Long.parseLong(text);
@@ -42,7 +42,7 @@ public final class Values {
     }
   }
 
-  /** A fraction such as a failure ratio. */
+  /** Parses a fraction such as a failure ratio. */
   static float ratio(String text) {
     try {
       return Float.parseFloat(text);
@@ -52,7 +52,7 @@ public final class Values {
     }
   }
 
-  /** A number of processors in billionths: {@code 0.5} is 500,000,000. */
+  /** Parses a number of processors in billionths: {@code 0.5} is 500,000,000. */
   static long nanoCpus(String text) {
     if (!DECIMAL.matcher(text).matches()) {
       throw new IllegalArgumentException("failed to parse " + text + " as a rational number");
@@ -69,7 +69,7 @@ public final class Values {
     }
   }
 
-  /** A size in bytes: {@code 64m}, {@code 1.5GiB}; units are powers of 1024. */
+  /** Parses a size in bytes: {@code 64m}, {@code 1.5GiB}; units are powers of 1024. */
   public static long bytes(String text) {
     Matcher matcher = SIZE.matcher(text);
     if (!matcher.matches()) {
@@ -80,7 +80,7 @@ public final class Values {
     return new BigDecimal(matcher.group(1)).multiply(unit).longValue();
   }
 
-  /** A duration in nanoseconds: {@code 1m30s}, {@code 500ms}, {@code 0}. */
+  /** Parses a duration in nanoseconds: {@code 1m30s}, {@code 500ms}, {@code 0}. */
   static long durationNanos(String text) {
     boolean negative = text.startsWith("-");
     String rest = negative || text.startsWith("+") ? text.substring(1) : text;
@@ -118,7 +118,7 @@ public final class Values {
     return BigDecimal.valueOf(nanos);
   }
 
-  /** A port number, from 0 to 65535. */
+  /** Parses a port number, from 0 to 65535. */
   static int port(String text, String what) {
     if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
       throw new IllegalArgumentException("invalid " + what + ": " + text);

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Removes images of this node, or names of theirs. */
+/** Removes or untags images of this node. */
 @Command(
     name = "docker rmi",
     customSynopsis = "docker rmi [OPTIONS] IMAGE [IMAGE...]",

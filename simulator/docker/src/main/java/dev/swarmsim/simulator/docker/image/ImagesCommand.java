@@ -28,7 +28,7 @@ final class ImagesCommand extends Subcommand {
   private static final int SIZE_DIGITS = 3;
 
   private record Row(ImageInfo image, String name, long ageNanos, boolean noTrunc) {
-    /** The last colon parts the tag, unless a path follows it. */
+    /** Finds the colon before the tag: the last one, unless a path follows it. */
     private int colon() {
       int colon = name.lastIndexOf(':');
       return colon > name.lastIndexOf('/') ? colon : -1;
@@ -67,10 +67,10 @@ final class ImagesCommand extends Subcommand {
 
   @Option(
       names = {"-a", "--all"},
-      description = "Accepted; there are no images in between.")
+      description = "Accepted; there are no intermediate images.")
   private boolean all;
 
-  @Option(names = "--no-trunc", description = "Does not cut ids.")
+  @Option(names = "--no-trunc", description = "Does not truncate ids.")
   private boolean noTrunc;
 
   @Override
@@ -84,7 +84,7 @@ final class ImagesCommand extends Subcommand {
     LISTING.check(options.format());
   }
 
-  /** Whether images in between were asked for; there are none. */
+  /** Returns whether intermediate images were requested; there are none. */
   boolean all() {
     return all;
   }

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Gives an image of this node one more name. */
+/** Tags an image of this node. */
 @Command(
     name = "docker tag",
     customSynopsis = "docker tag SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]",

@@ -8,12 +8,12 @@ import dev.swarmsim.simulator.json.Rfc3339;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Which lines of a log are printed, and how. */
+/** Flags that select and format log lines. */
 public final class LogOptions {
   @Option(
       names = {"-n", "--tail"},
       paramLabel = "N",
-      description = "Only so many of the last lines (default all).")
+      description = "Number of lines from the end (default all).")
   private String tail = "all";
 
   @Option(names = "--since", paramLabel = "TIME", description = "Only lines since then.")
@@ -29,10 +29,10 @@ public final class LogOptions {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Goes on printing what comes, until it is interrupted or nothing can come.")
+      description = "Follows the log until it ends or the command is interrupted.")
   private boolean follow;
 
-  /** Whether a log is printed further as it grows. */
+  /** Returns whether {@code --follow} is set. */
   public boolean follow() {
     return follow;
   }
@@ -62,17 +62,16 @@ public final class LogOptions {
         .forEach(line -> printLine(context, line, prefix));
   }
 
-  /** Prints those lines that came after a moment. */
-  public void printSince(
-      CommandContext context, List<LogLine> log, String prefix, long momentNanos) {
+  /** Prints the lines written after a time. */
+  public void printSince(CommandContext context, List<LogLine> log, String prefix, long timeNanos) {
     log.stream()
-        .filter(line -> line.timeNanos() > momentNanos)
+        .filter(line -> line.timeNanos() > timeNanos)
         .forEach(line -> printLine(context, line, prefix));
   }
 
   private void printLine(CommandContext context, LogLine line, String prefix) {
     if (line.error()) {
-      context.complain(text(line, prefix));
+      context.printError(text(line, prefix));
     } else {
       context.print(text(line, prefix));
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
-/** Looks again and again for what a followed log has got, until it is interrupted or over. */
+/** Polls a followed log until it ends or the command is interrupted. */
 public final class LogWatch {
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -17,10 +17,10 @@ public final class LogWatch {
   private long seenNanos;
 
   /**
-   * A watch that begins now.
+   * Starts polling.
    *
-   * @param print prints what came after a moment, in virtual nanoseconds
-   * @param over whether nothing more can come
+   * @param print prints the lines after a time, in virtual nanoseconds
+   * @param over whether the log has ended
    */
   public LogWatch(CommandContext context, LongConsumer print, BooleanSupplier over) {
     this.context = context;
@@ -30,7 +30,7 @@ public final class LogWatch {
     context.whenInterrupted(this::look);
   }
 
-  /** Completes when nothing more can come; never if it is interrupted. */
+  /** Completes when the log ends; never after an interrupt. */
   public CompletableFuture<Void> end() {
     if (over.getAsBoolean()) {
       return Futures.done();

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes a network: with driver overlay for the swarm, else for the node alone. */
+/** Creates a network: swarm-scoped with the overlay driver, otherwise local. */
 @Command(
     name = "docker network create",
     customSynopsis = "docker network create [OPTIONS] NETWORK",
@@ -26,19 +26,22 @@ final class NetworkCreateCommand extends Subcommand {
   @Option(
       names = {"-d", "--driver"},
       paramLabel = "NAME",
-      description = "overlay for the swarm; bridge (the default) and others for the node.")
+      description = "overlay for the swarm; bridge (the default) and other drivers for the node.")
   private String driver = "bridge";
 
   @Option(names = "--subnet", paramLabel = "CIDR", description = "A subnet, e.g. 10.5.0.0/24.")
   private List<String> subnets = new ArrayList<>();
 
-  @Option(names = "--ip-range", paramLabel = "CIDR", description = "Give out only these.")
+  @Option(
+      names = "--ip-range",
+      paramLabel = "CIDR",
+      description = "Range to allocate addresses from.")
   private List<String> ranges = new ArrayList<>();
 
   @Option(names = "--gateway", paramLabel = "IP", description = "The gateway (default: the first).")
   private List<String> gateways = new ArrayList<>();
 
-  @Option(names = "--aux-address", paramLabel = "NAME=IP", description = "Not to be given out.")
+  @Option(names = "--aux-address", paramLabel = "NAME=IP", description = "Reserved address.")
   private List<String> reserved = new ArrayList<>();
 
   @Option(names = "--attachable", description = "Plain containers may join.")
@@ -47,7 +50,7 @@ final class NetworkCreateCommand extends Subcommand {
   @Option(names = "--ingress", description = "The network of the routing mesh.")
   private boolean ingress;
 
-  @Option(names = "--internal", description = "No way to the outside.")
+  @Option(names = "--internal", description = "Restricts external access.")
   private boolean internal;
 
   @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label of the network.")
@@ -59,7 +62,7 @@ final class NetworkCreateCommand extends Subcommand {
       description = "Option of the driver.")
   private List<String> options = new ArrayList<>();
 
-  @Option(names = "--ipam-driver", paramLabel = "NAME", description = "Who gives addresses.")
+  @Option(names = "--ipam-driver", paramLabel = "NAME", description = "IPAM driver.")
   private String ipamDriver = "default";
 
   @Option(names = "--scope", paramLabel = "SCOPE", description = "swarm or local.")

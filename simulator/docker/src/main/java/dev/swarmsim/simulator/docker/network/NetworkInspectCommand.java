@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints networks as the node that is asked sees them. */
+/** Prints networks as this node sees them. */
 @Command(
     name = "docker network inspect",
     customSynopsis = "docker network inspect [OPTIONS] NETWORK [NETWORK...]",
@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class NetworkInspectCommand extends InspectingCommand {
   @Option(
       names = {"-v", "--verbose"},
-      description = "Says which services answer on it.")
+      description = "Lists the services on the network.")
   private boolean verbose;
 
   @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Lists networks, by name: the swarm's as far as the node may know them, and its own. */
+/** Lists local networks and the swarm networks visible to this node, by name. */
 @Command(
     name = "docker network ls",
     customSynopsis = "docker network ls [OPTIONS]",
@@ -49,9 +49,9 @@ final class NetworkLsCommand extends Subcommand {
       return goTime(created);
     }
 
-    /** As Go prints a time: {@code 2026-11-23 21:41:16.256 +0000 UTC}. */
-    private static String goTime(Instant moment) {
-      String date = moment.toString().replace('T', ' ').replace("Z", "");
+    /** Formats a time like Go: {@code 2026-11-23 21:41:16.256 +0000 UTC}. */
+    private static String goTime(Instant time) {
+      String date = time.toString().replace('T', ' ').replace("Z", "");
       return date.replaceFirst("(\\.\\d*?)0+$", "$1") + " +0000 UTC";
     }
   }

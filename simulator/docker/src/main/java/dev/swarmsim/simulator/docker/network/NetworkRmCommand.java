@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Removes networks. Before the ingress network goes docker asks: without a «y» on standard input it
- * simulation: so it stays, unless the flag says that it is to go.
+ * Removes networks. Removing the ingress network needs confirmation, by flag or with {@code y} on
+ * standard input.
  */
 @Command(
     name = "docker network rm",
@@ -42,15 +42,15 @@ final class NetworkRmCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    List<String> refused = new ArrayList<>();
+    List<String> rejected = new ArrayList<>();
     return Futures.forEach(
             arguments(),
             reference ->
                 remove(context, reference)
-                    .exceptionally(failure -> complain(context, failure, reference, refused)))
+                    .exceptionally(failure -> printError(context, failure, reference, rejected)))
         .thenRun(
             () -> {
-              if (!refused.isEmpty()) {
+              if (!rejected.isEmpty()) {
                 throw DockerException.refusal("exit status 1");
               }
             });
@@ -77,13 +77,13 @@ final class NetworkRmCommand extends Subcommand {
     return network.network().getSpec().getIngress();
   }
 
-  private Void complain(
-      CommandContext context, Throwable failure, String reference, List<String> refused) {
+  private Void printError(
+      CommandContext context, Throwable failure, String reference, List<String> rejected) {
     boolean missing =
         Futures.cause(failure) instanceof EngineException refusal && refusal.status() == NOT_FOUND;
     if (!(force && missing)) {
-      refused.add(reference);
-      context.complain(Futures.refusal(failure));
+      rejected.add(reference);
+      context.printError(Futures.refusal(failure));
     }
     return null;
   }

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Makes managers workers. Docker does not wait until they are; nor is it waited here. */
+/** Demotes managers to workers. Like docker, does not wait for the change. */
 @Command(
     name = "docker node demote",
     customSynopsis = "docker node demote NODE [NODE...]",

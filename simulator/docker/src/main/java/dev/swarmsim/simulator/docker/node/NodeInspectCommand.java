@@ -11,13 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints nodes as the API shows them; {@code self} is the one that is asked. */
+/** Prints nodes as JSON; {@code self} means this node. */
 @Command(
     name = "docker node inspect",
     customSynopsis = "docker node inspect [OPTIONS] self|NODE [NODE...]",
     description = "Display detailed information on one or more nodes")
 final class NodeInspectCommand extends InspectingCommand {
-  @Option(names = "--pretty", description = "Prints it for people.")
+  @Option(names = "--pretty", description = "Prints a readable summary.")
   private boolean pretty;
 
   @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists nodes, by host name; the one that is asked has a star. */
+/** Lists nodes by host name, marking this node with a star. */
 @Command(
     name = "docker node ls",
     customSynopsis = "docker node ls [OPTIONS]",

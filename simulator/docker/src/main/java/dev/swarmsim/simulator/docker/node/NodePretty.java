@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A node as {@code docker node inspect --pretty} tells it, without certificates. */
+/** Formats a node for {@code docker node inspect --pretty}, without certificates. */
 record NodePretty(StringBuilder text, Node node) {
   static String of(Node node, Optional<TlsInfo> tls) {
     var pretty = new NodePretty(new StringBuilder(), node);

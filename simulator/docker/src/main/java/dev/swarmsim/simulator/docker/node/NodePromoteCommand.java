@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Makes workers managers. Docker does not wait until they are; nor is it waited here. */
+/** Promotes workers to managers. Like docker, does not wait for the change. */
 @Command(
     name = "docker node promote",
     customSynopsis = "docker node promote NODE [NODE...]",

@@ -44,9 +44,9 @@ final class NodePsCommand extends TasksCommand {
       }
     }
     if (!found.isEmpty()) {
-      List<Task> wanted =
+      List<Task> requested =
           matching(context, swarm).filter(task -> found.contains(task.getNodeId())).toList();
-      table(swarm).print(context, wanted);
+      table(swarm).print(context, requested);
     }
     if (!missing.isEmpty()) {
       throw DockerException.refusal(String.join("\n", missing));

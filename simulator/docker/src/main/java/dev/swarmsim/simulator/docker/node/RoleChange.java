@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Promotes or demotes nodes, one after another, as far as the first refusal.
+ * Promotes or demotes nodes in order, stopping at the first error.
  *
- * @param role the role they are to have
- * @param changed what is printed of a change, with {@code %s} for the node as it was named
+ * @param role the desired role
+ * @param changed success message, with {@code %s} for the node argument
  */
 record RoleChange(NodeSpec.Role role, String changed) {
   CompletableFuture<Void> run(CommandContext context, List<String> references) {

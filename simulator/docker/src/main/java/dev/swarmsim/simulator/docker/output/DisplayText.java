@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Docker's words for the states of the model. */
+/** Formats ids, states and labels for display. */
 public final class DisplayText {
-  /** How many characters of an id a table shows. */
+  /** Length of an id in tables. */
   static final int SHORT_ID = 12;
 
   private DisplayText() {}
@@ -30,7 +30,7 @@ public final class DisplayText {
     return text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
   }
 
-  /** A state in lower case, as the API has it. */
+  /** Returns a state in lower case, as the API has it. */
   public static String state(TaskState state) {
     return TaskJson.state(state);
   }
@@ -52,7 +52,7 @@ public final class DisplayText {
     };
   }
 
-  /** An enumeration's name with blanks of the API's kind: {@code stop-first}. */
+  /** Formats an enum constant with dashes, as in the API: {@code stop-first}. */
   public static String dashed(Enum<?> value) {
     return lower(value).replace('_', '-');
   }
@@ -61,7 +61,7 @@ public final class DisplayText {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Labels as tables of objects have them: {@code a=b,c=d}, sorted. */
+  /** Formats labels for tables: {@code a=b,c=d}, sorted. */
   public static String labels(Map<String, String> labels) {
     return new TreeMap<>(labels)
         .entrySet().stream()
@@ -69,7 +69,7 @@ public final class DisplayText {
             .collect(Collectors.joining(","));
   }
 
-  /** With a capital first letter, as tables have it. */
+  /** Capitalizes the first letter. */
   public static String title(String word) {
     return word.isEmpty()
         ? word

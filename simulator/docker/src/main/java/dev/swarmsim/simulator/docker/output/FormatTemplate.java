@@ -6,28 +6,30 @@ import dev.swarmsim.simulator.template.Struct;
 import dev.swarmsim.simulator.template.TemplateException;
 import java.util.function.Supplier;
 
-/** What a {@code --format} holds, complaints in docker's words. */
+/** A {@code --format} template, with docker's error messages. */
 public record FormatTemplate(GoTemplate template) {
-  /** A format for one object. */
+  /** Parses a format for one object. */
   public static FormatTemplate parse(String source) {
-    return new FormatTemplate(told(() -> GoTemplate.parse(source)));
+    return new FormatTemplate(withDockerErrors(() -> GoTemplate.parse(source)));
   }
 
-  /** A format for the rows of a list, in which {@code \t} and {@code \n} may be written out. */
+  /**
+   * Parses a format for the rows of a list, in which {@code \t} and {@code \n} may be written out.
+   */
   static FormatTemplate ofRows(String source) {
     return parse(source.replace("\\t", "\t").replace("\\n", "\n"));
   }
 
   public String fill(Object data) {
-    return told(() -> template.fill(data));
+    return withDockerErrors(() -> template.fill(data));
   }
 
   String headings(Struct headings) {
-    return told(() -> template.headings(headings));
+    return withDockerErrors(() -> template.headings(headings));
   }
 
   /**
-   * Refuses fields that the rows never have; what else may go wrong depends on their values.
+   * Rejects unknown fields. Other errors depend on the values and appear only when printing.
    *
    * @param headings something with the same fields
    */
@@ -41,7 +43,7 @@ public record FormatTemplate(GoTemplate template) {
     }
   }
 
-  private static <T> T told(Supplier<T> action) {
+  private static <T> T withDockerErrors(Supplier<T> action) {
     try {
       return action.get();
     } catch (TemplateException failure) {

@@ -3,17 +3,17 @@ package dev.swarmsim.simulator.docker.output;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/** Sizes in words, four digits of them (Docker's go-units): {@code 23.54GiB}, {@code 1.98MB}. */
+/** Formats sizes with four digits (Docker's go-units): {@code 23.54GiB}, {@code 1.98MB}. */
 public final class HumanSize {
   private HumanSize() {}
 
-  /** In powers of 1024. */
+  /** Formats a size in powers of 1024. */
   public static String binary(long bytes) {
     return size(bytes, 1024, 4, "B", "KiB", "MiB", "GiB", "TiB", "PiB");
   }
 
   /**
-   * In powers of 1000.
+   * Formats a size in powers of 1000.
    *
    * @param digits how many digits are shown at most
    */

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.json.Json;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** How an inspected object is printed. */
+/** Format flag of inspect commands. */
 public final class InspectOptions {
   @Option(
       names = {"-f", "--format"},
@@ -13,7 +13,7 @@ public final class InspectOptions {
       description = "json or a template.")
   private String format = "";
 
-  /** Whether each object is printed by itself, and not as an item of a JSON array. */
+  /** Returns whether each object is printed by itself, and not as an item of a JSON array. */
   public boolean formatted() {
     return !format.isEmpty();
   }
@@ -27,7 +27,7 @@ public final class InspectOptions {
     FormatTemplate.parse(format);
   }
 
-  /** One object by the format. */
+  /** Formats one object. */
   public String print(Map<String, Object> object) {
     return format.equals("json") ? Json.compact(object) : FormatTemplate.parse(format).fill(object);
   }

@@ -14,10 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
-/**
- * A command that prints the objects that its arguments name, as the API shows them: those that are
- * found first, then a refusal for the missing ones.
- */
+/** Base class of inspect commands: prints the objects found, then an error for the missing ones. */
 public abstract class InspectingCommand extends Subcommand {
   @Mixin private InspectOptions options;
 
@@ -31,11 +28,11 @@ public abstract class InspectingCommand extends Subcommand {
     options.check();
   }
 
-  /** As docker does: where nothing can be asked, an empty array is printed before the refusal. */
+  /** Prints an empty array before the error if the request fails, as docker does. */
   protected final <T> CompletableFuture<T> orEmpty(
       CommandContext context, boolean pretty, CompletableFuture<T> asked) {
     return asked.whenComplete(
-        (answer, failure) -> {
+        (result, failure) -> {
           if (failure != null && !pretty && !options.formatted()) {
             context.print("[]");
           }
@@ -43,10 +40,10 @@ public abstract class InspectingCommand extends Subcommand {
   }
 
   /**
-   * Prints what the arguments stand for.
+   * Prints the objects that the arguments name.
    *
-   * @param search finds what a name stands for, already in the shape of the API
-   * @param missing what is said of a name that stands for nothing
+   * @param search finds an object by name, as API JSON
+   * @param missing error message for an unknown name
    */
   protected final void printNamed(
       CommandContext context,

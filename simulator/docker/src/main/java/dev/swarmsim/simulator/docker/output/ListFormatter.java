@@ -10,13 +10,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * What a command that lists things knows to say about each, and the ways to say it: a table, JSON
- * lines, or a template.
+ * Formats the rows of a list as a table, as JSON lines or with a template.
  *
- * @param type what docker calls the thing in complaints about a template
- * @param columns what a table shows, in order
- * @param fields what templates and JSON know besides
- * @param labels what {@code .Label "key"} looks in; null if the things have none
+ * @param type docker's name for the row type in template errors
+ * @param columns table columns, in order
+ * @param fields additional fields for templates and JSON
+ * @param labels source of {@code .Label "key"}; null if rows have no labels
  */
 public record ListFormatter<R>(
     String type,
@@ -32,7 +31,7 @@ public record ListFormatter<R>(
   }
 
   /**
-   * Something known about a row.
+   * A field of a row.
    *
    * @param header the table's heading
    * @param field the name in templates
@@ -49,7 +48,7 @@ public record ListFormatter<R>(
   /**
    * Validates a format.
    *
-   * @throws DockerException if the format is none that can be printed
+   * @throws DockerException if the format is invalid
    */
   public void check(String format) {
     if (!isPlainTable(format) && !isJson(format)) {
@@ -57,7 +56,7 @@ public record ListFormatter<R>(
     }
   }
 
-  /** The rows in that format; an empty one means the table. */
+  /** Formats the rows; an empty format means the default table. */
   public String print(List<R> rows, String format) {
     if (isJson(format)) {
       return lines(rows, row -> Json.compact(tree(row)));

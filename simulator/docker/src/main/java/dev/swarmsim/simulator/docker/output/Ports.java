@@ -19,8 +19,8 @@ public final class Ports {
   private Ports() {}
 
   /**
-   * A service's ports on the routing mesh, neighbours joined: {@code *:8080-8081->80-81/tcp}, or
-   * {@code *:8080-8081->80/tcp}.
+   * Returns a service's ports on the routing mesh, neighbours joined: {@code
+   * *:8080-8081->80-81/tcp}, or {@code *:8080-8081->80/tcp}.
    */
   public static String ingress(Service service) {
     List<String> ranges = new ArrayList<>();
@@ -63,7 +63,10 @@ public final class Ports {
     return from == to ? Integer.toString(from) : from + "-" + to;
   }
 
-  /** A running task's ports on its host, each twice, as docker has it: for IPv4 and for IPv6. */
+  /**
+   * Returns a running task's ports on its host, each twice, as docker has it: for IPv4 and for
+   * IPv6.
+   */
   public static String ofTask(Task task) {
     if (task.getStatus().getState() != TaskState.RUNNING) {
       return "";
@@ -82,7 +85,7 @@ public final class Ports {
     return String.join(",", ports);
   }
 
-  /** A container's ports on its host. */
+  /** Returns a container's ports on its host. */
   public static String ofContainer(Container container) {
     List<String> ports = new ArrayList<>();
     for (PortConfig port : container.hostPorts().stream().sorted(ORDER).toList()) {

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.docker.output;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import java.util.List;
 
-/** Tells what was removed: a heading, a line each, and a blank line, if there was anything. */
+/** Prints removed objects, if any: a heading, one line each and a blank line. */
 public final class Removed {
   private Removed() {}
 

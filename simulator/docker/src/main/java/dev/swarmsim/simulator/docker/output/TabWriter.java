@@ -18,14 +18,14 @@ final class TabWriter {
     rows.add(List.copyOf(cells));
   }
 
-  /** Adds a row, or some, whose cells are divided by tabs. */
+  /** Adds one or more rows of tab-separated cells. */
   void addLine(String line) {
     for (String row : line.split("\n", -1)) {
       add(List.of(row.split("\t", -1)));
     }
   }
 
-  /** The lines, each ended by a newline. */
+  /** Returns the lines, each ended by a newline. */
   String render() {
     var text = new StringBuilder();
     if (rows.isEmpty()) {
@@ -48,7 +48,7 @@ final class TabWriter {
   private int[] widths() {
     int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
     for (List<String> row : rows) {
-      // What stands behind the last tab belongs to no column.
+      // Text after the last tab belongs to no column.
       for (int i = 0; i + 1 < row.size(); i++) {
         widths[i] = Math.max(widths[i], Math.max(MIN_WIDTH, length(row.get(i)) + PADDING));
       }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a config of a file or of what stands on the standard input. */
+/** Creates a config from a file or standard input. */
 @Command(
     name = "docker config create",
     customSynopsis = "docker config create [OPTIONS] CONFIG file|-",

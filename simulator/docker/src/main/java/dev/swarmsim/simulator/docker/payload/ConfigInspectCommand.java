@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Prints configs as the API shows them. */
+/** Prints configs as API JSON. */
 @Command(
     name = "docker config inspect",
     customSynopsis = "docker config inspect [OPTIONS] CONFIG [CONFIG...]",

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The labels of what is created. */
+/** Label flag of the create commands. */
 final class LabelOptions {
   @Option(
       names = {"-l", "--label"},
@@ -13,7 +13,7 @@ final class LabelOptions {
       description = "A label, KEY=VALUE or KEY.")
   private List<String> labels = new ArrayList<>();
 
-  /** The name with the labels. */
+  /** Returns the name with the labels. */
   Annotations of(String name) {
     var annotations = Annotations.newBuilder().setName(name);
     for (String label : labels) {

@@ -5,17 +5,17 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import java.nio.charset.StandardCharsets;
 
-/** What a secret or config is made from: a file, or what stands on the standard input. */
+/** Reads the content of a secret or config from a file or standard input. */
 final class PayloadInput {
   static final String STDIN = "-";
 
   private PayloadInput() {}
 
   /**
-   * Reads it.
+   * Reads the content.
    *
-   * @param file {@code -}, or the name of a file
-   * @throws DockerException what docker says of an empty input or a file that is not there
+   * @param file a file name, or {@code -}
+   * @throws DockerException if the input is empty or the file is missing
    */
   static ByteString read(CommandContext context, String file) {
     boolean fromInput = file.equals(STDIN);

@@ -11,18 +11,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** Prints secrets or configs, for programs or for people. */
+/** Prints secrets or configs, as JSON or with {@code --pretty}. */
 abstract class PayloadInspectCommand<T> extends InspectingCommand {
   private final Lookup<T> lookup;
 
-  @Option(names = "--pretty", description = "Prints it for people.")
+  @Option(names = "--pretty", description = "Prints a readable summary.")
   private boolean pretty;
 
   PayloadInspectCommand(Lookup<T> lookup) {
     this.lookup = lookup;
   }
 
-  /** All that the swarm has. */
+  /** Lists all objects of this kind. */
   abstract CompletableFuture<List<T>> all(Dockerd daemon);
 
   abstract Map<String, Object> json(T payload);

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Mixin;
 
-/** Lists secrets or configs, by name: docker shows both alike, but for a secret's driver. */
+/** Lists secrets or configs by name. The tables differ only in the driver column. */
 abstract class PayloadLsCommand extends Subcommand {
-  /** What a list shows of one. */
+  /** One row of the list. */
   record Payload(String id, Annotations annotations, Meta meta, String driver) {}
 
   private record Row(Payload payload, long nowNanos) {
@@ -32,8 +32,8 @@ abstract class PayloadLsCommand extends Subcommand {
       return DisplayText.labels(payload.annotations().getLabelsMap());
     }
 
-    String ago(long momentNanos) {
-      return HumanDuration.of(nowNanos - momentNanos) + " ago";
+    String ago(long timeNanos) {
+      return HumanDuration.of(nowNanos - timeNanos) + " ago";
     }
   }
 
@@ -42,7 +42,7 @@ abstract class PayloadLsCommand extends Subcommand {
   @Mixin private ListOptions options;
 
   /**
-   * @param type what docker calls a row in complaints about a template
+   * @param type what docker calls a row in errors about a template
    * @param driven whether they have drivers
    */
   PayloadLsCommand(String type, boolean driven) {

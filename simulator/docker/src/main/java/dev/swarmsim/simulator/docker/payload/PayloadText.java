@@ -46,8 +46,8 @@ final class PayloadText {
     return text.toString();
   }
 
-  /** As Go prints a time in UTC, in lower case. */
-  private static String date(long momentNanos) {
-    return Rfc3339.text(momentNanos).replace('T', ' ').replace("Z", " +0000 utc");
+  /** Formats a UTC time like Go, in lower case. */
+  private static String date(long timeNanos) {
+    return Rfc3339.text(timeNanos).replace('T', ' ').replace("Z", " +0000 utc");
   }
 }

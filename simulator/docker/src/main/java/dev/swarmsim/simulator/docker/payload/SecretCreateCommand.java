@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a secret of a file or of what stands on the standard input. */
+/** Creates a secret from a file or standard input. */
 @Command(
     name = "docker secret create",
     customSynopsis = "docker secret create [OPTIONS] SECRET [file|-]",

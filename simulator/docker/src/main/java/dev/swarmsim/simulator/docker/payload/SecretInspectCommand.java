@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Prints secrets as the API shows them. */
+/** Prints secrets as API JSON. */
 @Command(
     name = "docker secret inspect",
     customSynopsis = "docker secret inspect [OPTIONS] SECRET [SECRET...]",

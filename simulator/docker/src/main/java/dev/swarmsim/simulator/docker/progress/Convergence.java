@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits until a service has converged: asks every 200 ms, and when all tasks run, watches them for
- * the service's monitor time (docker's command, service progress).
+ * Waits for a service to converge: polls every 200 ms until all tasks have run for the service's
+ * monitor time (docker/cli, service/progress).
  */
 public final class Convergence {
   private static final long POLL_NANOS = 200_000_000L;
@@ -45,7 +45,7 @@ public final class Convergence {
     return done;
   }
 
-  // A chain of callbacks and not of futures, so that an hour of waiting holds on to nothing.
+  // Callbacks instead of chained futures, so that a long wait retains no memory.
   private void poll() {
     Futures.whenEnded(
         Futures.done().thenCompose(ignored -> ask()),

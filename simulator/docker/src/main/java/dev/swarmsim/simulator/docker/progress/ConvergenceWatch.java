@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * Judges, look by look, whether a service has converged, and tells what it sees: the progress of
- * its tasks, then {@code verify: Waiting 5 seconds ...}. Jobs end without such a wait. Knows no
- * clock; each look has its time.
+ * Decides at each poll whether a service has converged, and prints task progress, then {@code
+ * verify: Waiting 5 seconds ...}. Jobs skip the verification. The caller supplies the time.
  *
- * <p>Docker reads the same words off a clock that is a little late at each look; here looks fall on
- * exact fifths of a second, so that each second of the countdown has exactly five lines.
+ * <p>Docker's polls drift slightly; these are exactly 200 ms apart, so each second of the countdown
+ * has five lines.
  */
 final class ConvergenceWatch {
   private static final long SECOND = 1_000_000_000L;
@@ -29,7 +28,7 @@ final class ConvergenceWatch {
   private String lastWord = "";
 
   /**
-   * @param service the service as it is at the first look; only its mode counts
+   * @param service the service as it is at the first poll; only its mode counts
    */
   ConvergenceWatch(String reference, Service service, ProgressPrinter printer) {
     this.reference = reference;

@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * The progress of a global job, of which docker tells errors only. It is done when every node that
- * was given a task of the present iteration has completed one.
+ * Progress of a global job; docker prints only errors. The job is done when every node with a task
+ * of the current iteration has completed one.
  */
 final class GlobalJobProgress extends TaskProgress {
   GlobalJobProgress(ProgressPrinter printer) {

@@ -9,8 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * The progress of a global service: one place for each node that has a task. How many nodes should
- * have one is not known; all their tasks are created at once, so the tasks themselves tell.
+ * Progress of a global service, with one row per node. The tasks are all created together, so their
+ * number gives the expected node count.
  */
 final class GlobalProgress extends TaskProgress {
   private boolean begun;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.progress;
 
-/** Where progress goes, a line at a time. */
+/** Receives progress lines. */
 @FunctionalInterface
 interface ProgressPrinter {
   /**

@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * The progress of a replicated job: how many of its tasks are under way, of those that may be. Only
- * tasks of the present iteration count; of several in a slot, the one observed least far.
+ * Progress of a replicated job: active tasks out of the allowed number. Only the current iteration
+ * counts, and in each slot the task with the earliest observed state.
  */
 final class ReplicatedJobProgress extends TaskProgress {
   private final SortedMap<Long, Integer> places = new TreeMap<>();

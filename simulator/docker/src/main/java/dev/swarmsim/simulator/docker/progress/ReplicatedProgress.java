@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** The progress of a replicated service: one place for each replica. */
+/** Progress of a replicated service, with one row per replica. */
 final class ReplicatedProgress extends TaskProgress {
-  // Slots are numbered as they come into sight, so that places have no gaps.
+  // Number slots in order of appearance, so that rows have no gaps.
   private final SortedMap<Long, Integer> places = new TreeMap<>();
   private boolean begun;
 

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * Tells how far a service's tasks are. One for each mode of services.
+ * Reports the progress of a service's tasks, with one subclass per service mode.
  *
  * <p>Into a pipe, docker prints no bars: of single tasks only the errors show.
  */
 abstract sealed class TaskProgress
     permits ReplicatedProgress, GlobalProgress, ReplicatedJobProgress, GlobalJobProgress {
-  /** More tasks than this are not told one by one. */
+  /** Maximum number of tasks that are reported individually. */
   static final int MAX_TASKS = 20;
 
   private static final int ERROR_LENGTH = 75;
@@ -27,7 +27,7 @@ abstract sealed class TaskProgress
   }
 
   /**
-   * Prints what is to be told.
+   * Prints the current progress.
    *
    * @param tasks the service's up-to-date tasks
    * @param activeNodes the ids of the nodes that are not down
@@ -40,12 +40,12 @@ abstract sealed class TaskProgress
     return printer;
   }
 
-  /** Whether the last look found all tasks running; then nothing is told of them. */
+  /** Whether all tasks were running at the last poll; they are then not reported. */
   final boolean complete() {
     return complete;
   }
 
-  /** What was complete is not if one of these tasks has ceased to run. */
+  /** Clears the completed state if a task is no longer running. */
   final void recheck(Iterable<Task> tasks) {
     for (Task task : tasks) {
       if (task.getStatus().getState() != TaskState.RUNNING) {
@@ -54,18 +54,18 @@ abstract sealed class TaskProgress
     }
   }
 
-  /** Prints the sum, unless all ran at the last look, too. */
-  final boolean conclude(long running, long wanted, boolean rollback) {
+  /** Prints the total, unless all tasks were already running at the last poll. */
+  final boolean conclude(long running, long requested, boolean rollback) {
     if (!complete) {
-      overall(running, wanted, rollback);
-      complete = running == wanted;
+      overall(running, requested, rollback);
+      complete = running == requested;
     }
-    return running == wanted;
+    return running == requested;
   }
 
-  final void overall(long running, long wanted, boolean rollback) {
+  final void overall(long running, long requested, boolean rollback) {
     String prefix = rollback ? "rolling back update: " : "";
-    printer.print("overall progress", prefix + running + " out of " + wanted + " tasks");
+    printer.print("overall progress", prefix + running + " out of " + requested + " tasks");
   }
 
   final void error(String id, Task task) {
@@ -79,15 +79,15 @@ abstract sealed class TaskProgress
     return !ended(task.getDesiredState()) && task.getStatus().getState() == TaskState.RUNNING;
   }
 
-  /** Whether docker's progress knows the task's states; it has no place for lost ones. */
+  /** Returns whether docker's progress display handles the task's states; it skips lost tasks. */
   static boolean counts(Task task) {
     return task.getDesiredState().getNumber() <= TaskState.REJECTED_VALUE
         && task.getStatus().getState().getNumber() <= TaskState.REJECTED_VALUE;
   }
 
   /**
-   * Whether of two tasks for one place the first is the better: less wanted states lose, then those
-   * observed further on.
+   * Returns whether the first task should represent the row: the earlier desired state wins, then
+   * the earlier observed state.
    */
   static boolean better(Task task, Task other) {
     int byDesired =
@@ -98,12 +98,12 @@ abstract sealed class TaskProgress
     return task.getStatus().getState().getNumber() < other.getStatus().getState().getNumber();
   }
 
-  /** Whether a task belongs to the iteration a job is in. */
+  /** Returns whether a task belongs to the iteration a job is in. */
   static boolean isOfIteration(Service service, Task task) {
     return task.getJobIteration() == service.getJobStatus().getIteration();
   }
 
-  /** Of two tasks the one observed less far; the first of equals. */
+  /** Returns the task with the earlier observed state; the first on a tie. */
   static Task lessFar(Task task, Task other) {
     return task.getStatus().getState().compareTo(other.getStatus().getState()) <= 0 ? task : other;
   }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import picocli.CommandLine.Option;
 
-/** The flags of updating a service that add to a container's lists and remove from them. */
+/** Flags of {@code service update} that edit a container's lists. */
 final class ContainerListEdits {
   @Option(names = "--cap-add", paramLabel = "CAP", description = "Adds a capability.")
   private List<String> capAdd = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeSet;
 import picocli.CommandLine.Option;
 
-/** The flags of creating a service that may be given more than once. */
+/** Repeatable flags of {@code service create}. */
 final class ContainerLists {
   @Option(names = "--cap-add", paramLabel = "CAP", description = "Adds a capability.")
   private List<String> capAdd = new ArrayList<>();
@@ -82,7 +82,7 @@ final class ContainerLists {
   @Option(names = "--log-opt", paramLabel = "NAME=VALUE", description = "Option of the log driver.")
   private List<String> logOptions = new ArrayList<>();
 
-  /** Writes what was given into the spec of a new service. */
+  /** Applies the flags to the spec of a new service. */
   void applyTo(TaskSpec.Builder task) {
     var container = task.getContainerBuilder();
     container

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import picocli.CommandLine.Option;
 
-/** What containers are made of, as far as creating and updating share flags for it. */
+/** Container flags shared by {@code service create} and {@code service update}. */
 final class ContainerOptions {
   @Option(names = "--hostname", paramLabel = "NAME", description = "Host name of containers.")
   private String hostname;
@@ -26,12 +26,12 @@ final class ContainerOptions {
   @Option(names = "--no-resolve-image", description = "Accepted; nothing asks a registry here.")
   private boolean noResolveImage;
 
-  /** Whether a digest would not have been asked for; nothing depends on it. */
+  /** Returns whether {@code --no-resolve-image} is set; it has no effect. */
   boolean noResolveImage() {
     return noResolveImage;
   }
 
-  /** Writes what was given into a spec and leaves the rest of it. */
+  /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(ContainerSpec.Builder container) {
     if (hostname != null) {
       container.setHostname(hostname);

@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import java.util.TreeMap;
 
-/** What a service's containers are made of, as {@code --pretty} tells it. */
+/** Formats a service's container spec for {@code --pretty}. */
 record ContainerPretty(StringBuilder text, TaskSpec task) {
   private void line(String line) {
     text.append(line).append('\n');

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 
-/** Values of the flags that say what containers are made of. */
+/** Value parsers for container flags. */
 final class ContainerValues {
   private static final String ADDRESS = "[0-9a-fA-F:]*:[0-9a-fA-F:.]*|\\d{1,3}(\\.\\d{1,3}){3}";
 
   private ContainerValues() {}
 
-  /** Reads {@code --host}: {@code NAME:ADDRESS}; gives a line of a hosts file. */
+  /** Parses {@code --host}: {@code NAME:ADDRESS}; gives a line of a hosts file. */
   static final class Host implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -28,7 +28,7 @@ final class ContainerValues {
     }
   }
 
-  /** Reads {@code --dns}. */
+  /** Parses {@code --dns}. */
   static final class Address implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -39,7 +39,7 @@ final class ContainerValues {
     }
   }
 
-  /** Reads {@code --ulimit}: {@code NAME=SOFT[:HARD]}. */
+  /** Parses {@code --ulimit}: {@code NAME=SOFT[:HARD]}. */
   static final class Limit implements ITypeConverter<Ulimit> {
     private static final List<String> NAMES =
         List.of(
@@ -85,7 +85,7 @@ final class ContainerValues {
     }
   }
 
-  /** A capability's full name: {@code net_admin} is {@code CAP_NET_ADMIN}. */
+  /** Returns a capability's full name: {@code net_admin} is {@code CAP_NET_ADMIN}. */
   static String capability(String text) {
     String name = text.strip().toUpperCase(Locale.ROOT);
     return name.equals("ALL") || name.equals("RESET") || name.startsWith("CAP_")

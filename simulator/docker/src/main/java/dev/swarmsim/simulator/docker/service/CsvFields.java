@@ -13,7 +13,7 @@ record CsvFields(String text, List<Field> fields) {
    * @param value null if there is none
    */
   record Field(String key, String value) {
-    /** What it is set to; a field that is only named is true. */
+    /** Returns the boolean value; a bare key is true. */
     boolean flag(String whole) {
       return switch (value == null ? "true" : value) {
         case "1", "t", "T", "true", "True", "TRUE" -> true;

@@ -4,14 +4,14 @@ import dev.swarmsim.scheduler.model.FileTarget;
 import picocli.CommandLine.ITypeConverter;
 
 /**
- * Reads {@code --secret} and {@code --config}: a name, or {@code
+ * Parses {@code --secret} and {@code --config}: a name, or {@code
  * source=NAME,target=FILE,uid=0,gid=0,mode=0444}.
  */
 final class FileReference implements ITypeConverter<FileReference.Given> {
   private static final int READABLE = 0444;
 
   /**
-   * What is to be in containers, and as which file.
+   * A parsed reference and its target file in the container.
    *
    * @param source the name of the secret or config
    */

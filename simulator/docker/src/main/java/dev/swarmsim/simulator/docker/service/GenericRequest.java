@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.scheduler.model.GenericResource;
 import dev.swarmsim.simulator.docker.command.DockerException;
 
-/** Reads {@code --generic-resource}: a kind and how many of it, {@code gpu=2}. */
+/** Parses {@code --generic-resource}: a kind and how many of it, {@code gpu=2}. */
 final class GenericRequest {
   private GenericRequest() {}
 
   /**
-   * @throws DockerException if it is no number of a kind
+   * @throws DockerException if the value is malformed
    */
   static GenericResource parse(String text) {
     String[] pair = text.split("=", 2);

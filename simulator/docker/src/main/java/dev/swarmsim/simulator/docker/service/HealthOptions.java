@@ -7,9 +7,9 @@ import dev.swarmsim.simulator.docker.flag.Converters;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** How the health of containers is checked. */
+/** Health check flags. */
 final class HealthOptions {
-  @Option(names = "--health-cmd", paramLabel = "COMMAND", description = "What checks the health.")
+  @Option(names = "--health-cmd", paramLabel = "COMMAND", description = "Health check command.")
   private String command;
 
   @Option(
@@ -50,7 +50,7 @@ final class HealthOptions {
   @Option(names = "--no-healthcheck", description = "No check, not even the image's.")
   private boolean none;
 
-  /** Writes what was given into a spec and leaves the rest of it. */
+  /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(ContainerSpec.Builder container) {
     boolean given =
         command != null

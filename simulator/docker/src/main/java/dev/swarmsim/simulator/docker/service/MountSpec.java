@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.ITypeConverter;
 
-/** Reads {@code --mount}: {@code type=bind,source=/etc,target=/hostetc,readonly}. */
+/** Parses {@code --mount}: {@code type=bind,source=/etc,target=/hostetc,readonly}. */
 final class MountSpec implements ITypeConverter<MountSpec.Given> {
   /**
    * A mount as it was given.

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import picocli.CommandLine.ITypeConverter;
 
-/** Reads {@code --network}: a name, or {@code name=NAME,alias=A,driver-opt=K=V}. */
+/** Parses {@code --network}: a name, or {@code name=NAME,alias=A,driver-opt=K=V}. */
 final class NetworkReference implements ITypeConverter<NetworkAttachmentConfig> {
   @Override
   public NetworkAttachmentConfig convert(String text) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Option;
 
-/** The flags of updating a service that add and remove networks, secrets, configs, resources. */
+/** Flags of {@code service update} that add and remove networks, secrets, configs and resources. */
 final class ReferenceEdits {
   @Option(
       names = "--config-add",
@@ -50,13 +50,13 @@ final class ReferenceEdits {
   @Option(
       names = "--generic-resource-add",
       paramLabel = "KIND=N",
-      description = "Adds a resource kept for each task.")
+      description = "Adds a resource reserved for each task.")
   private List<String> genericAdd = new ArrayList<>();
 
   @Option(names = "--generic-resource-rm", paramLabel = "KIND", description = "Removes one.")
   private List<String> genericRm = new ArrayList<>();
 
-  /** Writes what was given into a spec; the ids of what was added are still missing. */
+  /** Applies the flags to a spec. Added references have no ids yet. */
   CompletableFuture<TaskSpec> applyTo(CommandContext context, TaskSpec task) {
     var edited = task.toBuilder();
     applySecrets(edited.getContainerBuilder());

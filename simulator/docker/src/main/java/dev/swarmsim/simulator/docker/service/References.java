@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Looks up the ids of what a service's spec names: networks, secrets, configs. The docker command
- * does it before it sends the spec.
+ * Resolves the networks, secrets and configs of a service spec to ids, as docker does before
+ * sending it.
  */
 final class References {
 
   private References() {}
 
-  /** The spec with ids; refused if there is no such thing. */
+  /** Returns the spec with ids; fails if an object does not exist. */
   static CompletableFuture<ServiceSpec> resolve(CommandContext context, ServiceSpec spec) {
     return context
         .daemon()
@@ -30,8 +30,8 @@ final class References {
   }
 
   private static CompletableFuture<ServiceSpec> secrets(CommandContext context, ServiceSpec spec) {
-    List<SecretReference> wanted = spec.getTask().getContainer().getSecretsList();
-    if (wanted.stream().noneMatch(secret -> secret.getSecretId().isEmpty())) {
+    List<SecretReference> requested = spec.getTask().getContainer().getSecretsList();
+    if (requested.stream().noneMatch(secret -> secret.getSecretId().isEmpty())) {
       return CompletableFuture.completedFuture(spec);
     }
     return context
@@ -41,7 +41,7 @@ final class References {
         .thenApply(
             secrets -> {
               List<SecretReference> found = new ArrayList<>();
-              for (SecretReference reference : wanted) {
+              for (SecretReference reference : requested) {
                 found.add(reference.toBuilder().setSecretId(secretId(secrets, reference)).build());
               }
               var resolved = spec.toBuilder();
@@ -51,17 +51,17 @@ final class References {
   }
 
   private static String secretId(List<Secret> secrets, SecretReference reference) {
-    String wanted = reference.getSecretName();
+    String requested = reference.getSecretName();
     return secrets.stream()
-        .filter(secret -> secret.getSpec().getAnnotations().getName().equals(wanted))
+        .filter(secret -> secret.getSpec().getAnnotations().getName().equals(requested))
         .map(Secret::getId)
         .findFirst()
-        .orElseThrow(() -> DockerException.refusal("secret not found: " + wanted));
+        .orElseThrow(() -> DockerException.refusal("secret not found: " + requested));
   }
 
   private static CompletableFuture<ServiceSpec> configs(CommandContext context, ServiceSpec spec) {
-    List<ConfigReference> wanted = spec.getTask().getContainer().getConfigsList();
-    if (wanted.stream().noneMatch(config -> config.getConfigId().isEmpty())) {
+    List<ConfigReference> requested = spec.getTask().getContainer().getConfigsList();
+    if (requested.stream().noneMatch(config -> config.getConfigId().isEmpty())) {
       return CompletableFuture.completedFuture(spec);
     }
     return context
@@ -71,7 +71,7 @@ final class References {
         .thenApply(
             configs -> {
               List<ConfigReference> found = new ArrayList<>();
-              for (ConfigReference reference : wanted) {
+              for (ConfigReference reference : requested) {
                 found.add(reference.toBuilder().setConfigId(configId(configs, reference)).build());
               }
               var resolved = spec.toBuilder();
@@ -81,11 +81,11 @@ final class References {
   }
 
   private static String configId(List<Config> configs, ConfigReference reference) {
-    String wanted = reference.getConfigName();
+    String requested = reference.getConfigName();
     return configs.stream()
-        .filter(config -> config.getSpec().getAnnotations().getName().equals(wanted))
+        .filter(config -> config.getSpec().getAnnotations().getName().equals(requested))
         .map(Config::getId)
         .findFirst()
-        .orElseThrow(() -> DockerException.refusal("config not found: " + wanted));
+        .orElseThrow(() -> DockerException.refusal("config not found: " + requested));
   }
 }

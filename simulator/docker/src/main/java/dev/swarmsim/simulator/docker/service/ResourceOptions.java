@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import picocli.CommandLine.Option;
 
-/** What a task may use, and what is kept for it. */
+/** Flags for resource limits and reservations. */
 final class ResourceOptions {
   @Option(
       names = "--limit-cpu",
@@ -24,17 +24,17 @@ final class ResourceOptions {
       names = "--reserve-cpu",
       paramLabel = "CPUS",
       converter = Converters.Cpus.class,
-      description = "Processors kept for each task.")
+      description = "Processors reserved for each task.")
   private Long reserveNanoCpus;
 
   @Option(
       names = "--reserve-memory",
       paramLabel = "BYTES",
       converter = Converters.Bytes.class,
-      description = "Memory kept for each task.")
+      description = "Memory reserved for each task.")
   private Long reserveMemoryBytes;
 
-  /** Writes what was given into a spec and leaves the rest of it. */
+  /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(TaskSpec.Builder task) {
     if (limitNanoCpus != null) {
       task.getLimitsBuilder().setNanoCpus(limitNanoCpus);

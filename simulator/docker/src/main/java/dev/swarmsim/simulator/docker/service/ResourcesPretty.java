@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.scenario.text.GoDuration;
 import java.math.BigDecimal;
 import java.util.Map;
 
-/** Resources, networks, ports and health checks, as {@code --pretty} tells them. */
+/** Formats resources, networks, ports and health checks for {@code --pretty}. */
 record ResourcesPretty(StringBuilder text, ServiceSpec spec, Service service) {
   private void line(String line) {
     text.append(line).append('\n');

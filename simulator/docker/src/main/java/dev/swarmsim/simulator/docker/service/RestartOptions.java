@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import picocli.CommandLine.Option;
 
-/** When an ended task is replaced. */
+/** Restart policy flags. */
 final class RestartOptions {
   @Option(
       names = "--restart-condition",
@@ -18,14 +18,14 @@ final class RestartOptions {
       names = "--restart-delay",
       paramLabel = "DURATION",
       converter = Converters.Duration.class,
-      description = "Pause before a successor starts (default 5s).")
+      description = "Delay before a restart (default 5s).")
   private Long delayNanos;
 
   @Option(
       names = "--restart-max-attempts",
       paramLabel = "N",
       converter = Converters.Uint.class,
-      description = "Most successors before giving up.")
+      description = "Maximum number of restarts.")
   private Long maxAttempts;
 
   @Option(
@@ -36,13 +36,13 @@ final class RestartOptions {
   private Long windowNanos;
 
   /**
-   * @throws DockerException if the condition is none that Docker knows
+   * @throws DockerException if the condition is unknown
    */
   void check() {
     applyTo(TaskSpec.newBuilder());
   }
 
-  /** Writes what was given into a spec and leaves the rest of it. */
+  /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(TaskSpec.Builder task) {
     if (condition != null) {
       task.getRestartBuilder().setCondition(condition(condition));

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import picocli.CommandLine.Option;
 
-/** How containers run: as whom, where, with what rights. */
+/** Runtime flags of containers: user, working directory and privileges. */
 final class RuntimeOptions {
   @Option(
       names = {"-u", "--user"},
@@ -32,7 +32,7 @@ final class RuntimeOptions {
   @Option(names = "--read-only", description = "Containers do not write to their root.")
   private Boolean readOnly;
 
-  @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "What asks to stop.")
+  @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Stop signal.")
   private String stopSignal;
 
   @Option(names = "--isolation", paramLabel = "NAME", description = "Isolation (Windows).")
@@ -55,18 +55,18 @@ final class RuntimeOptions {
       names = "--oom-score-adj",
       paramLabel = "N",
       converter = Converters.Whole.class,
-      description = "How soon the kernel kills containers.")
+      description = "OOM score adjustment.")
   private Long oomScoreAdj;
 
-  @Option(names = "--with-registry-auth", description = "Accepted; nobody asks a registry here.")
+  @Option(names = "--with-registry-auth", description = "Accepted, but has no effect.")
   private boolean registryAuth;
 
-  /** Whether credentials would have been sent along; nothing depends on it. */
+  /** Returns whether {@code --with-registry-auth} is set; it has no effect. */
   boolean registryAuth() {
     return registryAuth;
   }
 
-  /** Writes what was given into a spec and leaves the rest of it. */
+  /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(TaskSpec.Builder task) {
     var container = task.getContainerBuilder();
     if (user != null) {
@@ -98,7 +98,7 @@ final class RuntimeOptions {
 
   private void applyWindows(ContainerSpec.Builder container) {
     if (isolation != null) {
-      // The Engine takes words that it does not know for the default.
+      // The Engine treats unknown values as the default.
       boolean known = isolation.equals("process") || isolation.equals("hyperv");
       container.setIsolation(known ? isolation : "");
     }

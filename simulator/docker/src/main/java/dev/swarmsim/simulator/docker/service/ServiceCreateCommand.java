@@ -46,17 +46,17 @@ final class ServiceCreateCommand extends Subcommand {
       names = "--max-concurrent",
       paramLabel = "N",
       converter = Converters.Uint.class,
-      description = "Most tasks of a replicated job at the same time (default all).")
+      description = "Maximum number of tasks of a replicated job at the same time (default all).")
   private Long maxConcurrent;
 
   @Option(
       names = "--replicas-max-per-node",
       paramLabel = "N",
       converter = Converters.Uint.class,
-      description = "Most tasks on one node; 0 is no limit.")
+      description = "Maximum number of tasks on one node; 0 is no limit.")
   private Long maxReplicas;
 
-  @Option(names = "--constraint", paramLabel = "EXPR", description = "Which nodes will do.")
+  @Option(names = "--constraint", paramLabel = "EXPR", description = "Placement constraint.")
   private List<String> constraints = new ArrayList<>();
 
   @Option(
@@ -96,7 +96,7 @@ final class ServiceCreateCommand extends Subcommand {
   @Option(
       names = "--generic-resource",
       paramLabel = "KIND=N",
-      description = "Discrete resource kept for each task.")
+      description = "Discrete resource reserved for each task.")
   private List<String> genericResources = new ArrayList<>();
 
   @Mixin private ContainerOptions container;
@@ -204,7 +204,7 @@ final class ServiceCreateCommand extends Subcommand {
 
   private void applyTo(TaskSpec.Builder task) {
     List<String> words = arguments();
-    // These the docker command sends even if nothing was given for them.
+    // Docker sends these even if no flag sets them.
     task.getLimitsBuilder();
     task.getReservationsBuilder();
     task.getContainerBuilder()

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints services as the API shows them. */
+/** Prints services as API JSON. */
 @Command(
     name = "docker service inspect",
     customSynopsis = "docker service inspect [OPTIONS] SERVICE [SERVICE...]",
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 final class ServiceInspectCommand extends InspectingCommand {
   private static final List<Network> NONE = List.of();
 
-  @Option(names = "--pretty", description = "Prints it for people.")
+  @Option(names = "--pretty", description = "Prints a readable summary.")
   private boolean pretty;
 
   @Override

@@ -23,8 +23,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Prints what the containers of a service, or of one task, have printed. Lines of several
- * containers come container by container, where docker mixes them by chance.
+ * Prints the logs of a service or task. Lines are grouped by container, whereas docker interleaves
+ * them unpredictably.
  */
 @Command(
     name = "docker service logs",
@@ -42,10 +42,10 @@ final class ServiceLogsCommand extends Subcommand {
   @Option(names = "--no-task-ids", description = "Leaves out the tasks' ids.")
   private boolean noTaskIds;
 
-  @Option(names = "--no-trunc", description = "Does not cut ids.")
+  @Option(names = "--no-trunc", description = "Does not truncate ids.")
   private boolean noTrunc;
 
-  @Option(names = "--raw", description = "Nothing but the lines.")
+  @Option(names = "--raw", description = "Prints lines without a prefix.")
   private boolean raw;
 
   @Override
@@ -65,7 +65,7 @@ final class ServiceLogsCommand extends Subcommand {
             });
   }
 
-  /** The tasks whose logs are wanted, and the nodes that they may be on. */
+  /** The requested tasks and the nodes that they may be on. */
   private record Found(List<Task> tasks, List<Node> nodes) {}
 
   private CompletableFuture<Found> look(CommandContext context) {
@@ -83,10 +83,10 @@ final class ServiceLogsCommand extends Subcommand {
                             daemon
                                 .nodes()
                                 .list()
-                                .thenApply(nodes -> new Found(wanted(services, tasks), nodes))));
+                                .thenApply(nodes -> new Found(requested(services, tasks), nodes))));
   }
 
-  /** Follows the tasks that there are; a new look each second finds those that come. */
+  /** Follows the current tasks, and polls every second for new ones. */
   private CompletableFuture<Void> follow(CommandContext context, Found found) {
     var latest = new AtomicReference<>(found);
     lookAgain(context, latest);
@@ -115,7 +115,7 @@ final class ServiceLogsCommand extends Subcommand {
         });
   }
 
-  private List<Task> wanted(List<Service> services, List<Task> tasks) {
+  private List<Task> requested(List<Service> services, List<Task> tasks) {
     String reference = arguments().getFirst();
     Optional<Service> service = Lookup.SERVICES.search(services, reference);
     if (service.isPresent()) {

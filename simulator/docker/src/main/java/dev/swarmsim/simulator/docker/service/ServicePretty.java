@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.scenario.text.GoDuration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A service as {@code docker service inspect --pretty} tells it. */
+/** Formats a service for {@code docker service inspect --pretty}. */
 final class ServicePretty {
   private final StringBuilder text = new StringBuilder();
   private final Service service;
@@ -25,7 +25,7 @@ final class ServicePretty {
   }
 
   /**
-   * Tells of a service.
+   * Formats a service.
    *
    * @param networkNames names by id, for those the service is on
    */
@@ -59,7 +59,7 @@ final class ServicePretty {
         line(" Replicas:\t" + spec.getReplicated().getReplicas());
       }
       case GLOBAL -> line("Service Mode:\tGlobal");
-      // Docker's command forgot the modes of jobs.
+      // Docker's template omits the job modes.
       case REPLICATED_JOB, GLOBAL_JOB, MODE_NOT_SET -> line("Service Mode:");
     }
   }

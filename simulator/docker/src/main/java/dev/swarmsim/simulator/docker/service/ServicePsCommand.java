@@ -36,9 +36,9 @@ final class ServicePsCommand extends TasksCommand {
           () -> missing.add("no such service: " + reference));
     }
     if (!found.isEmpty()) {
-      List<Task> wanted =
+      List<Task> requested =
           matching(context, swarm).filter(task -> found.contains(task.getServiceId())).toList();
-      table(swarm).print(context, wanted);
+      table(swarm).print(context, requested);
     }
     if (!missing.isEmpty()) {
       throw DockerException.refusal(String.join("\n", missing));

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Goes back to a service's previous spec. */
+/** Reverts a service to its previous spec. */
 @Command(
     name = "docker service rollback",
     customSynopsis = "docker service rollback [OPTIONS] SERVICE",
@@ -27,7 +27,7 @@ final class ServiceRollbackCommand extends Subcommand {
     return rollBack(context, arguments().getFirst(), wait);
   }
 
-  /** What {@code service update --rollback} does as well. */
+  /** Rolls a service back; also used by {@code service update --rollback}. */
   static CompletableFuture<Void> rollBack(
       CommandContext context, String reference, WaitOptions wait) {
     var daemon = context.daemon();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     customSynopsis = "docker service scale SERVICE=REPLICAS [SERVICE=REPLICAS...]",
     description = "Scale one or multiple replicated services")
 final class ServiceScaleCommand extends Subcommand {
-  private record Wish(String service, String replicas) {}
+  private record Target(String service, String replicas) {}
 
   @Option(
       names = {"-d", "--detach"},
@@ -44,34 +44,34 @@ final class ServiceScaleCommand extends Subcommand {
       }
     }
     List<String> unreadable = new ArrayList<>();
-    for (Wish wish : wishes()) {
+    for (Target target : targets()) {
       try {
-        replicas(wish);
-      } catch (DockerException refused) {
-        unreadable.add(wish.service() + ": " + refused.getMessage());
+        replicas(target);
+      } catch (DockerException rejected) {
+        unreadable.add(target.service() + ": " + rejected.getMessage());
       }
     }
-    // Docker scales those it can read; that nothing at all can be read is known beforehand.
+    // Docker scales the valid arguments, so fail early only if none is valid.
     if (unreadable.size() == arguments().size()) {
       throw DockerException.refusal(String.join("\n", unreadable));
     }
   }
 
-  private List<Wish> wishes() {
-    List<Wish> wishes = new ArrayList<>();
+  private List<Target> targets() {
+    List<Target> targets = new ArrayList<>();
     for (String argument : arguments()) {
       int equals = argument.indexOf('=');
-      wishes.add(new Wish(argument.substring(0, equals), argument.substring(equals + 1)));
+      targets.add(new Target(argument.substring(0, equals), argument.substring(equals + 1)));
     }
-    return wishes;
+    return targets;
   }
 
-  private static long replicas(Wish wish) {
+  private static long replicas(Target target) {
     try {
-      return Values.uint(wish.replicas());
+      return Values.uint(target.replicas());
     } catch (IllegalArgumentException malformed) {
       throw new DockerException(
-          1, "invalid replicas value " + wish.replicas() + ": " + malformed.getMessage());
+          1, "invalid replicas value " + target.replicas() + ": " + malformed.getMessage());
     }
   }
 
@@ -79,7 +79,7 @@ final class ServiceScaleCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     List<String> scaled = new ArrayList<>();
     List<String> refusals = new ArrayList<>();
-    return named(wishes(), Wish::service, refusals, wish -> scale(context, wish, scaled))
+    return named(targets(), Target::service, refusals, target -> scale(context, target, scaled))
         .thenCompose(
             ignored ->
                 named(
@@ -96,17 +96,18 @@ final class ServiceScaleCommand extends Subcommand {
   }
 
   private static CompletableFuture<Void> scale(
-      CommandContext context, Wish wish, List<String> scaled) {
+      CommandContext context, Target target, List<String> scaled) {
     return context
         .daemon()
         .services()
-        .find(wish.service())
+        .find(target.service())
         .thenCompose(
-            service -> context.daemon().services().update(service, scaled(service, replicas(wish))))
+            service ->
+                context.daemon().services().update(service, scaled(service, replicas(target))))
         .thenAccept(
             ignored -> {
-              context.print(wish.service() + " scaled to " + wish.replicas());
-              scaled.add(wish.service());
+              context.print(target.service() + " scaled to " + target.replicas());
+              scaled.add(target.service());
             });
   }
 
@@ -123,7 +124,7 @@ final class ServiceScaleCommand extends Subcommand {
     return spec.build();
   }
 
-  /** Does something for each in turn; refusals are kept under the service's name. */
+  /** Runs an action for each item in order, collecting errors under the service's name. */
   private static <T> CompletableFuture<Void> named(
       List<T> items,
       Function<T, String> name,

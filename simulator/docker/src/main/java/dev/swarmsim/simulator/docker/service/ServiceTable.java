@@ -33,7 +33,7 @@ public final class ServiceTable {
             Locale.ROOT, "%d/%d (%d/%d completed)", running, desired, completed, total);
       }
       if (service.getSpec().hasGlobalJob()) {
-        // Desired are those still to complete.
+        // The desired count is the number of tasks still to complete.
         long total = desired + completed;
         return String.format(
             Locale.ROOT, "%d/%d (%d/%d completed)", running, desired, completed, total);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Changes a service and waits for it; what no flag names stays. */
+/** Updates a service and waits for it. Settings without a flag are kept. */
 @Command(
     name = "docker service update",
     customSynopsis = "docker service update [OPTIONS] SERVICE",
@@ -43,14 +43,14 @@ final class ServiceUpdateCommand extends Subcommand {
       names = "--max-concurrent",
       paramLabel = "N",
       converter = Converters.Uint.class,
-      description = "Most tasks of a replicated job at the same time.")
+      description = "Maximum number of tasks of a replicated job at the same time.")
   private Long maxConcurrent;
 
   @Option(
       names = "--replicas-max-per-node",
       paramLabel = "N",
       converter = Converters.Uint.class,
-      description = "Most tasks on one node; 0 is no limit.")
+      description = "Maximum number of tasks on one node; 0 is no limit.")
   private Long maxReplicas;
 
   @Option(names = "--image", paramLabel = "IMAGE", description = "The image.")

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import picocli.CommandLine.Option;
 
-/** How a service is updated. */
+/** Update policy flags. */
 final class UpdateOptions {
   @Option(
       names = "--update-parallelism",
@@ -24,7 +24,7 @@ final class UpdateOptions {
   @Option(
       names = "--update-failure-action",
       paramLabel = "ACTION",
-      description = "What is done after too many failures (default pause).")
+      description = "Action after too many failures (default pause).")
   private String failureAction;
 
   @Option(
@@ -38,7 +38,7 @@ final class UpdateOptions {
       names = "--update-max-failure-ratio",
       paramLabel = "RATIO",
       converter = Converters.Ratio.class,
-      description = "Share of failures that is borne (default 0).")
+      description = "Tolerated failure ratio (default 0).")
   private Float maxFailureRatio;
 
   @Option(
@@ -48,13 +48,13 @@ final class UpdateOptions {
   private String order;
 
   /**
-   * @throws DockerException if the action or the order is none that Docker knows
+   * @throws DockerException if the action or the order is unknown
    */
   void check() {
     applyTo(ServiceSpec.newBuilder());
   }
 
-  /** Writes what was given into a spec and leaves the rest of it. */
+  /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(ServiceSpec.Builder service) {
     boolean known = service.hasUpdate();
     var config = new UpdateSettings(service.getUpdateBuilder(), "update");

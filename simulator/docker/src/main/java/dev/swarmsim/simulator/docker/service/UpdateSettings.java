@@ -3,16 +3,16 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.simulator.docker.command.DockerException;
 
-/** Writes how an update or a rollback proceeds into a service's spec. */
+/** Applies update or rollback flags to a service spec. */
 record UpdateSettings(UpdateConfig.Builder config, String kind) {
   private static final long MONITOR_NANOS = 5_000_000_000L;
 
   /**
-   * Writes what was given; null was not.
+   * Applies the values that are not null.
    *
    * @param known whether the spec had such settings before
    * @return whether the spec is to have such settings
-   * @throws DockerException if the action or the order is none that Docker knows
+   * @throws DockerException if the action or the order is unknown
    */
   boolean apply(
       boolean known,
@@ -33,7 +33,7 @@ record UpdateSettings(UpdateConfig.Builder config, String kind) {
       return known;
     }
     if (!known) {
-      // One setting given makes all of them given; the rest are the defaults, and 0 is none.
+      // Setting one value sends them all, with defaults for the rest; 0 means unset.
       config.setParallelism(1).setMonitor(MONITOR_NANOS);
     }
     setNumbers(parallelism, delayNanos, monitorNanos, maxFailureRatio);

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.service;
 
 import picocli.CommandLine.Option;
 
-/** Whether a command waits for its service to converge, and whether it tells of it. */
+/** Flags that control waiting for convergence and its progress output. */
 final class WaitOptions {
   @Option(
       names = {"-d", "--detach"},

@@ -16,10 +16,10 @@ final class ComposeOptions {
   @Option(
       names = {"-c", "--compose-file"},
       paramLabel = "FILE",
-      description = "Compose file; later ones are laid over earlier ones.")
+      description = "Compose file; later ones override earlier ones.")
   private List<String> files = new ArrayList<>();
 
-  /** Refuses a command without a file. */
+  /** Rejects a command without a file. */
   void check() {
     if (files.isEmpty()) {
       throw DockerException.refusal("Specify a Compose file (with --compose-file)");
@@ -27,15 +27,15 @@ final class ComposeOptions {
   }
 
   /**
-   * The files, read and merged. The environment has no variables.
+   * Returns the files, read and merged. The environment has no variables.
    *
-   * @throws DockerException in docker's words
+   * @throws DockerException with docker's message
    */
   Compose load(CommandContext context) {
     try {
       return new ComposeLoader(path -> open(context, path), new TreeMap<>()).load(files);
-    } catch (ComposeException refused) {
-      throw DockerException.refusal(refused.getMessage());
+    } catch (ComposeException rejected) {
+      throw DockerException.refusal(rejected.getMessage());
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Prints compose files merged and written out. Asks no Engine. */
+/** Prints the merged and normalized compose files, without contacting the Engine. */
 @Command(
     name = "docker stack config",
     customSynopsis = "docker stack config [OPTIONS]",

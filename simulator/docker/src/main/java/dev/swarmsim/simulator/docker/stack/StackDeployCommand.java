@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes or updates a stack. */
+/** Creates or updates a stack. */
 @Command(
     name = "docker stack deploy",
     customSynopsis = "docker stack deploy [OPTIONS] STACK",
@@ -68,16 +68,16 @@ final class StackDeployCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     Compose loaded = compose.load(context);
-    loaded.warnings().forEach(context::complainText);
+    loaded.warnings().forEach(context::printErrorText);
     try {
       ComposeLoader.checkImages(loaded);
-    } catch (ComposeException refused) {
-      throw DockerException.refusal(refused.getMessage());
+    } catch (ComposeException rejected) {
+      throw DockerException.refusal(rejected.getMessage());
     }
     if (!given("--detach")) {
-      context.complain(
+      context.printError(
           "Since --detach=false was not specified, tasks will be created in the background.");
-      context.complain("In a future release, --detach=false will become the default.");
+      context.printError("In a future release, --detach=false will become the default.");
     }
     if (!context.engine().info().manager()) {
       throw DockerException.refusal(

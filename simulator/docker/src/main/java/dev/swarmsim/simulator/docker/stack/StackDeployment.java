@@ -29,8 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Brings one stack about, in docker's order: services that are gone (if asked), networks, secrets,
- * configs, services. What has been made stays if a later step is refused.
+ * Deploys a stack in docker's order: pruning (if requested), networks, secrets, configs, services.
+ * A failed step does not undo earlier ones.
  */
 final class StackDeployment {
   private final CommandContext context;
@@ -47,7 +47,7 @@ final class StackDeployment {
     this.converter = new StackConverter(compose, namespace, context.files()::read);
   }
 
-  /** Does it all; gives the services' ids in the order in which they were made or updated. */
+  /** Deploys the stack and returns the service ids in order of creation or update. */
   CompletableFuture<List<String>> deploy(boolean prune) {
     return (prune ? prune() : Futures.done())
         .thenCompose(ignored -> checkExternalNetworks())
@@ -72,15 +72,15 @@ final class StackDeployment {
   }
 
   private CompletableFuture<Void> checkExternalNetworks() {
-    List<String> wanted = converter.externalNetworks();
-    if (wanted.isEmpty()) {
+    List<String> requested = converter.externalNetworks();
+    if (requested.isEmpty()) {
       return Futures.done();
     }
     return context
         .engine()
         .networks()
         .list()
-        .thenAccept(networks -> wanted.forEach(name -> checkExternal(networks, name)));
+        .thenAccept(networks -> requested.forEach(name -> checkExternal(networks, name)));
   }
 
   private CompletableFuture<Void> createNetworks() {
@@ -120,7 +120,8 @@ final class StackDeployment {
   private CompletableFuture<Void> createNetwork(NetworkSpec spec) {
     String name = spec.getAnnotations().getName();
     context.print("Creating network " + name);
-    return telling("failed to create network " + name, done(daemon.networks().createMissing(spec)));
+    return withErrorPrefix(
+        "failed to create network " + name, done(daemon.networks().createMissing(spec)));
   }
 
   private CompletableFuture<Void> createSecrets() {
@@ -141,7 +142,7 @@ final class StackDeployment {
   private CompletableFuture<Void> put(SecretSpec spec, SortedMap<String, Secret> there) {
     String name = spec.getAnnotations().getName();
     if (there.containsKey(name)) {
-      return telling(
+      return withErrorPrefix(
           "failed to update secret " + name,
           done(
               daemon
@@ -149,7 +150,7 @@ final class StackDeployment {
                   .update(there.get(name), there.get(name).getMeta().getVersion(), spec)));
     }
     context.print("Creating secret " + name);
-    return telling("failed to create secret " + name, done(daemon.secrets().create(spec)));
+    return withErrorPrefix("failed to create secret " + name, done(daemon.secrets().create(spec)));
   }
 
   private CompletableFuture<Void> createConfigs() {
@@ -170,7 +171,7 @@ final class StackDeployment {
   private CompletableFuture<Void> put(ConfigSpec spec, SortedMap<String, Config> there) {
     String name = spec.getAnnotations().getName();
     if (there.containsKey(name)) {
-      return telling(
+      return withErrorPrefix(
           "failed to update config " + name,
           done(
               daemon
@@ -178,10 +179,10 @@ final class StackDeployment {
                   .update(there.get(name), there.get(name).getMeta().getVersion(), spec)));
     }
     context.print("Creating config " + name);
-    return telling("failed to create config " + name, done(daemon.configs().create(spec)));
+    return withErrorPrefix("failed to create config " + name, done(daemon.configs().create(spec)));
   }
 
-  /** The services' specs, with the ids of the secrets and configs that they use. */
+  /** Returns the services' specs, with the ids of the secrets and configs that they use. */
   private CompletableFuture<List<ServiceSpec>> references() {
     CompletableFuture<List<Secret>> secrets =
         compose.uses("secrets")
@@ -226,17 +227,19 @@ final class StackDeployment {
     if (known != null) {
       context.print("Updating service %s (id: %s)".formatted(name, known.getId()));
       ids.add(known.getId());
-      return telling(
+      return withErrorPrefix(
           "failed to update service " + name,
           done(context.daemon().services().update(known, keepingImage(spec, known))));
     }
     context.print("Creating service " + name);
-    return telling(
+    return withErrorPrefix(
         "failed to create service " + name,
         context.daemon().services().create(spec).thenAccept(service -> ids.add(service.getId())));
   }
 
-  /** An image that the file names as before stays what it became, and forced updates count on. */
+  /**
+   * Keeps the resolved image if the file's image is unchanged, and keeps the force-update counter.
+   */
   private static ServiceSpec keepingImage(ServiceSpec spec, Service known) {
     var kept = spec.toBuilder();
     Optional<String> before =
@@ -277,7 +280,7 @@ final class StackDeployment {
     return byName;
   }
 
-  /** One after another; the first refusal ends it. */
+  /** Runs the steps in order, stopping at the first error. */
   private static <T> CompletableFuture<Void> inTurn(
       List<T> items, Function<T, CompletableFuture<Void>> action) {
     CompletableFuture<Void> chain = Futures.done();
@@ -291,7 +294,8 @@ final class StackDeployment {
     return future.thenAccept(ignored -> {});
   }
 
-  private static CompletableFuture<Void> telling(String what, CompletableFuture<Void> future) {
+  private static CompletableFuture<Void> withErrorPrefix(
+      String what, CompletableFuture<Void> future) {
     return future.exceptionally(
         failure -> {
           throw DockerException.refusal(what + ": " + Futures.refusal(failure));
@@ -305,8 +309,8 @@ final class StackDeployment {
   private static <T> T converted(Conversion<T> conversion) {
     try {
       return conversion.get();
-    } catch (ComposeException refused) {
-      throw DockerException.refusal(refused.getMessage());
+    } catch (ComposeException rejected) {
+      throw DockerException.refusal(rejected.getMessage());
     }
   }
 }

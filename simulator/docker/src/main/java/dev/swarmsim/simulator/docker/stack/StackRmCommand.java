@@ -24,8 +24,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Removes stacks: services by name, then secrets, configs and networks, each in the order of ids. A
- * network that tasks still leave goes a little later, as soon as the last of them has gone.
+ * Removes stacks: services by name, then secrets, configs and networks by id. A network disappears
+ * once its last task has left.
  */
 @Command(
     name = "docker stack rm",
@@ -42,8 +42,8 @@ final class StackRmCommand extends Subcommand {
       description = "Does not wait for the stack's tasks to end.")
   private boolean detach = true;
 
-  /** What a stack has. */
-  private record Holdings(
+  /** The objects of a stack. */
+  private record StackObjects(
       List<Service> services, List<Secret> secrets, List<Config> configs, List<Network> networks) {
     boolean none() {
       return services.isEmpty() && secrets.isEmpty() && configs.isEmpty() && networks.isEmpty();
@@ -73,7 +73,7 @@ final class StackRmCommand extends Subcommand {
         });
   }
 
-  private static CompletableFuture<Holdings> holdings(CommandContext context, String stack) {
+  private static CompletableFuture<StackObjects> holdings(CommandContext context, String stack) {
     var daemon = context.daemon();
     return context
         .daemon()
@@ -90,7 +90,7 @@ final class StackRmCommand extends Subcommand {
                                 .thenCombine(
                                     daemon.configs().list(),
                                     (secrets, configs) ->
-                                        new Holdings(
+                                        new StackObjects(
                                             of(stack, services, s -> s.getSpec().getAnnotations()),
                                             of(stack, secrets, s -> s.getSpec().getAnnotations()),
                                             of(stack, configs, c -> c.getSpec().getAnnotations()),
@@ -100,7 +100,7 @@ final class StackRmCommand extends Subcommand {
                                                 n -> n.getSpec().getAnnotations())))));
   }
 
-  /** As the node lists them: one that is removed and still in use here is among them. */
+  /** Lists the node's networks, including removed ones that are still in use here. */
   private static CompletableFuture<List<Network>> networks(CommandContext context) {
     return context
         .engine()
@@ -116,9 +116,9 @@ final class StackRmCommand extends Subcommand {
   }
 
   private CompletableFuture<Void> remove(
-      CommandContext context, String stack, Holdings holdings, List<String> failed) {
+      CommandContext context, String stack, StackObjects holdings, List<String> failed) {
     if (holdings.none()) {
-      context.complain("Nothing found in stack: " + stack);
+      context.printError("Nothing found in stack: " + stack);
       return Futures.done();
     }
     var daemon = context.daemon();
@@ -171,7 +171,7 @@ final class StackRmCommand extends Subcommand {
             });
   }
 
-  /** Removals one after another; a refusal is told and does not end them. */
+  /** Removes objects in order, reporting errors and continuing. */
   private static final class Removals {
     private final CommandContext context;
     private CompletableFuture<Boolean> chain = CompletableFuture.completedFuture(true);
@@ -192,7 +192,7 @@ final class StackRmCommand extends Subcommand {
                     .exceptionally(
                         failure -> {
                           // Docker ends this line with no newline.
-                          context.complainText(
+                          context.printErrorText(
                               "Failed to remove %s %s: %s"
                                   .formatted(kind, id, Futures.refusal(failure)));
                           return false;

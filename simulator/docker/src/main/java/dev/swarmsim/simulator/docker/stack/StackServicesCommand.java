@@ -50,7 +50,7 @@ final class StackServicesCommand extends Subcommand {
     String stack = arguments().getFirst();
     if (services.isEmpty()) {
       // Docker's exit code is 0 all the same.
-      context.complain("Nothing found in stack: " + stack);
+      context.printError("Nothing found in stack: " + stack);
       return;
     }
     ServiceTable.print(context, services, options);

@@ -5,8 +5,8 @@ import dev.swarmsim.simulator.dockerd.ListenAddress;
 import picocli.CommandLine.Option;
 
 /**
- * Where a node is reached. Simulated nodes have one address each: which one they listen at is
- * looked at as Docker looks at it, and nothing depends on it but the port.
+ * Address flags of a node. The listen address is validated as in Docker, but only its port has an
+ * effect.
  */
 final class AddressOptions {
 
@@ -23,7 +23,7 @@ final class AddressOptions {
   @Option(names = "--data-path-addr", paramLabel = "ADDR", description = "Accepted, not needed.")
   private String dataPath = "";
 
-  /** Where others are to reach the node; empty for its own address. */
+  /** Returns the advertised address; empty for the node's own. */
   String advertised() {
     return advertise;
   }
@@ -33,7 +33,7 @@ final class AddressOptions {
     return ListenAddress.parse(listen);
   }
 
-  /** What was given, for those who want to tell of it. */
+  /** Returns the given values, for messages. */
   String given() {
     return (advertise + " " + listen + " " + dataPath).strip();
   }

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import java.util.Optional;
 
-/** Reads docker's words for a node's availability. */
+/** Parses a node's availability. */
 final class Availabilities {
   private Availabilities() {}
 
@@ -18,9 +18,9 @@ final class Availabilities {
   }
 
   /**
-   * As {@code swarm init} and {@code swarm join} take it.
+   * Parses the value for {@code swarm init} and {@code swarm join}.
    *
-   * @throws DockerException if docker knows no such word
+   * @throws DockerException if it is unknown
    */
   static NodeSpec.Availability ofNewNode(String text) {
     return find(text)

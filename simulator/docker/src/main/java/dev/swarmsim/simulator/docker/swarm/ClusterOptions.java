@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The settings of a whole swarm. */
+/** Flags for swarm-wide settings. */
 final class ClusterOptions {
   @Option(
       names = "--task-history-limit",
@@ -40,14 +40,14 @@ final class ClusterOptions {
       names = "--cert-expiry",
       paramLabel = "DURATION",
       converter = Converters.Duration.class,
-      description = "How long certificates are good (default 2160h); kept and shown.")
+      description = "How long certificates are valid (default 2160h); kept and shown.")
   private Long certificateExpiryNanos;
 
   @Option(
       names = "--external-ca",
       paramLabel = "SPEC",
       converter = ExternalCaConverter.class,
-      description = "Who signs certificates; kept and shown.")
+      description = "External CA; stored, but has no effect.")
   private List<ClusterSpec.ExternalCa> externalCas = new ArrayList<>();
 
   @Option(
@@ -63,7 +63,7 @@ final class ClusterOptions {
         || autolock != null;
   }
 
-  /** The spec with what was given. */
+  /** Returns the spec with the flags applied. */
   ClusterSpec edited(ClusterSpec before) {
     var spec = before.toBuilder();
     if (maxSnapshots != null) {

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.ClusterSpec.ExternalCa;
 import dev.swarmsim.simulator.phrase.Phrase;
 import picocli.CommandLine.ITypeConverter;
 
-/** Reads {@code protocol=cfssl,url=https://ca.example.com,KEY=VALUE}. */
+/** Parses {@code protocol=cfssl,url=https://ca.example.com,KEY=VALUE}. */
 final class ExternalCaConverter implements ITypeConverter<ExternalCa> {
   @Override
   public ExternalCa convert(String text) {

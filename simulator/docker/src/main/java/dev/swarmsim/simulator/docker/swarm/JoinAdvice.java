@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import java.util.concurrent.CompletableFuture;
 
-/** Prints the command with which others join the swarm of this manager. */
+/** Prints the command for joining this manager's swarm. */
 final class JoinAdvice {
   private JoinAdvice() {}
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Prints the root certificate, after replacing it if asked to. Certificates are for show: {@link
+ * Prints and optionally rotates the root certificate, which is a placeholder: see {@link
  * RootCertificate}.
  */
 @Command(
@@ -34,7 +34,7 @@ final class SwarmCaCommand extends Subcommand {
       names = "--cert-expiry",
       paramLabel = "DURATION",
       converter = Converters.Duration.class,
-      description = "How long certificates are good from now on.")
+      description = "How long certificates are valid from now on.")
   private Long expiryNanos;
 
   @Option(
@@ -104,7 +104,7 @@ final class SwarmCaCommand extends Subcommand {
     return watch(context);
   }
 
-  /** Off a terminal docker prints a line for each look, and what comes of it in the end. */
+  /** Prints a line per poll and then the result, as docker does without a terminal. */
   private CompletableFuture<Void> watch(CommandContext context) {
     return context
         .daemon()

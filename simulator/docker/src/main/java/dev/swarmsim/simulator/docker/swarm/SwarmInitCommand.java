@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Begins a swarm, or makes a new one of the state this manager has. */
+/** Initializes a swarm, or forces a new cluster from this manager's state. */
 @Command(
     name = "docker swarm init",
     customSynopsis = "docker swarm init [OPTIONS]",
@@ -33,7 +33,7 @@ final class SwarmInitCommand extends Subcommand {
       paramLabel = "CIDR",
       split = ",",
       converter = Converters.Cidr.class,
-      description = "What subnets of overlay networks are cut from (default 10.0.0.0/8).")
+      description = "Address pool for overlay networks (default 10.0.0.0/8).")
   private List<String> addressPools = new ArrayList<>();
 
   @Option(

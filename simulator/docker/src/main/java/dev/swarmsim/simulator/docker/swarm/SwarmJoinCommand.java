@@ -10,13 +10,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Joins a swarm; the token decides as what. */
+/** Joins a swarm; the token determines the role. */
 @Command(
     name = "docker swarm join",
     customSynopsis = "docker swarm join [OPTIONS] HOST:PORT",
     description = "Join a swarm as a node and/or manager")
 final class SwarmJoinCommand extends Subcommand {
-  @Option(names = "--token", paramLabel = "TOKEN", description = "What join-token prints.")
+  @Option(names = "--token", paramLabel = "TOKEN", description = "Join token.")
   private String token = "";
 
   @Option(names = "--availability", paramLabel = "WORD", description = "active, pause or drain.")

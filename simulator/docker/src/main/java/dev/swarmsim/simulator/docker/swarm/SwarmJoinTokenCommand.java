@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints a token with which nodes join, after replacing it if asked to. */
+/** Prints and optionally rotates a join token. */
 @Command(
     name = "docker swarm join-token",
     customSynopsis = "docker swarm join-token [OPTIONS] (worker|manager)",
@@ -22,7 +22,7 @@ final class SwarmJoinTokenCommand extends Subcommand {
       description = "Prints the token only.")
   private boolean quiet;
 
-  @Option(names = "--rotate", description = "Makes a new token; the old one is no good any more.")
+  @Option(names = "--rotate", description = "Rotates the token.")
   private boolean rotate;
 
   @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class SwarmLeaveCommand extends Subcommand {
   @Option(
       names = {"-f", "--force"},
-      description = "Leaves even as a manager, whatever that costs the others.")
+      description = "Forces a manager to leave, at the risk of losing the quorum.")
   private boolean force;
 
   @Override

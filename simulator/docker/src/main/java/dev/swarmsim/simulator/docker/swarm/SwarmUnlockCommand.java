@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Opens a locked manager with the key that stands on the standard input. */
+/** Unlocks a manager with the key from standard input. */
 @Command(
     name = "docker swarm unlock",
     customSynopsis = "docker swarm unlock",

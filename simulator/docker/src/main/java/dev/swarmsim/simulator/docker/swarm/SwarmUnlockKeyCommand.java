@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints the key that opens locked managers, after replacing it if asked to. */
+/** Prints and optionally rotates the unlock key. */
 @Command(
     name = "docker swarm unlock-key",
     customSynopsis = "docker swarm unlock-key [OPTIONS]",
@@ -23,7 +23,7 @@ final class SwarmUnlockKeyCommand extends Subcommand {
       description = "Prints the key only.")
   private boolean quiet;
 
-  @Option(names = "--rotate", description = "Makes a new key.")
+  @Option(names = "--rotate", description = "Rotates the key.")
   private boolean rotate;
 
   @Override

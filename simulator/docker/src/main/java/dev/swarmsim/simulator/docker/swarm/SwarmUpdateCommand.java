@@ -58,15 +58,15 @@ final class SwarmUpdateCommand extends Subcommand {
   }
 
   private CompletableFuture<Void> update(CommandContext context, Cluster cluster) {
-    ClusterSpec wanted = options.edited(cluster.getSpec());
-    boolean locks = wanted.getAutoLockManagers() && !cluster.getSpec().getAutoLockManagers();
+    ClusterSpec requested = options.edited(cluster.getSpec());
+    boolean locks = requested.getAutoLockManagers() && !cluster.getSpec().getAutoLockManagers();
     return context
         .daemon()
         .swarm()
         .update(
             ControlRequest.UpdateCluster.newBuilder()
                 .setVersion(cluster.getMeta().getVersion())
-                .setSpec(wanted)
+                .setSpec(requested)
                 .build())
         .thenCompose(
             ignored -> {

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 
-/** Prints the key that opens locked managers, with what to do with it. */
+/** Prints the unlock key with instructions. */
 final class UnlockAdvice {
   private UnlockAdvice() {}
 

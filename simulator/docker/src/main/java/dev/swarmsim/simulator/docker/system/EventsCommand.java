@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints what the Engine tells: what it told since a moment, then what it tells until another. */
+/**
+ * Prints the Engine's past events from {@code --since}, then streams new ones until {@code
+ * --until}.
+ */
 @Command(
     name = "docker events",
     customSynopsis = "docker events [OPTIONS]",
@@ -32,7 +35,7 @@ final class EventsCommand extends Subcommand {
   @Option(names = "--since", paramLabel = "TIME", description = "Begins with events since then.")
   private String since = "";
 
-  @Option(names = "--until", paramLabel = "TIME", description = "Ends at that moment.")
+  @Option(names = "--until", paramLabel = "TIME", description = "Stops at this time.")
   private String until = "";
 
   @Option(
@@ -82,7 +85,7 @@ final class EventsCommand extends Subcommand {
       return Json.compact(json);
     }
     if (!format.isEmpty()) {
-      // Go's names of fields that the JSON writes otherwise, or elsewhere.
+      // Go field names that differ from the JSON in name or position.
       json.put("ID", field(event.id()));
       json.put("Time", field(json.get("time")));
       json.put("TimeNano", field(json.get("timeNano")));
@@ -102,7 +105,7 @@ final class EventsCommand extends Subcommand {
     return arguments -> value;
   }
 
-  /** With nine decimals, zeros too. */
+  /** Formats a time with nine decimals, including trailing zeros. */
   private static String date(long nanos) {
     String whole = Rfc3339.text(Math.floorDiv(nanos, SECOND) * SECOND).replace("Z", "");
     return whole + String.format(Locale.ROOT, ".%09dZ", Math.floorMod(nanos, SECOND));

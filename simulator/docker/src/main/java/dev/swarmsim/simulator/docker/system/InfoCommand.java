@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * Tells what this node's Engine says of itself, as far as the simulation knows it: the swarm, the
- * containers, the name. Docker's lines about storage, plugins, security and the like are left out.
+ * Prints the Engine's swarm state, container counts and name. Docker's lines about storage,
+ * plugins, security and the like are omitted.
  */
 @Command(
     name = "docker info",
@@ -63,7 +63,7 @@ final class InfoCommand extends Subcommand {
       printSwarm(context, info);
     }
     printMachine(context, info.description());
-    info.warnings().forEach(context::complain);
+    info.warnings().forEach(context::printError);
     return Futures.done();
   }
 

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Tells how many images, containers and volumes this node has, and what they take. */
+/** Prints the number and disk usage of this node's images, containers and volumes. */
 @Command(
     name = "docker system df",
     customSynopsis = "docker system df [OPTIONS]",

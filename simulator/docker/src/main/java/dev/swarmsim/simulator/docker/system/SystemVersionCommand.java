@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Tells which docker command and which Engine this is like. */
+/** Prints the simulated client and Engine versions. */
 @Command(
     name = "docker version",
     customSynopsis = "docker version [OPTIONS]",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 final class TaskOptions {
   @Mixin private ListOptions list;
 
-  @Option(names = "--no-trunc", description = "Does not cut ids and errors.")
+  @Option(names = "--no-trunc", description = "Does not truncate ids and errors.")
   private boolean noTrunc;
 
   @Option(names = "--no-resolve", description = "Prints ids instead of names.")

@@ -57,7 +57,7 @@ public final class TaskTable {
   }
 
   /**
-   * @throws DockerException if the format or a filter is none that can be used
+   * @throws DockerException if the format or a filter is invalid
    */
   static void check(TaskOptions options) {
     listing(options).check(options.list().format());

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
-/** What the commands share that list tasks: of services, of a stack, on nodes. */
+/** Base class of the commands that list the tasks of services, stacks or nodes. */
 public abstract class TasksCommand extends Subcommand {
-  /** What the swarm has. */
+  /** Snapshot of the swarm's objects. */
   protected record Swarm(List<Service> services, List<Task> tasks, List<Node> nodes) {}
 
   @Mixin private TaskOptions options;
@@ -50,15 +50,15 @@ public abstract class TasksCommand extends Subcommand {
         .select(swarm.tasks(), swarm.services(), swarm.nodes()).stream();
   }
 
-  /** A table for the tasks of that swarm, by the flags that were given. */
+  /** Returns a table for the tasks of that swarm, by the flags that were given. */
   protected final TaskTable table(Swarm swarm) {
     return new TaskTable(options, swarm.services(), swarm.nodes());
   }
 
   /**
-   * Prints those that were asked for.
+   * Prints the requested tasks.
    *
-   * @throws DockerException if something that was asked for is not there
+   * @throws DockerException if a named object does not exist
    */
   protected abstract void print(CommandContext context, Swarm swarm);
 }

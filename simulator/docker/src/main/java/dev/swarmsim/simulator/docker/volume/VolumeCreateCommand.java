@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes a volume on this node. */
+/** Creates a volume on this node. */
 @Command(
     name = "docker volume create",
     customSynopsis = "docker volume create [OPTIONS] [VOLUME]",
@@ -29,7 +29,7 @@ final class VolumeCreateCommand extends Subcommand {
   @Option(
       names = {"-o", "--opt"},
       paramLabel = "KEY=VALUE",
-      description = "Kept and shown; nothing depends on it.")
+      description = "Stored, but has no effect.")
   private List<String> options = new ArrayList<>();
 
   @Override

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.json.VolumeJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Prints volumes of this node as the API shows them. */
+/** Prints volumes of this node as API JSON. */
 @Command(
     name = "docker volume inspect",
     customSynopsis = "docker volume inspect [OPTIONS] VOLUME [VOLUME...]",

@@ -21,7 +21,7 @@ final class VolumePruneCommand extends Subcommand {
 
   @Option(
       names = {"-a", "--all"},
-      description = "Also those that somebody named.")
+      description = "Also removes named volumes.")
   private boolean all;
 
   @Override

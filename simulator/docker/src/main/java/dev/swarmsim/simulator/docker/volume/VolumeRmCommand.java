@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 final class VolumeRmCommand extends Subcommand {
   @Option(
       names = {"-f", "--force"},
-      description = "Whether one that is not there is all right.")
+      description = "Ignores missing objects.")
   private boolean force;
 
   @Override

@@ -14,8 +14,8 @@ import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What a container of one's own is to be like, and the body that docker sends for it. */
-final class OwnContainerOptions {
+/** Flags of a standalone container, and the create request built from them. */
+final class StandaloneOptions {
   @Option(names = "--name", paramLabel = "NAME", description = "Its name (default a chosen one).")
   private String name = "";
 
@@ -106,23 +106,23 @@ final class OwnContainerOptions {
 
   @Option(
       names = {"-i", "--interactive"},
-      description = "Hands on the standard input.")
+      description = "Forwards standard input.")
   private boolean interactive;
 
   String name() {
     return name;
   }
 
-  /** Whether the standard input is handed on. */
+  /** Returns whether standard input is forwarded. */
   boolean interactive() {
     return interactive;
   }
 
   /**
-   * The body of {@code POST /containers/create}.
+   * Returns the body of {@code POST /containers/create}.
    *
    * @param words the image and the command
-   * @param files what the user has
+   * @param files the user's files
    */
   Map<String, Object> body(List<String> words, UserFiles files) {
     var config =
