@@ -217,7 +217,7 @@ class RecordedTimingsTest {
                   # How long things take: recorded and simulated
 
                   Seconds after the fault or command. *Recorded*: a swarm of dockerd 20.10.24 on one machine, polled
-            every 0.3 s. *Simulated*: 30 seeds, with the fault anywhere between two heartbeats, polled every
+            every 0.3 s. *Simulated*: %d seeds, with the fault anywhere between two heartbeats, polled every
             0.1 s. A recorded time must lie within the simulated range, plus or minus the
             *slack*, whose reason is given. `RecordedTimingsTest` plays the trials (`TimingTrials`) with a
                   few seeds in every build, and writes this page:

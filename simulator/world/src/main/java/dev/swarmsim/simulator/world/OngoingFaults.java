@@ -32,7 +32,7 @@ public final class OngoingFaults {
    *
    * @param id the name of its step
    * @param what its description
-   * @param heals whether a {@code heal} step ends it
+   * @param heals whether a "heal" step ends it
    * @param effect describes its effect so far; empty for none
    * @param ends ends the fault
    */

@@ -64,7 +64,7 @@ public sealed interface Expression {
     }
   }
 
-  /** A test that a node is not {@code none}: {@code leader exists}. */
+  /** A test that a node is not "none": {@code leader exists}. */
   record Exists(Expression node) implements Expression {
     @Override
     public int offset() {
