@@ -305,6 +305,10 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>${swarmsim.warnings.fail}</failOnWarning>
             <compilerArgs>
+              <!-- Each compiler process ends before the optimising JIT pays off. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms512m</arg>
               <arg>-parameters</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
