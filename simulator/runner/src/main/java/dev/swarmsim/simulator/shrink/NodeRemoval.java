@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -36,18 +37,21 @@ final class NodeRemoval {
   private NodeRemoval(Scenario scenario, Set<String> gone) {
     this.scenario = scenario;
     var counts = new TreeMap<NodePlan.Part, Integer>();
+    var hosts = new TreeMap<String, HostSetup>();
     for (NodePlan node : scenario.cluster().nodes()) {
       if (!gone.contains(node.name())) {
         int number = counts.merge(node.part(), 1, Integer::sum);
         newNames.put(node.name(), node.name().charAt(0) + Integer.toString(number));
+        hosts.put(newNames.get(node.name()), node.host());
       }
     }
     ClusterPlan old = scenario.cluster();
     this.cluster =
         new ClusterPlan(
-            group(old.managers(), counts.getOrDefault(NodePlan.Part.MANAGER, 0)),
-            group(old.workers(), counts.getOrDefault(NodePlan.Part.WORKER, 0)),
-            group(old.spares(), counts.getOrDefault(NodePlan.Part.SPARE, 0)));
+                group(old.managers(), counts.getOrDefault(NodePlan.Part.MANAGER, 0)),
+                group(old.workers(), counts.getOrDefault(NodePlan.Part.WORKER, 0)),
+                group(old.spares(), counts.getOrDefault(NodePlan.Part.SPARE, 0)))
+            .withHosts(hosts);
   }
 
   /** Returns the scenario without these machines. */

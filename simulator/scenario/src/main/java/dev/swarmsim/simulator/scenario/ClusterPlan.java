@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The machines at the start.
@@ -24,6 +25,22 @@ public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spare
   /** Returns the names of {@link #nodes()}. */
   public List<String> names() {
     return nodes().stream().map(NodePlan::name).toList();
+  }
+
+  /** Returns this cluster with setups by machine name; all other machines get their group's. */
+  public ClusterPlan withHosts(Map<String, HostSetup> setups) {
+    return new ClusterPlan(
+        managers.withHosts("m", setups),
+        workers.withHosts("w", setups),
+        spares.withHosts("n", setups));
+  }
+
+  NodeGroup group(NodePlan.Part part) {
+    return switch (part) {
+      case MANAGER -> managers;
+      case WORKER -> workers;
+      case SPARE -> spares;
+    };
   }
 
   private static void add(

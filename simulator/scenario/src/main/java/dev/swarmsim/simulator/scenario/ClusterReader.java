@@ -6,23 +6,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads {@code cluster:}. */
 final class ClusterReader {
-  private static final List<String> KEYS = List.of("managers", "workers", "spare", "quorum-rule");
+  private static final List<String> KEYS =
+      List.of("managers", "workers", "spare", "nodes", "quorum-rule");
   private static final List<String> GROUP_KEYS =
-      List.of("count", "cpu", "memory", "zones", "labels", "engine-labels");
+      Stream.concat(
+              Stream.of("count", "cpu", "memory", "zones", "labels", "engine-labels"),
+              HostSetupReader.KEYS.stream())
+          .toList();
   private static final int MAX_MANAGERS = 99;
   private static final int MAX_WORKERS = 10_000;
 
   private final Problems problems;
   private final Scalars scalars;
+  private final HostSetupReader hosts;
 
   ClusterReader(Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
+    this.hosts = new HostSetupReader(problems);
   }
 
   /**
@@ -54,8 +61,17 @@ final class ClusterReader {
     Optional<NodeGroup> workers = optionalGroup(section, "workers");
     Optional<NodeGroup> spares = optionalGroup(section, "spare");
     return managers.isPresent() && workers.isPresent() && spares.isPresent()
-        ? Optional.of(new ClusterPlan(managers.get(), workers.get(), spares.get()))
+        ? Optional.of(
+            withNodes(section, new ClusterPlan(managers.get(), workers.get(), spares.get())))
         : Optional.empty();
+  }
+
+  private ClusterPlan withNodes(Section section, ClusterPlan groups) {
+    return section
+        .get("nodes")
+        .flatMap(n -> Section.open(n, "nodes", problems))
+        .map(nodes -> hosts.readNodes(nodes, groups))
+        .orElse(groups);
   }
 
   private Optional<NodeGroup> optionalGroup(Section section, String key) {
@@ -94,7 +110,14 @@ final class ClusterReader {
     List<String> zones =
         section.get("zones").map(n -> scalars.texts(n, "a zone")).orElse(List.of());
     return new NodeGroup(
-        1, nanoCpus, memory, zones, labels(section, "labels"), labels(section, "engine-labels"));
+        1,
+        nanoCpus,
+        memory,
+        zones,
+        labels(section, "labels"),
+        labels(section, "engine-labels"),
+        hosts.read(section, HostSetup.STANDARD),
+        new TreeMap<>());
   }
 
   private SortedMap<String, String> labels(Section section, String what) {

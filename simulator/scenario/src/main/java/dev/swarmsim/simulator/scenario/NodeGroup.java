@@ -2,11 +2,12 @@ package dev.swarmsim.simulator.scenario;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A group of identical machines.
+ * A group of machines with the same initial role and size.
  *
  * @param count how many, 0 or more
  * @param nanoCpus CPUs per machine, in billionths of a CPU
@@ -14,6 +15,8 @@ import java.util.TreeMap;
  * @param zones values of the zone label, assigned round-robin; empty for no label
  * @param labels node labels
  * @param engineLabels Engine labels
+ * @param host the setup of its machines, without an address
+ * @param hostOverrides the setups of the machines that differ, by their number from 1
  */
 public record NodeGroup(
     int count,
@@ -21,7 +24,9 @@ public record NodeGroup(
     long memoryBytes,
     List<String> zones,
     SortedMap<String, String> labels,
-    SortedMap<String, String> engineLabels) {
+    SortedMap<String, String> engineLabels,
+    HostSetup host,
+    SortedMap<Integer, HostSetup> hostOverrides) {
   /** Four processors. */
   public static final long DEFAULT_NANO_CPUS = 4_000_000_000L;
 
@@ -32,6 +37,31 @@ public record NodeGroup(
     zones = List.copyOf(zones);
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     engineLabels = Collections.unmodifiableSortedMap(new TreeMap<>(engineLabels));
+    if (host.ip().isPresent()) {
+      throw new IllegalArgumentException("an address belongs to one machine, not to a group");
+    }
+    hostOverrides =
+        Collections.unmodifiableSortedMap(
+            new TreeMap<>(new TreeMap<>(hostOverrides).headMap(count, true)));
+  }
+
+  /** Creates a group of machines with {@link HostSetup#STANDARD}. */
+  public NodeGroup(
+      int count,
+      long nanoCpus,
+      long memoryBytes,
+      List<String> zones,
+      SortedMap<String, String> labels,
+      SortedMap<String, String> engineLabels) {
+    this(
+        count,
+        nanoCpus,
+        memoryBytes,
+        zones,
+        labels,
+        engineLabels,
+        HostSetup.STANDARD,
+        new TreeMap<>());
   }
 
   /** Returns a group of machines with 4 CPUs and 8 GiB each. */
@@ -47,7 +77,21 @@ public record NodeGroup(
 
   /** Returns this group with another number of machines. */
   public NodeGroup times(int machines) {
-    return new NodeGroup(machines, nanoCpus, memoryBytes, zones, labels, engineLabels);
+    return new NodeGroup(
+        machines, nanoCpus, memoryBytes, zones, labels, engineLabels, host, hostOverrides);
+  }
+
+  /** Returns this group with the given setups, by machine name, as its only overrides. */
+  NodeGroup withHosts(String prefix, Map<String, HostSetup> setups) {
+    var overrides = new TreeMap<Integer, HostSetup>();
+    for (int i = 1; i <= count; i++) {
+      HostSetup setup = setups.getOrDefault(prefix + i, host);
+      if (!setup.equals(host)) {
+        overrides.put(i, setup);
+      }
+    }
+    return new NodeGroup(
+        count, nanoCpus, memoryBytes, zones, labels, engineLabels, host, overrides);
   }
 
   /** Returns the i-th machine, counted from 1. */
@@ -56,6 +100,13 @@ public record NodeGroup(
     if (!zones.isEmpty()) {
       all.put("zone", zones.get((i - 1) % zones.size()));
     }
-    return new NodePlan(prefix + i, part, nanoCpus, memoryBytes, all, engineLabels);
+    return new NodePlan(
+        prefix + i,
+        part,
+        nanoCpus,
+        memoryBytes,
+        all,
+        engineLabels,
+        hostOverrides.getOrDefault(i, host));
   }
 }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * @param memoryBytes its memory
  * @param labels its node labels, as {@code docker node update --label-add} would set them
  * @param engineLabels labels of its Engine, as {@code dockerd --label} would set them
+ * @param host its address, plugins, generic resources and host paths
  */
 public record NodePlan(
     String name,
@@ -20,15 +21,35 @@ public record NodePlan(
     long nanoCpus,
     long memoryBytes,
     SortedMap<String, String> labels,
-    SortedMap<String, String> engineLabels) {
+    SortedMap<String, String> engineLabels,
+    HostSetup host) {
   public NodePlan {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     engineLabels = Collections.unmodifiableSortedMap(new TreeMap<>(engineLabels));
   }
 
+  /** Creates a machine with {@link HostSetup#STANDARD}. */
+  public NodePlan(
+      String name,
+      Part part,
+      long nanoCpus,
+      long memoryBytes,
+      SortedMap<String, String> labels,
+      SortedMap<String, String> engineLabels) {
+    this(name, part, nanoCpus, memoryBytes, labels, engineLabels, HostSetup.STANDARD);
+  }
+
+  /**
+   * Returns its initial IPv4 address. By default m1 has 192.168.99.1, w1 192.168.100.1 and n1
+   * 192.168.200.1; the rest follow, 250 to each /24.
+   */
+  public String ip() {
+    return host.ip().orElseGet(() -> MachineAddresses.standard(name, part));
+  }
+
   /** Returns the same machine with other resources. */
   public NodePlan with(long otherNanoCpus, long otherMemoryBytes) {
-    return new NodePlan(name, part, otherNanoCpus, otherMemoryBytes, labels, engineLabels);
+    return new NodePlan(name, part, otherNanoCpus, otherMemoryBytes, labels, engineLabels, host);
   }
 
   /** The initial role of a machine. */

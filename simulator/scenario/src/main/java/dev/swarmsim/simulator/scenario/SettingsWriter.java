@@ -5,6 +5,7 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Map;
 
 /** Writes {@code cluster:}, {@code settings:}, {@code network:} and {@code disk:}. */
 final class SettingsWriter {
@@ -13,9 +14,12 @@ final class SettingsWriter {
   private SettingsWriter() {}
 
   static FlowMap cluster(ClusterPlan plan, QuorumRule rule) {
-    FlowMap map = new FlowMap().put("managers", group(plan.managers()));
-    group(map, "workers", plan.workers());
-    group(map, "spare", plan.spares());
+    ClusterPlan groups = plan.withHosts(Map.of());
+    FlowMap map = new FlowMap().put("managers", group(groups.managers()));
+    group(map, "workers", groups.workers());
+    group(map, "spare", groups.spares());
+    FlowMap nodes = HostSetupWriter.nodes(plan);
+    map.unless(nodes.isEmpty(), "nodes", nodes.toString());
     return map.unless(
         rule == QuorumRule.MAJORITY, "quorum-rule", rule.name().toLowerCase(Locale.ROOT));
   }
@@ -33,20 +37,23 @@ final class SettingsWriter {
     group.labels().forEach(labels::text);
     var engineLabels = new FlowMap();
     group.engineLabels().forEach(engineLabels::text);
-    return new FlowMap()
-        .put("count", count)
-        .unless(
-            group.nanoCpus() == NodeGroup.DEFAULT_NANO_CPUS,
-            "cpu",
-            BigDecimal.valueOf(group.nanoCpus(), CPU_DECIMALS).stripTrailingZeros().toPlainString())
-        .unless(
-            group.memoryBytes() == NodeGroup.DEFAULT_MEMORY_BYTES,
-            "memory",
-            ByteSizes.format(group.memoryBytes()))
-        .unless(group.zones().isEmpty(), "zones", YamlScalars.list(group.zones()))
-        .unless(labels.isEmpty(), "labels", labels.toString())
-        .unless(engineLabels.isEmpty(), "engine-labels", engineLabels.toString())
-        .toString();
+    FlowMap map =
+        new FlowMap()
+            .put("count", count)
+            .unless(
+                group.nanoCpus() == NodeGroup.DEFAULT_NANO_CPUS,
+                "cpu",
+                BigDecimal.valueOf(group.nanoCpus(), CPU_DECIMALS)
+                    .stripTrailingZeros()
+                    .toPlainString())
+            .unless(
+                group.memoryBytes() == NodeGroup.DEFAULT_MEMORY_BYTES,
+                "memory",
+                ByteSizes.format(group.memoryBytes()))
+            .unless(group.zones().isEmpty(), "zones", YamlScalars.list(group.zones()))
+            .unless(labels.isEmpty(), "labels", labels.toString())
+            .unless(engineLabels.isEmpty(), "engine-labels", engineLabels.toString());
+    return HostSetupWriter.add(map, group.host(), HostSetup.STANDARD).toString();
   }
 
   static FlowMap settings(Settings given) {

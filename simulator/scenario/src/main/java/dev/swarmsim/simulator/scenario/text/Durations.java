@@ -12,15 +12,18 @@ import java.util.stream.LongStream;
 
 /** Parses and formats scenario durations: {@code 250ms}, {@code 0.2ms}, {@code 1m30s}. */
 public final class Durations {
-  /** The longest duration a scenario can name: 30 days, in nanoseconds. */
-  public static final long MAX_NANOS = 30L * 24 * 3600 * 1_000_000_000L;
+  private static final int MAX_DAYS = 400;
+
+  /** The longest duration a scenario can name: 400 days, in nanoseconds. */
+  public static final long MAX_NANOS = MAX_DAYS * 24L * 3600 * 1_000_000_000L;
 
   private static final Pattern PART = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,18})?)([a-zµ]*)");
   private static final Pattern ONE_NUMBER =
       Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*([A-Za-zµ]*)");
-  private static final List<String> UNITS = List.of("h", "m", "s", "ms", "us", "ns");
+  private static final List<String> UNITS = List.of("d", "h", "m", "s", "ms", "us", "ns");
   private static final Map<String, Long> NANOS =
       Map.of(
+          "d", 86_400_000_000_000L,
           "h", 3_600_000_000_000L,
           "m", 60_000_000_000L,
           "s", 1_000_000_000L,
@@ -34,13 +37,14 @@ public final class Durations {
           "min",
           "minutes",
           "hours",
+          "days",
           "msec",
           "milliseconds",
           "microseconds",
           "nanoseconds",
           "µs");
   private static final List<String> SHORT_FOR_LONG =
-      List.of("s", "s", "m", "m", "h", "ms", "ms", "us", "ns", "us");
+      List.of("s", "s", "m", "m", "h", "d", "ms", "ms", "us", "ns", "us");
 
   private Durations() {}
 
@@ -51,7 +55,7 @@ public final class Durations {
    * @throws TextException if a unit is missing or unknown, or the duration is too long
    */
   public static long parse(String text) throws TextException {
-    return parse(text, 30);
+    return parse(text, MAX_DAYS);
   }
 
   /**
@@ -132,13 +136,14 @@ public final class Durations {
     }
     if (number.group(2).isEmpty()) {
       return new TextException(
-          "\"" + text + "\" has no unit; the units are h, m, s, ms, us and ns", text + "s");
+          "\"" + text + "\" has no unit; the units are d, h, m, s, ms, us and ns", text + "s");
     }
     String suggestion = unitMeant(number.group(2)).map(unit -> number.group(1) + unit).orElse("");
     return UNITS.contains(number.group(2))
         ? new TextException("\"" + text + "\" has a space before its unit", suggestion)
         : new TextException(
-            "unknown unit \"%s\"; the units are h, m, s, ms, us and ns".formatted(number.group(2)),
+            "unknown unit \"%s\"; the units are d, h, m, s, ms, us and ns"
+                .formatted(number.group(2)),
             suggestion);
   }
 

@@ -14,7 +14,8 @@ final class DurationsTest {
     assertEquals(200_000L, Durations.parse("0.2ms"));
     assertEquals(0L, Durations.parse("0s"));
     assertEquals(3_600_000_000_001L, Durations.parse("1h1ns"));
-    assertEquals(Durations.MAX_NANOS, Durations.parse("720h"));
+    assertEquals(Durations.MAX_NANOS, Durations.parse("9600h"));
+    assertEquals(Durations.parse("2172h"), Durations.parse("90d12h"));
   }
 
   @Test

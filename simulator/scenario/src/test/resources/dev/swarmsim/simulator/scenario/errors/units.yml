@@ -8,7 +8,7 @@ steps:
   - {at: 7min, crash: m1}
   - {at: 30s1m, crash: m1}
   - {at: soon, crash: m1}
-  - {at: 1000h, crash: m1}
+  - {at: 9601h, crash: m1}
   - {at: 8m, crash: m1, for: 0s}
   - {at: 9m, delay: m1, by: 5ms..1ms}
   - {at: 9m, delay: m1, by: {mean: 5ms}}

@@ -1,0 +1,49 @@
+package dev.swarmsim.simulator.scenario;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The address, plugins, generic resources and host paths of a machine.
+ *
+ * @param ip its IPv4 address; empty for the default, see {@link NodePlan#ip()}
+ * @param plugins the plugins that are installed in addition to the built-in drivers
+ * @param genericResources by kind, as {@code dockerd --node-generic-resource} would set them
+ * @param paths absolute paths that exist, each with its parents and everything below it
+ */
+public record HostSetup(
+    Optional<String> ip,
+    List<InstalledPlugin> plugins,
+    SortedMap<String, Units> genericResources,
+    List<String> paths) {
+  /** The default address, no plugins, no generic resources, and every path exists. */
+  public static final HostSetup STANDARD =
+      new HostSetup(Optional.empty(), List.of(), new TreeMap<>(), List.of("/"));
+
+  public HostSetup {
+    plugins = plugins.stream().distinct().sorted(InstalledPlugin.ORDER).toList();
+    genericResources = Collections.unmodifiableSortedMap(new TreeMap<>(genericResources));
+    paths = List.copyOf(paths);
+  }
+
+  /** Returns this setup with another address. */
+  public HostSetup withIp(String address) {
+    return new HostSetup(Optional.of(address), plugins, genericResources, paths);
+  }
+
+  /** The units of one kind of generic resource. */
+  public sealed interface Units {
+    /** Interchangeable units: {@code gpu: 2}. */
+    record Discrete(long count) implements Units {}
+
+    /** Units with an identity: {@code gpu: [GPU-1f, GPU-2c]}. */
+    record Named(List<String> names) implements Units {
+      public Named {
+        names = List.copyOf(names);
+      }
+    }
+  }
+}
