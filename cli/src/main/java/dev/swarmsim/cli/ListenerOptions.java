@@ -54,7 +54,8 @@ final class ListenerOptions {
       names = "--publish",
       description =
           "Listen on published TCP ports, at 127.0.1.1 for the first node, 127.0.1.2 for the"
-              + " second, and so on. The task that gets a request responds with its name.")
+              + " second, and so on; those of \"docker run\" also at 127.0.0.1. The container that"
+              + " gets a request responds with its name.")
   private boolean publish;
 
   @Option(names = "--tls", description = "Use TLS and accept any client.")

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -19,23 +20,33 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Listens on the published TCP ports of services, so that curl can show the routing mesh.
+ * Listens on the published TCP ports of services and containers, so that curl can show the routing
+ * mesh.
  *
  * <p>All nodes publish the same ports, so each gets a separate loopback address: 127.0.1.1,
  * 127.0.1.2 and so on. A simulated container serves no content; the response names the task that
  * the load balancer chose.
+ *
+ * <p>The ports of standalone containers are also served on 127.0.0.1, because clients such as
+ * Testcontainers connect to the host of {@code DOCKER_HOST}. If several nodes publish the same
+ * port, the first one to do so has it.
  */
 final class PublishedPorts {
   private static final int HIGHEST_BYTE = 254;
 
-  /** Virtual time between two polls of the published ports. */
+  /** Virtual time between two polls of the services' ports. */
   private static final long POLL_NANOS = 100_000_000;
 
-  private record Binding(String node, int port) implements Comparable<Binding> {
+  /** A published port of a node, on 127.0.0.1 or on the node's own address. */
+  private record Binding(String node, int port, boolean localhost) implements Comparable<Binding> {
+    private static final Comparator<Binding> ORDER =
+        Comparator.comparing(Binding::node)
+            .thenComparingInt(Binding::port)
+            .thenComparing(Binding::localhost);
+
     @Override
     public int compareTo(Binding other) {
-      int byNode = node.compareTo(other.node);
-      return byNode != 0 ? byNode : Integer.compare(port, other.port);
+      return ORDER.compare(this, other);
     }
   }
 
@@ -44,6 +55,7 @@ final class PublishedPorts {
   private final Map<String, InetAddress> addresses = new TreeMap<>();
   private final Map<Binding, HttpListener> open = new TreeMap<>();
   private final SortedSet<Binding> unavailable = new TreeSet<>();
+  private final SortedSet<Binding> ofServices = new TreeSet<>();
   private long polledAtNanos = -POLL_NANOS;
 
   PublishedPorts(SessionWorld world, List<String> nodes, HttpServer server) {
@@ -71,17 +83,11 @@ final class PublishedPorts {
 
   /** Opens and closes listeners to match the published ports. Runs on the world's thread. */
   void update(WorldStage stage) {
-    if (polledAtNanos > stage.nowNanos() - POLL_NANOS) {
-      return;
-    }
-    polledAtNanos = stage.nowNanos();
-    var desired = new TreeSet<Binding>();
-    for (String node : addresses.keySet()) {
-      stage.publishedPorts(node).forEach(port -> desired.add(new Binding(node, port)));
-    }
+    SortedSet<Binding> desired = desired(stage);
     for (Binding binding : List.copyOf(open.keySet())) {
       if (!desired.contains(binding)) {
         open.remove(binding).close();
+        unavailable.removeIf(waiting -> waiting.port() == binding.port());
       }
     }
     unavailable.retainAll(desired);
@@ -92,15 +98,38 @@ final class PublishedPorts {
     }
   }
 
+  private SortedSet<Binding> desired(WorldStage stage) {
+    if (polledAtNanos <= stage.nowNanos() - POLL_NANOS) {
+      polledAtNanos = stage.nowNanos();
+      ofServices.clear();
+      for (String node : addresses.keySet()) {
+        stage.publishedPorts(node).forEach(port -> ofServices.add(new Binding(node, port, false)));
+      }
+    }
+    var desired = new TreeSet<>(ofServices);
+    // Not polled: clients connect as soon as their container has started.
+    for (String node : addresses.keySet()) {
+      for (int port : stage.standalonePorts(node)) {
+        desired.add(new Binding(node, port, false));
+        desired.add(new Binding(node, port, true));
+      }
+    }
+    return desired;
+  }
+
   private void open(Binding binding) {
     try {
       open.put(
           binding,
           server.open(
-              new InetSocketAddress(addresses.get(binding.node()), binding.port()),
+              new InetSocketAddress(
+                  binding.localhost()
+                      ? InetAddress.getLoopbackAddress()
+                      : addresses.get(binding.node()),
+                  binding.port()),
               world.endpoint(EndpointName.mesh(binding.node(), binding.port()))));
     } catch (IOException inUse) {
-      // The port is privileged (below 1024) or in use. Retry only when it is published again.
+      // The port is privileged (below 1024) or in use. Retry when it is released or republished.
       unavailable.add(binding);
     }
   }

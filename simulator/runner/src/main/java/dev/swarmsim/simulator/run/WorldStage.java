@@ -296,6 +296,11 @@ public final class WorldStage implements Stage {
     return world.mesh().ports(node);
   }
 
+  /** Returns the TCP ports that standalone containers publish on a node. */
+  public SortedSet<Integer> standalonePorts(String node) {
+    return world.mesh().standalonePorts(node);
+  }
+
   /** Opens a connection to a published TCP port of a node, from outside the swarm. */
   public Answer request(String node, int port) {
     return world.mesh().request(node, PortConfig.Protocol.TCP, port);

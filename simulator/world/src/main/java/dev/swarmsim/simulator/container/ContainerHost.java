@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
@@ -24,6 +25,11 @@ public interface ContainerHost {
 
   /** Called when a container starts running. The agent is only notified once it is also healthy. */
   default void running(Task task) {
+    // Optional callback.
+  }
+
+  /** Reports a Docker event that is not a task transition, such as {@code oom}. */
+  default void publish(Container container, String action) {
     // Optional callback.
   }
 

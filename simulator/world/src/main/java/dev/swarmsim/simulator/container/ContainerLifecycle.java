@@ -57,6 +57,9 @@ public final class ContainerLifecycle {
   /** Whether a stop or kill is in progress, which overrides the command's planned exit. */
   private boolean stopping;
 
+  /** Whether a start is in progress. */
+  private boolean starting;
+
   /**
    * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
    *
@@ -115,6 +118,7 @@ public final class ContainerLifecycle {
   public void prepare(String command) {
     if (container.isPresent()) {
       // The agent repeats the request after a daemon restart.
+      starting = false;
       timer.after(0, () -> host.notifyAgent(new ContainerEvent.Prepared(task.getId())));
       return;
     }
@@ -127,6 +131,11 @@ public final class ContainerLifecycle {
     host.notifyAgent(new ContainerEvent.Prepared(task.getId()));
   }
 
+  /** Returns whether the container is starting or running, and so holds its addresses and ports. */
+  public boolean isActive() {
+    return starting || runs();
+  }
+
   /** Starts the prepared container. */
   public void start() {
     if (runs()) {
@@ -137,13 +146,15 @@ public final class ContainerLifecycle {
       }
       return;
     }
-    startup.start(this::started);
+    starting = true;
+    startup.start(this::started, () -> starting = false);
   }
 
   private void started() {
     Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
     var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
     container = container.map(known -> known.running(host.nowNanos(), health));
+    starting = false;
     stopping = false;
     processes.begin();
     exitTimer.begin(planExit());
@@ -157,6 +168,7 @@ public final class ContainerLifecycle {
                     random.apply("health"),
                     new HealthListener()));
     probe.ifPresent(HealthProbe::begin);
+    host.publish(container.orElseThrow(), "start");
     host.running(task);
     reportStarted();
   }
@@ -214,14 +226,14 @@ public final class ContainerLifecycle {
 
     @Override
     public void healthy() {
-      container = container.map(known -> known.with(Container.Health.HEALTHY));
+      setHealth(Container.Health.HEALTHY);
       reportStarted();
     }
 
     /** Stops a task's container. An unhealthy process ignores SIGTERM, so it is killed. */
     @Override
     public void unhealthy() {
-      container = container.map(known -> known.with(Container.Health.UNHEALTHY));
+      setHealth(Container.Health.UNHEALTHY);
       if (container.orElseThrow().isOwn()) {
         // A standalone container is not replaced: it keeps running and may recover.
         return;
@@ -233,7 +245,17 @@ public final class ContainerLifecycle {
     }
   }
 
+  private void setHealth(Container.Health health) {
+    if (container.orElseThrow().health() != health) {
+      edit(known -> known.with(health));
+      host.publish(container.orElseThrow(), "health_status: " + health.word());
+    }
+  }
+
   private void exited(int code, String reason, boolean outOfMemory) {
+    if (outOfMemory) {
+      host.publish(container.orElseThrow(), "oom");
+    }
     ended(new ContainerEvent.Exited(task.getId(), code, reason), code, outOfMemory);
   }
 
@@ -247,6 +269,7 @@ public final class ContainerLifecycle {
   /** Stops the container for the agent: SIGTERM, then SIGKILL after the grace period. */
   public void stop(long graceNanos) {
     if (!runs()) {
+      starting = false;
       int code = container.map(Container::exitCode).orElse(0);
       timer.after(0, () -> host.notifyAgent(new ContainerEvent.Stopped(task.getId(), code)));
       return;
@@ -387,6 +410,7 @@ public final class ContainerLifecycle {
 
   /** Cancels the pending transition and health probes. */
   public void cancel() {
+    starting = false;
     timer.cancel();
     probe.ifPresent(HealthProbe::end);
   }

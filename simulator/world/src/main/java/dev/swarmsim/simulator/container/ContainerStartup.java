@@ -101,14 +101,16 @@ record ContainerStartup(
    * Starts the container.
    *
    * @param started called once its process is running
+   * @param failed called before a failure is reported
    */
-  void start(Runnable started) {
+  void start(Runnable started, Runnable failed) {
     timer.after(
         host.slowed(behaviour.start().draw(random.apply("start"))),
         () -> {
           Behaviour.Failure failure = behaviour.starting();
           if (failure.happens(host.nowNanos(), random.apply("start-fails"))) {
             String reason = "starting container failed: " + failure.error().orElse(NOT_RUNNABLE);
+            failed.run();
             host.notifyAgent(new ContainerEvent.Failed(task.getId(), reason));
           } else {
             started.run();

@@ -36,7 +36,7 @@ final class Logs {
       return List.of();
     }
     long start = container.startedAtNanos();
-    long end = container.state() == Container.State.RUNNING ? nowNanos : container.endedAtNanos();
+    long end = container.state().alive() ? nowNanos : container.endedAtNanos();
     var lines = new ArrayList<LogLine>();
     for (Printed line : commandModel.prints(end - start)) {
       lines.add(new LogLine(start + line.afterNanos(), line.text(), line.error()));

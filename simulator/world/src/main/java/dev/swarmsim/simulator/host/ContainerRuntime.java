@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The containers, images and volumes of one machine. Containers keep running when the daemon is
@@ -29,7 +30,7 @@ public final class ContainerRuntime {
   public ContainerRuntime(MachinePlatform platform) {
     this.platform = platform;
     this.volumes = new Volumes(platform.randomStream("volumes"));
-    this.tasks = new TaskContainers(platform, volumes, this::all);
+    this.tasks = new TaskContainers(platform, volumes, this::active);
     this.standalone = new StandaloneContainers(platform);
   }
 
@@ -64,6 +65,15 @@ public final class ContainerRuntime {
     return List.copyOf(all);
   }
 
+  /** Returns the starting and running containers, which hold addresses and host ports. */
+  public List<Container> active() {
+    return Stream.concat(
+            tasks.lifecycles(), standalone.all().stream().map(StandaloneContainer::lifecycle))
+        .filter(ContainerLifecycle::isActive)
+        .map(lifecycle -> lifecycle.container().orElseThrow())
+        .toList();
+  }
+
   /** Returns the container with this full id. */
   public Optional<HostContainer> withId(String id) {
     return standalone.of(id).<HostContainer>map(known -> known).or(() -> tasks.withId(id));
@@ -81,6 +91,7 @@ public final class ContainerRuntime {
 
   /** Detaches the daemon's listeners. */
   public void daemonGone() {
+    platform.listen((container, action) -> {});
     tasks.daemonGone();
     standalone.daemonGone();
   }

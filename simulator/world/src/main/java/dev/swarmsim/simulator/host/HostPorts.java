@@ -3,9 +3,12 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * Allocates the ports of one machine, separately for each protocol. A request for port 0 gets the
@@ -17,21 +20,34 @@ public final class HostPorts {
 
   private final TreeSet<HostModePort> taken = new TreeSet<>();
 
-  /** Creates an allocator in which the ports of the running containers are taken. */
+  /** Creates an allocator in which the ports of the given containers are taken. */
   public HostPorts(List<Container> containers) {
     containers.stream()
-        .filter(container -> container.state().alive())
         .flatMap(container -> container.hostPorts().stream())
         .forEach(port -> taken.add(new HostModePort(port.getProtocol(), port.getPublishedPort())));
   }
 
-  /** Returns whether this is a host-mode port whose number the machine chooses. */
-  static boolean isEphemeral(PortConfig port) {
-    return port.getPublishMode() == PortConfig.PublishMode.HOST && port.getPublishedPort() == 0;
+  /**
+   * Allocates a container's host-mode ports, the numbered ones first. Ingress ports are unchanged.
+   *
+   * @throws dev.swarmsim.simulator.engine.EngineException if a port is in use
+   */
+  public List<PortConfig> allocateAll(Container container, List<PortConfig> requested) {
+    var ports = new ArrayList<>(requested);
+    UnaryOperator<PortConfig> allocate =
+        port ->
+            port.getPublishMode() != PortConfig.PublishMode.HOST
+                ? port
+                : allocate(port)
+                    .orElseThrow(
+                        () -> ContainerRefusals.portTaken(container, port.getPublishedPort()));
+    ports.replaceAll(port -> port.getPublishedPort() == 0 ? port : allocate.apply(port));
+    ports.replaceAll(port -> port.getPublishedPort() == 0 ? allocate.apply(port) : port);
+    return ports;
   }
 
   /** Allocates a port and returns it with its number; empty if it is in use. */
-  public Optional<PortConfig> allocate(PortConfig requested) {
+  private Optional<PortConfig> allocate(PortConfig requested) {
     HostModePort given = new HostModePort(requested.getProtocol(), requested.getPublishedPort());
     if (given.number() == 0) {
       given = free(requested.getProtocol());

@@ -4,11 +4,13 @@ import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -22,6 +24,7 @@ public final class MachinePlatform implements ContainerPlatform {
   private final TaskBehaviours workload;
   private final RandomStreams streams;
   private final ImageStore images = new ImageStore();
+  private BiConsumer<Container, String> listener = (container, action) -> {};
   private NodePlan plan;
   private double slowness = 1;
   private long slowed;
@@ -42,6 +45,11 @@ public final class MachinePlatform implements ContainerPlatform {
 
   long nowNanos() {
     return queue.nowNanos();
+  }
+
+  /** Replaces the listener for the start, health and OOM events of all containers. */
+  public void listen(BiConsumer<Container, String> daemon) {
+    listener = daemon;
   }
 
   /** Changes the machine's resources. */
@@ -157,6 +165,11 @@ public final class MachinePlatform implements ContainerPlatform {
     @Override
     public void running(Task task) {
       runs.accept(task);
+    }
+
+    @Override
+    public void publish(Container container, String action) {
+      listener.accept(container, action);
     }
 
     @Override

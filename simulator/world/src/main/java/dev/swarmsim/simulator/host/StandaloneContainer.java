@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,14 +76,36 @@ public final class StandaloneContainer implements HostContainer {
     return created;
   }
 
-  /** Starts the container; completes when its process runs. */
+  /** Allocates addresses and ports and starts the container; completes when its process runs. */
   public CompletableFuture<Void> start() {
+    if (lifecycle.isActive()) {
+      return starting;
+    }
+    starting = new CompletableFuture<>();
+    try {
+      listener.allocateEndpoints(this);
+    } catch (EngineException unavailable) {
+      startFailed(unavailable);
+      return starting;
+    }
     stoppedByUser = false;
     stopRequested = false;
     earlierLines.addAll(lifecycle.logs());
-    starting = new CompletableFuture<>();
     lifecycle.start();
     return starting;
+  }
+
+  /**
+   * A failed start is not retried, whatever the restart policy (moby, {@code daemon/monitor.go}).
+   */
+  private void startFailed(EngineException error) {
+    if (container().state() == Container.State.RESTARTING) {
+      lifecycle.edit(known -> known.with(Container.State.EXITED));
+    }
+    starting.completeExceptionally(error);
+    if (plan().autoRemove()) {
+      autoRemove();
+    }
   }
 
   @Override
@@ -129,7 +152,7 @@ public final class StandaloneContainer implements HostContainer {
   }
 
   private void running() {
-    listener.onEvent(container(), "start");
+
     starting.complete(null);
   }
 
@@ -142,7 +165,7 @@ public final class StandaloneContainer implements HostContainer {
       case ContainerEvent.PrepareFailed failed ->
           created.completeExceptionally(new EngineException(BAD_REQUEST, failed.reason()));
       case ContainerEvent.Failed failed ->
-          starting.completeExceptionally(new EngineException(BAD_REQUEST, failed.reason()));
+          startFailed(new EngineException(BAD_REQUEST, failed.reason()));
       case ContainerEvent.Started healthy -> {
         // A start waits for the process, not for the health check.
       }
@@ -170,7 +193,8 @@ public final class StandaloneContainer implements HostContainer {
   }
 
   private void autoRemove() {
-    if (!removed.isDone()) {
+    // The container is active again after "docker restart".
+    if (!removed.isDone() && !lifecycle.isActive()) {
       listener.onAutoRemove(this);
     }
   }
@@ -206,6 +230,7 @@ public final class StandaloneContainer implements HostContainer {
   void remove() {
     lifecycle.end(ContainerLifecycle.KILLED, false);
     lifecycle.cancel();
+    starting.completeExceptionally(Refusals.noSuchContainer(container().id()));
     removed.complete(null);
   }
 }

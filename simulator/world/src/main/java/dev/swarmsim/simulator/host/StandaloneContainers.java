@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.EngineException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import java.util.random.RandomGenerator;
 
 /** The standalone containers of one machine: those that belong to no swarm task. */
 public final class StandaloneContainers {
+  private static final int UNAVAILABLE = 503;
+
   private final ContainerPlatform platform;
   private final List<StandaloneContainer> containers = new ArrayList<>();
   private final RandomGenerator names;
@@ -22,6 +25,11 @@ public final class StandaloneContainers {
     Listener NONE =
         new Listener() {
           @Override
+          public void allocateEndpoints(StandaloneContainer container) {
+            throw new EngineException(UNAVAILABLE, "the daemon is not running");
+          }
+
+          @Override
           public void onEvent(Container container, String action) {
             // No daemon is running.
           }
@@ -32,7 +40,14 @@ public final class StandaloneContainers {
           }
         };
 
-    /** Called with a Docker event action: create, start, kill or die. */
+    /**
+     * Allocates addresses and host ports before every start, including those by a restart policy.
+     *
+     * @throws EngineException if one is unavailable
+     */
+    void allocateEndpoints(StandaloneContainer container);
+
+    /** Called with a Docker event action: create, kill or die. */
     void onEvent(Container container, String action);
 
     /** Called when a container with auto-removal has exited and must be removed. */
@@ -76,6 +91,11 @@ public final class StandaloneContainers {
             plan,
             new String[] {"own", Integer.toString(created)},
             new Listener() {
+              @Override
+              public void allocateEndpoints(StandaloneContainer container) {
+                listener.allocateEndpoints(container);
+              }
+
               @Override
               public void onEvent(Container container, String action) {
                 listener.onEvent(container, action);

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
-import dev.swarmsim.scheduler.model.Endpoint;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.EngineException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -17,13 +17,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The containers that the swarm agent runs on one machine. */
 public final class TaskContainers {
   private final ContainerPlatform platform;
   private final ContainerHost host;
   private final Volumes volumes;
-  private final Supplier<List<Container>> allContainers;
+  private final Supplier<List<Container>> activeContainers;
   private final TreeMap<String, ContainerLifecycle> byTask = new TreeMap<>();
 
   /** The number of containers created on this machine for each service slot. */
@@ -35,14 +36,15 @@ public final class TaskContainers {
   /**
    * Creates an empty set of task containers.
    *
-   * @param allContainers supplies all containers of the machine, to find free ports
+   * @param activeContainers supplies the machine's starting and running containers, to find free
+   *     ports
    */
   public TaskContainers(
-      ContainerPlatform platform, Volumes volumes, Supplier<List<Container>> allContainers) {
+      ContainerPlatform platform, Volumes volumes, Supplier<List<Container>> activeContainers) {
     this.platform = platform;
-    this.host = platform.containerHost(this::onEvent, this::publish, task -> payloads.apply(task));
+    this.host = platform.containerHost(this::onEvent, task -> {}, task -> payloads.apply(task));
     this.volumes = volumes;
-    this.allContainers = allContainers;
+    this.activeContainers = activeContainers;
   }
 
   /**
@@ -76,18 +78,22 @@ public final class TaskContainers {
     }
   }
 
-  /** Allocates the unnumbered host ports when the container starts. */
-  private void publish(Task task) {
-    List<PortConfig> requested = task.getEndpoint().getPortsList();
-    if (requested.stream().noneMatch(HostPorts::isEphemeral)) {
+  /** Allocates the host ports. The scheduler does not know which ones standalone containers use. */
+  private void allocatePorts(ContainerLifecycle lifecycle) {
+    Container container = lifecycle.container().orElseThrow();
+    if (lifecycle.isActive() || container.hostPorts().isEmpty()) {
       return;
     }
-    var free = new HostPorts(allContainers.get());
-    Endpoint.Builder given = task.getEndpoint().toBuilder().clearPorts();
-    for (PortConfig port : requested) {
-      given.addPorts(HostPorts.isEphemeral(port) ? free.allocate(port).orElse(port) : port);
-    }
-    lifecycle(task).edit(known -> known.with(known.task().toBuilder().setEndpoint(given).build()));
+    List<PortConfig> ports =
+        new HostPorts(activeContainers.get())
+            .allocateAll(container, lifecycle.task().getEndpoint().getPortsList());
+    Task.Builder task = container.task().toBuilder();
+    task.getEndpointBuilder().clearPorts().addAllPorts(ports);
+    lifecycle.edit(known -> known.with(task.build()));
+  }
+
+  Stream<ContainerLifecycle> lifecycles() {
+    return byTask.values().stream();
   }
 
   /** Pulls the image and creates the container. */
@@ -110,7 +116,15 @@ public final class TaskContainers {
   /** Starts the container that was prepared. */
   public void start(Task task) {
     if (of(task.getId()).isPresent()) {
-      lifecycle(task).start();
+      try {
+        allocatePorts(lifecycle(task));
+        lifecycle(task).start();
+      } catch (EngineException inUse) {
+        var failed =
+            new ContainerEvent.Failed(
+                task.getId(), "starting container failed: " + inUse.getMessage());
+        var unused = platform.after(0, () -> listener.accept(failed));
+      }
     } else {
       listener.accept(
           new ContainerEvent.Failed(task.getId(), "No such container: " + task.getId()));
@@ -126,7 +140,7 @@ public final class TaskContainers {
   public void remove(String taskId) {
     ContainerLifecycle lifecycle = byTask.remove(taskId);
     if (lifecycle != null) {
-      lifecycle.cancel();
+      lifecycle.end(ContainerLifecycle.KILLED, false);
     }
   }
 

@@ -4,6 +4,8 @@ import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.mesh.RoutingMesh;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.Machines;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The routing mesh and DNS as clients see them: requests to published ports, and name lookups in
@@ -39,6 +42,10 @@ public final class Mesh {
     if (!entry.powered()) {
       return new Answer.Silent(node + " has no power");
     }
+    Optional<Container> standalone = standalone(entry, protocol, port);
+    if (standalone.isPresent()) {
+      return served(standalone.get(), entry);
+    }
     Optional<Task> own = onHost(entry, protocol, port);
     if (own.isPresent()) {
       return served(own.get(), entry);
@@ -49,6 +56,22 @@ public final class Mesh {
         .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
         .map(backend -> forward(entry, backend, known))
         .orElseGet(Answer.Refused::new);
+  }
+
+  private static Stream<Container> standalone(Machine machine) {
+    return machine.containers().standalone().all().stream()
+        .map(StandaloneContainer::container)
+        .filter(container -> container.state().alive());
+  }
+
+  private static Optional<Container> standalone(
+      Machine machine, PortConfig.Protocol protocol, int port) {
+    return standalone(machine)
+        .filter(
+            container ->
+                RoutingMesh.publishes(
+                    container.task(), protocol, port, PortConfig.PublishMode.HOST))
+        .findFirst();
   }
 
   private static Optional<Task> onHost(Machine entry, PortConfig.Protocol protocol, int port) {
@@ -83,6 +106,15 @@ public final class Mesh {
                 .formatted(entry.hostname(), name(backend), owner.hostname()));
   }
 
+  private static Answer served(Container container, Machine owner) {
+    return container.state() == Container.State.PAUSED
+        ? new Answer.Silent("%s on %s is paused".formatted(container.name(), owner.hostname()))
+        : new Answer.Served(
+            container.name(),
+            owner.hostname(),
+            container.task().getSpec().getContainer().getImage());
+  }
+
   private static Answer served(Task task, Machine owner) {
     return new Answer.Served(
         name(task), owner.hostname(), task.getSpec().getContainer().getImage());
@@ -107,6 +139,14 @@ public final class Mesh {
     return ports;
   }
 
+  /** Returns the TCP ports that the standalone containers of a node publish. */
+  public SortedSet<Integer> standalonePorts(String node) {
+    var ports = new TreeSet<Integer>();
+    standalone(machines.named(node))
+        .forEach(container -> add(container.task(), PortConfig.PublishMode.HOST, ports));
+    return ports;
+  }
+
   private static void add(Task task, PortConfig.PublishMode mode, SortedSet<Integer> ports) {
     RoutingMesh.ports(task, mode)
         .filter(port -> port.getProtocol() == PortConfig.Protocol.TCP)
@@ -118,6 +158,10 @@ public final class Mesh {
     Machine entry = machines.named(node);
     if (!entry.powered()) {
       return false;
+    }
+    Optional<Container> standalone = standalone(entry, protocol, port);
+    if (standalone.isPresent()) {
+      return served(standalone.get(), entry) instanceof Answer.Served;
     }
     if (onHost(entry, protocol, port).isPresent()) {
       return true;

@@ -16,7 +16,6 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.world.engine.ContainerEvents;
 import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.engine.NodeOverlays;
-import dev.swarmsim.simulator.world.engine.TaskBridge;
 import dev.swarmsim.simulator.world.engine.TaskStops;
 import dev.swarmsim.simulator.world.node.DeadlineTimer;
 import dev.swarmsim.simulator.world.node.NodeContext;
@@ -33,7 +32,7 @@ public final class AgentHost {
   private final NodeOverlays overlays;
   private final ContainerEvents containerEvents;
   private final TaskStops stops;
-  private final TaskBridge bridge;
+
   private final Agent agent;
   private final DeadlineTimer timer;
   private final ArrayDeque<AgentInput> inputs = new ArrayDeque<>();
@@ -55,9 +54,9 @@ public final class AgentHost {
     this.roleChanged = roleChanged;
     this.daemon = daemon;
     this.overlays = new NodeOverlays(host);
-    this.containerEvents = new ContainerEvents(host, overlays);
+    this.containerEvents = new ContainerEvents(host);
     this.stops = new TaskStops(host, containerEvents);
-    this.bridge = new TaskBridge(host);
+
     SavedNode saved = daemon.machine().saved().orElseThrow();
     AgentState state =
         daemon
@@ -127,9 +126,7 @@ public final class AgentHost {
 
   private void fromContainer(ContainerEvent event) {
     stops.heard(event);
-    if (event instanceof ContainerEvent.Started started) {
-      bridge.started(started.containerId());
-    }
+
     containerEvents.heard(event);
     overlays.released();
     input(new AgentInput.FromContainer(event));

@@ -86,7 +86,7 @@ final class DaemonEngineHost implements EngineHost {
   @Override
   public List<Container> containersEverywhere() {
     return daemon.world().machines().all().stream()
-        .flatMap(machine -> machine.containers().all().stream())
+        .flatMap(machine -> machine.containers().active().stream())
         .toList();
   }
 

@@ -5,7 +5,6 @@ import dev.swarmsim.scheduler.model.Endpoint;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
-import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -128,7 +127,8 @@ final class ContainerEndpoints {
 
   private String address(NetworkAttachment attachment, Container container) {
     String before = attachment.getAddressesCount() == 0 ? "" : attachment.getAddresses(0);
-    String requested = before.contains("/") ? "" : before;
+    String requested =
+        before.contains("/") ? staticAddress(container, attachment.getNetwork()) : before;
     return AddressAllocator.next(
             attachment.getNetwork(),
             taken(attachment.getNetwork().getId(), container),
@@ -140,11 +140,11 @@ final class ContainerEndpoints {
                     attachment.getNetwork().getSpec().getAnnotations().getName()));
   }
 
-  /** Returns the addresses of the other running containers on a network, on all machines. */
+  /** Returns the addresses of the other active containers on a network, on all machines. */
   private SortedSet<String> taken(String networkId, Container except) {
     var taken = new TreeSet<String>();
     for (Container container : host.containersEverywhere()) {
-      boolean holds = container.state().alive() && !container.id().equals(except.id());
+      boolean holds = !container.id().equals(except.id());
       for (NetworkAttachment at : container.task().getNetworksList()) {
         if (holds && at.getNetwork().getId().equals(networkId) && at.getAddressesCount() > 0) {
           taken.add(at.getAddresses(0).split("/", 2)[0]);
@@ -155,20 +155,21 @@ final class ContainerEndpoints {
   }
 
   private Endpoint ports(Container container) {
-    List<Container> remaining =
-        host.containers().all().stream()
-            .filter(other -> !other.id().equals(container.id()))
-            .toList();
-    var free = new HostPorts(remaining);
-    Endpoint.Builder endpoint = Endpoint.newBuilder();
-    List<PortConfig> requested =
-        container.own().orElseThrow().task().getEndpoint().getSpec().getPortsList();
-    for (PortConfig port : requested) {
-      endpoint.addPorts(
-          free.allocate(port)
-              .orElseThrow(() -> ContainerRefusals.portTaken(container, port.getPublishedPort())));
-    }
-    return endpoint.setSpec(container.own().orElseThrow().task().getEndpoint().getSpec()).build();
+    Endpoint requested = container.own().orElseThrow().task().getEndpoint();
+    return requested.toBuilder()
+        .addAllPorts(
+            new HostPorts(host.containers().active())
+                .allocateAll(container, requested.getSpec().getPortsList()))
+        .build();
+  }
+
+  /** Returns the static address ({@code --ip}) that a container was created with, or "". */
+  private static String staticAddress(Container container, Network network) {
+    return container.own().orElseThrow().task().getNetworksList().stream()
+        .filter(planned -> planned.getNetwork().getId().equals(network.getId()))
+        .flatMap(planned -> planned.getAddressesList().stream())
+        .findFirst()
+        .orElse("");
   }
 
   // ---- Connect and disconnect
@@ -183,13 +184,15 @@ final class ContainerEndpoints {
                 throw ContainerRefusals.onNetwork(own.container().name(), found.name());
               }
               NetworkAttachment.Builder attachment = attachment(found, endpoint).toBuilder();
-              if (own.container().state().alive()) {
+              if (own.lifecycle().isActive()) {
                 String address = address(attachment.build(), own.container());
                 attachment.clearAddresses().addAddresses(address);
               }
               own.edit(
                   known -> known.with(known.task().toBuilder().addNetworks(attachment).build()));
-              publish("connect", found, own);
+              if (own.container().state().alive()) {
+                publish("connect", found, own);
+              }
             });
   }
 

@@ -3,9 +3,7 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.ContainerRuntime;
-import dev.swarmsim.simulator.json.ContainerJson;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** Publishes the Engine events of task containers. */
 public final class ContainerEvents {
@@ -13,30 +11,28 @@ public final class ContainerEvents {
   private static final String SIGTERM = "15";
 
   private final EngineHost host;
-  private final NodeOverlays overlays;
+  private final ContainerEventPublisher events;
 
-  public ContainerEvents(EngineHost host, NodeOverlays overlays) {
+  public ContainerEvents(EngineHost host) {
     this.host = host;
-    this.overlays = overlays;
+    this.events = new ContainerEventPublisher(host);
   }
 
   public void heard(ContainerEvent event) {
     switch (event) {
       case ContainerEvent.Prepared(var taskId) -> publish(taskId, "create", "", "");
-      case ContainerEvent.Started(var taskId, var containerId, var ports) -> {
-        network(taskId, "connect");
-        publish(taskId, "start", "", "");
+      case ContainerEvent.Started healthy -> {
+        // The start event was published when the process started.
       }
       case ContainerEvent.Exited(var taskId, var code, var reason) -> {
         publish(taskId, "die", "exitCode", Integer.toString(code));
-        network(taskId, "disconnect");
       }
       case ContainerEvent.Stopped(var taskId, var code) -> {
         if (code == ContainerRuntime.KILLED) {
           publish(taskId, "kill", "signal", SIGKILL);
         }
         publish(taskId, "die", "exitCode", Integer.toString(code));
-        network(taskId, "disconnect");
+
         publish(taskId, "stop", "", "");
       }
       case ContainerEvent.PrepareFailed failed -> {
@@ -65,26 +61,13 @@ public final class ContainerEvents {
     publish(taskId, "destroy", "", "");
   }
 
-  private void network(String taskId, String action) {
-    host.containers()
-        .tasks()
-        .of(taskId)
-        .ifPresent(container -> overlays.publish(action, container));
-  }
-
   private void publish(String taskId, String action, String extra, String value) {
     host.containers()
         .tasks()
         .of(taskId)
         .ifPresent(
-            container -> {
-              SortedMap<String, String> attributes = new TreeMap<>(ContainerJson.labels(container));
-              attributes.put("image", container.task().getSpec().getContainer().getImage());
-              attributes.put("name", container.name());
-              if (!extra.isEmpty()) {
-                attributes.put(extra, value);
-              }
-              host.events().publish("local", "container", action, container.id(), attributes);
-            });
+            container ->
+                events.publish(
+                    container, action, extra.isEmpty() ? Map.of() : Map.of(extra, value)));
   }
 }

@@ -14,9 +14,12 @@ import java.util.function.Predicate;
 /** Removes containers and their anonymous volumes. */
 final class ContainerRemoval {
   private final ContainerRuntime containers;
-  private final StandaloneContainerEvents events;
+  private final NodeVolumes nodeVolumes;
+  private final ContainerEventPublisher events;
 
-  ContainerRemoval(ContainerRuntime containers, StandaloneContainerEvents events) {
+  ContainerRemoval(
+      ContainerRuntime containers, NodeVolumes nodeVolumes, ContainerEventPublisher events) {
+    this.nodeVolumes = nodeVolumes;
     this.containers = containers;
     this.events = events;
   }
@@ -55,12 +58,15 @@ final class ContainerRemoval {
     Container gone = own.container();
     containers.standalone().remove(own);
     if (volumes) {
-      NodeVolumes.removeAnonymous(containers, gone);
+      nodeVolumes.removeAnonymous(gone);
     }
     events.publish(gone, "destroy", Map.of());
   }
 
-  /** Removes the matching stopped containers, including those of tasks, and returns their IDs. */
+  /**
+   * Removes the matching stopped containers, including those of tasks, and returns their IDs. Their
+   * volumes are kept.
+   */
   List<String> prune(Predicate<Container> filter) {
     var removed = new ArrayList<String>();
     for (Container container : containers.all()) {
@@ -69,7 +75,7 @@ final class ContainerRemoval {
               || container.state() == Container.State.EXITED;
       if (stopped && filter.test(container)) {
         removed.add(container.id());
-        remove(containers.withId(container.id()).orElseThrow(), false, true);
+        remove(containers.withId(container.id()).orElseThrow(), false, false);
       }
     }
     return List.copyOf(removed);

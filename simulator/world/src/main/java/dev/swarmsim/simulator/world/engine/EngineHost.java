@@ -46,7 +46,7 @@ public interface EngineHost {
   /** Returns whether the node's manager is running. */
   boolean managerRuns();
 
-  /** Returns the containers of all machines. */
+  /** Returns the starting and running containers of all machines. */
   List<Container> containersEverywhere();
 
   /** Returns the machines that are reachable over an overlay network, including this one. */

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineContainers;
+import dev.swarmsim.simulator.engine.EngineContainers.Until;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.ImageName;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -32,24 +34,35 @@ public final class NodeContainers implements EngineContainers {
 
   private final EngineHost host;
   private final ContainerEndpoints endpoints;
-  private final StandaloneContainerEvents events;
+  private final ContainerEventPublisher events;
   private final ContainerRemoval removal;
   private final OperationQueue operations;
+  private final TaskBridge bridge;
+
+  /** Creations in progress, by container name. */
+  private final Map<String, CompletableFuture<String>> creating = new TreeMap<>();
 
   public NodeContainers(
       EngineHost host, NodeNetworks networks, NodeVolumes volumes, OperationQueue operations) {
     this.host = host;
     this.endpoints = new ContainerEndpoints(host, networks, volumes);
-    this.events = new StandaloneContainerEvents(host);
-    this.removal = new ContainerRemoval(host.containers(), events);
+    this.events = new ContainerEventPublisher(host);
+    this.removal = new ContainerRemoval(host.containers(), volumes, events);
+    this.bridge = new TaskBridge(host);
     this.operations = operations;
   }
 
   /** Subscribes to container events and applies restart policies after the daemon has started. */
   public void started() {
+    containers().platform().listen(this::onProcessEvent);
     own()
         .listen(
             new StandaloneContainers.Listener() {
+              @Override
+              public void allocateEndpoints(StandaloneContainer container) {
+                endpoints.take(container);
+              }
+
               @Override
               public void onEvent(Container container, String action) {
                 events.publish(container, action, Map.of());
@@ -61,6 +74,15 @@ public final class NodeContainers implements EngineContainers {
               }
             });
     own().engineStarted();
+  }
+
+  private void onProcessEvent(Container container, String action) {
+    if (action.equals("start")) {
+      Container connected = container.isOwn() ? container : bridge.connect(container);
+      events.publish(connected, action, Map.of());
+    } else {
+      events.publish(container, action, Map.of());
+    }
   }
 
   private ContainerRuntime containers() {
@@ -96,12 +118,21 @@ public final class NodeContainers implements EngineContainers {
     return operations.submitAsync(
         () -> {
           ContainerPlan named = plan.name().isEmpty() ? plan.named(own().freeName()) : plan;
+          creating.values().removeIf(CompletableFuture::isDone);
+          CompletableFuture<String> earlier = creating.get(named.name());
+          if (earlier != null) {
+            // The name is free again if the earlier creation fails.
+            return earlier.handle((id, failure) -> plan).thenCompose(this::create);
+          }
           checkName(named.name());
           checkImage(named.task().getSpec().getContainer().getImage());
-          return endpoints
-              .planned(named)
-              .thenCompose(own()::create)
-              .thenApply(made -> made.container().id());
+          CompletableFuture<String> created =
+              endpoints
+                  .planned(named)
+                  .thenCompose(own()::create)
+                  .thenApply(made -> made.container().id());
+          creating.put(named.name(), created);
+          return created;
         });
   }
 
@@ -130,14 +161,9 @@ public final class NodeContainers implements EngineContainers {
           return switch (container.container().state()) {
             case RUNNING -> CompletableFuture.completedFuture(false);
             case PAUSED -> CompletableFuture.failedFuture(ContainerRefusals.startsPaused());
-            case CREATED, RESTARTING, EXITED -> started(container);
+            case CREATED, RESTARTING, EXITED -> container.start().thenApply(done -> true);
           };
         });
-  }
-
-  private CompletableFuture<Boolean> started(StandaloneContainer container) {
-    endpoints.take(container);
-    return container.start().thenApply(done -> true);
   }
 
   // ---- Stop and remove
@@ -249,13 +275,12 @@ public final class NodeContainers implements EngineContainers {
             case NOT_RUNNING -> now.state().alive() ? found.lifecycle().nextEnd() : exitCode(now);
             case NEXT_EXIT -> found.lifecycle().nextEnd();
             case REMOVED -> {
-              CompletableFuture<Integer> code =
-                  now.state() == Container.State.EXITED
-                      ? exitCode(now)
-                      : found.lifecycle().nextEnd();
-              yield found instanceof StandaloneContainer own
-                  ? code.thenCombine(own.removal(), (exit, gone) -> exit)
-                  : code;
+              if (found instanceof StandaloneContainer own) {
+                yield own.removal().thenApply(gone -> own.container().exitCode());
+              }
+              yield now.state() == Container.State.EXITED
+                  ? exitCode(now)
+                  : found.lifecycle().nextEnd();
             }
           };
         });
@@ -268,6 +293,7 @@ public final class NodeContainers implements EngineContainers {
   @Override
   public Typing attach(String reference, ExecReader reader) {
     HostContainer found = containers().find(reference);
+    events.publish(found.container(), "attach", Map.of());
     boolean terminal = found.container().task().getSpec().getContainer().getTty();
     return new Terminal(
         found.lifecycle().attach(terminal ? Terminal.output(reader) : reader), terminal, reader);

@@ -29,7 +29,7 @@ public final class NodeExecs implements EngineExecs {
   private static final int CANNOT_START = 126;
 
   private final EngineHost host;
-  private final StandaloneContainerEvents events;
+  private final ContainerEventPublisher events;
   private final OperationQueue operations;
   private final TreeMap<String, Entry> entries = new TreeMap<>();
   private final RandomGenerator ids;
@@ -58,7 +58,7 @@ public final class NodeExecs implements EngineExecs {
 
   public NodeExecs(EngineHost host, OperationQueue operations) {
     this.host = host;
-    this.events = new StandaloneContainerEvents(host);
+    this.events = new ContainerEventPublisher(host);
     this.operations = operations;
     this.ids = host.streams().stream("execs", host.hostname(), Long.toString(host.nowNanos()));
   }

@@ -3,10 +3,8 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
-import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.LocalNetworks;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -49,8 +47,8 @@ public final class NodeOverlays {
     List<LocalNetworks.Overlay> before = networks().overlays();
     change.run();
     List<LocalNetworks.Overlay> after = networks().overlays();
-    without(before, after).forEach(gone -> publish("destroy", gone, new TreeMap<>()));
-    without(after, before).forEach(added -> publish("create", added, new TreeMap<>()));
+    without(before, after).forEach(gone -> publish("destroy", gone));
+    without(after, before).forEach(added -> publish("create", added));
   }
 
   private static List<Network> without(
@@ -63,17 +61,9 @@ public final class NodeOverlays {
         .toList();
   }
 
-  /** Publishes a connect or disconnect event for each network of a container. */
-  void publish(String action, Container container) {
-    for (NetworkAttachment attachment : container.task().getNetworksList()) {
-      var attributes = new TreeMap<String, String>();
-      attributes.put("container", container.id());
-      publish(action, attachment.getNetwork(), attributes);
-    }
-  }
-
   /** Publishes an overlay event with local scope, as for a local network. */
-  private void publish(String action, Network network, SortedMap<String, String> attributes) {
+  private void publish(String action, Network network) {
+    var attributes = new TreeMap<String, String>();
     attributes.put("name", network.getSpec().getAnnotations().getName());
     attributes.put("type", network.getDriverState().getName());
     host.events().publish("local", "network", action, network.getId(), attributes);

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 /** The Engine's volume operations. */
 public final class NodeVolumes implements EngineVolumes {
   private static final String LOCAL = "local";
-  private static final int ID_DIGITS = 64;
 
   private final EngineHost host;
 
@@ -115,12 +114,11 @@ public final class NodeVolumes implements EngineVolumes {
   }
 
   /** Removes the anonymous volumes of a removed container unless another container uses them. */
-  static void removeAnonymous(ContainerRuntime containers, Container gone) {
-    Volumes volumes = containers.volumes();
+  void removeAnonymous(Container gone) {
     for (String name : mounts(gone)) {
-      boolean unnamed = name.length() == ID_DIGITS && name.matches("[0-9a-f]+");
-      if (unnamed && users(containers, name).isEmpty()) {
-        volumes.remove(name);
+      if (volumes().of(name).filter(VolumeInfo::anonymous).isPresent()
+          && users(host.containers(), name).isEmpty()) {
+        remove(name, false);
       }
     }
   }
