@@ -69,7 +69,7 @@ public record CampaignReport(
     for (CampaignTotals.Group group : tally.groups()) {
       RunRecord run = group.quickest();
       lines.add("");
-      lines.add(format("%,d x %s", group.runs(), group.signature()));
+      lines.add(format("%,d x %s", group.runs(), group.summary()));
       lines.add(
           format(
               "  quickest: seed %s, %,d events, at %.3f s",

@@ -158,7 +158,7 @@ final class StepRunner {
     return question.shows().stream()
         .filter(text -> !FirstWording.contains(output, text))
         .findFirst()
-        .map(text -> "it does not show \"%s\": %s".formatted(text, output));
+        .map(text -> "the output does not contain \"%s\": %s".formatted(text, output));
   }
 
   /** Returns the nodes that a target matches now. */
