@@ -5,39 +5,36 @@ import dev.swarmsim.simulator.json.Json;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** What operations answer with. */
+/** Creates the common HTTP responses of the Engine API. */
 final class Answers {
   private Answers() {}
 
-  /** 200 with a tree of JSON. */
+  /** Returns 200 with a JSON tree. */
   static HttpResponse ok(Object tree) {
     return HttpResponse.json(200, Json.compact(tree));
   }
 
-  /** 201 with the id of what was made. */
+  /** Returns 201 with the id of the new object. */
   static HttpResponse created(String id) {
     return HttpResponse.json(201, Json.compact(Map.of("ID", id)));
   }
 
-  /**
-   * Lets something go its way. If it fails, the world itself has failed, and says so to the next
-   * request.
-   */
+  /** Ignores a future. It can fail only if the simulation fails, which the next request reports. */
   static void letGo(CompletableFuture<?> unused) {
-    // Nobody waits for it.
+    // The result is not needed.
   }
 
-  /** 200 with nothing. */
+  /** Returns 200 with an empty body. */
   static HttpResponse done() {
     return HttpResponse.empty(200);
   }
 
-  /** 204. */
+  /** Returns 204 No Content. */
   static HttpResponse gone() {
     return HttpResponse.empty(204);
   }
 
-  /** A refusal in the Engine's form. */
+  /** Returns an error response in Docker's format. */
   static HttpResponse refusal(int status, String message) {
     return HttpResponse.json(status, Json.compact(Map.of("message", message)));
   }

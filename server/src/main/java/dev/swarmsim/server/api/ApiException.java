@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-/** A request that is refused before any Engine is asked. */
+/** Thrown when a request is rejected before it reaches the Engine. */
 class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final int status;

@@ -7,19 +7,19 @@ import java.util.regex.Pattern;
 /**
  * A version of the Engine API.
  *
- * @param major always 1 until now
- * @param minor from 24
+ * @param major always 1 so far
+ * @param minor 24 or higher
  */
 record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
-  /** The oldest that is served. */
+  /** The oldest supported version. */
   static final ApiVersion OLDEST = new ApiVersion(1, 24);
 
-  /** The newest that is served, and what is spoken to a client that names none. */
+  /** The newest supported version, and the default for requests without one. */
   static final ApiVersion NEWEST = new ApiVersion(1, 50);
 
   private static final Pattern FORM = Pattern.compile("v?([0-9]{1,3})\\.([0-9]{1,3})");
 
-  /** Reads {@code 1.41} or {@code v1.41}. */
+  /** Parses {@code 1.41} or {@code v1.41}. */
   static Optional<ApiVersion> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     return matcher.matches()

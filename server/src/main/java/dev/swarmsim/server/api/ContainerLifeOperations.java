@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** What makes, moves and ends single containers under {@code /containers}. */
+/** Lifecycle operations under {@code /containers}, from create to remove. */
 final class ContainerLifeOperations {
   private static final int BAD_REQUEST = 400;
   private static final int NOT_MODIFIED = 304;
@@ -63,7 +63,7 @@ final class ContainerLifeOperations {
                             call.request().flag("v"))));
   }
 
-  /** An operation that answers 204 once it is done. */
+  /** Wraps an operation that responds with 204 on completion. */
   private static RouteHandler done(BiFunction<EngineCall, Engine, CompletableFuture<Void>> what) {
     return call ->
         call.node().await(engine -> what.apply(call, engine)).thenApply(done -> Answers.gone());
@@ -93,12 +93,12 @@ final class ContainerLifeOperations {
         .thenApply(ContainerLifeOperations::changed);
   }
 
-  /** 304 for what was so already. */
+  /** Returns 304 if the container was already in the requested state. */
   private static HttpResponse changed(boolean changed) {
     return changed ? Answers.gone() : HttpResponse.empty(NOT_MODIFIED);
   }
 
-  /** Whole seconds; -1 waits as long as it takes. */
+  /** Parses the stop timeout, given in seconds; -1 waits indefinitely. */
   private static OptionalLong grace(EngineCall call) {
     Optional<String> text = call.request().parameter("t").filter(given -> !given.isEmpty());
     if (text.isEmpty()) {
@@ -137,7 +137,9 @@ final class ContainerLifeOperations {
                         .build()));
   }
 
-  /** The head of the answer comes at once: clients wait for it before they start the container. */
+  /**
+   * Sends the response headers immediately: clients wait for them before they start the container.
+   */
   private static CompletableFuture<HttpResponse> await(EngineCall call) {
     Until until =
         switch (call.request().parameter("condition").orElse("")) {

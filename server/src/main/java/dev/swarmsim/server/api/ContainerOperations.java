@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.dockerd.ContainerFilter;
 import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /containers} as they are listed and shown: of tasks, and of the node's own. */
+/** Lists and inspects containers, both task containers and standalone ones. */
 final class ContainerOperations {
 
   private ContainerOperations() {}
@@ -29,7 +29,7 @@ final class ContainerOperations {
                         .toList()));
   }
 
-  /** How many are asked for; the newest, ended ones included. */
+  /** Returns the {@code limit} parameter; 0 for no limit. */
   private static int limit(EngineCall call) {
     return call.request()
         .parameter("limit")

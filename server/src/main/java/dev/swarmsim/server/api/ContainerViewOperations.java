@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What shows single containers at work: processes, figures, changes, what they print. */
+/**
+ * Container operations {@code top}, {@code stats}, {@code changes}, {@code attach} and {@code
+ * resize}.
+ */
 final class ContainerViewOperations {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -73,7 +76,7 @@ final class ContainerViewOperations {
             });
   }
 
-  // ---- Figures
+  // ---- Statistics
 
   private static CompletableFuture<HttpResponse> stats(EngineCall call) {
     boolean once = call.request().parameter("stream").isPresent() && !call.request().flag("stream");
@@ -110,7 +113,7 @@ final class ContainerViewOperations {
         stage.nowNanos());
   }
 
-  /** One client that is told figures each virtual second. */
+  /** Sends statistics to one client every virtual second. */
   private record Figures(
       EngineCall call, String id, HttpResponse.BodyWriter outlet, AtomicBoolean gone) {
     Figures(EngineCall call, String id, HttpResponse.BodyWriter outlet) {
@@ -139,7 +142,7 @@ final class ContainerViewOperations {
 
   // ---- Input and output
 
-  /** The same for a process that reads what the client sends. */
+  /** Attaches to the output and the standard input of a container. */
   private static HttpResponse typed(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     return LogStream.hijacked(
@@ -162,7 +165,7 @@ final class ContainerViewOperations {
                         })));
   }
 
-  /** What it prints from now on, over a connection that is no longer HTTP. */
+  /** Streams the output of a container over a hijacked connection. */
   private static CompletableFuture<HttpResponse> attach(EngineCall call) {
     return call.node()
         .ask(

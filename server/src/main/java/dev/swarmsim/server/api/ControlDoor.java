@@ -10,9 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The control port's door: whoever looks is answered at once, whoever acts goes in by the door that
- * is given. Web pages of others can do neither, although they may run in a browser on this machine:
- * a request must name this machine as its host, and one that acts must not come from another page.
+ * Entry point of the control port: serves reads directly and passes writes to another handler.
+ *
+ * <p>Protects against other sites' pages in a local browser: the Host header must name this
+ * machine, and a write must not come from another origin.
  */
 public final class ControlDoor implements HttpHandler {
   private static final int FORBIDDEN = 403;
@@ -23,9 +24,9 @@ public final class ControlDoor implements HttpHandler {
   private final HttpHandler acting;
 
   /**
-   * @param acting takes what changes the world
-   * @param recording what there is to say of the session's recording
-   * @param command what starts the program here
+   * @param acting handles requests that change the world
+   * @param recording supplies the status of the session's recording
+   * @param command the command that starts swarmsim on this machine
    */
   public ControlDoor(
       LiveWorld world, HttpHandler acting, Supplier<String> recording, String command) {

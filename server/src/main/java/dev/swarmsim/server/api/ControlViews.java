@@ -16,20 +16,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Looks at a live world, which changes nothing in it:
+ * Read-only routes of the control port:
  *
  * <ul>
- *   <li>{@code GET /}: the page, and {@code GET /state}: all that it shows, as JSON
- *   <li>{@code GET /nodes}: how each node stands
+ *   <li>{@code GET /}: the live page; {@code GET /state}: its data, as JSON
+ *   <li>{@code GET /nodes}: the status of each node
  *   <li>{@code GET /explain?what=web.3}
- *   <li>{@code GET /metrics}: the world's figures for Prometheus
+ *   <li>{@code GET /metrics}: Prometheus metrics
  * </ul>
  */
 final class ControlViews implements HttpHandler {
-  /** A state that was made is good for so long. */
+  /** Minimum time for which the state is cached. */
   private static final long FRESH_NANOS = 200_000_000;
 
-  /** Making states takes at most one part in so many of the world's time. */
+  /** Rendering the state uses at most 1/SHARE of the world thread's time. */
   private static final long SHARE = 10;
 
   private record Made(String json, long atNanos, long costNanos) {
@@ -44,8 +44,8 @@ final class ControlViews implements HttpHandler {
   private volatile Made made = new Made("", 0, -1);
 
   /**
-   * @param recording what there is to say of the session's recording
-   * @param command what starts the program here
+   * @param recording supplies the status of the session's recording
+   * @param command the command that starts swarmsim on this machine
    */
   ControlViews(LiveWorld world, Supplier<String> recording, String command) {
     this.world = world;
@@ -69,7 +69,7 @@ final class ControlViews implements HttpHandler {
     };
   }
 
-  /** However many look, and however large the swarm: the world is asked now and then. */
+  /** Returns the state, cached so that many clients or a large swarm do not slow the world down. */
   private CompletableFuture<HttpResponse> state() {
     if (isFresh()) {
       return CompletableFuture.completedFuture(json(made.json()));

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The API of one node: finds the operation, and words refusals as the Engine does. */
+/** The Engine API of one node: routes requests and converts errors to Docker's responses. */
 public final class EngineApi implements HttpHandler {
   private static final Pattern VERSIONED = Pattern.compile("/v([0-9][0-9.]*)(/.*)");
   private static final Routes ROUTES = routes();
@@ -26,17 +26,17 @@ public final class EngineApi implements HttpHandler {
     this.node = node;
   }
 
-  /** The API of a node of that world. */
+  /** Creates the API of a node. */
   public static EngineApi of(LiveWorld world, String node) {
     return new EngineApi(new NodePort(world, node));
   }
 
-  /** What is served: {@code GET /nodes/{}} and the like, without the prefix of a version. */
+  /** Returns the supported operations, such as {@code GET /nodes/{}}, without a version prefix. */
   public static List<String> operations() {
     return ROUTES.templates(true);
   }
 
-  /** What is refused with 501 and words that say what to do instead, in the same form. */
+  /** Returns the operations that respond with 501 and suggest an alternative. */
   public static List<String> refusedOperations() {
     return ROUTES.templates(false);
   }
@@ -104,7 +104,7 @@ public final class EngineApi implements HttpHandler {
         .call(new EngineCall(request, version, match.get().argument(), node, renderings));
   }
 
-  /** Refuses versions that are not served, in the Engine's words. */
+  /** Parses a version, and rejects an unsupported one with Docker's message. */
   private static ApiVersion version(String text) {
     ApiVersion version = ApiVersion.parse(text).orElseThrow(UnknownPageException::new);
     if (version.compareTo(ApiVersion.NEWEST) > 0) {

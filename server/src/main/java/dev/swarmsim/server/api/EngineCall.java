@@ -11,14 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * One call of the API.
+ * One call of the Engine API.
  *
- * @param request the request as it came
- * @param version the API version it is made in
- * @param argument what stands in the path where the operation has a name, e.g. a service's id;
- *     empty if it has none
- * @param node the node it was made to
- * @param renderings what the node's Engine has written before
+ * @param version the API version of the request
+ * @param argument the path parameter, such as a service id; empty if the route has none
+ * @param node the node that received the request
+ * @param renderings the node's cache of rendered objects
  */
 record EngineCall(
     HttpRequest request,
@@ -29,8 +27,8 @@ record EngineCall(
   private static final int BAD_REQUEST = 400;
 
   /**
-   * The body as a tree of JSON. The fields of an object are found whatever the case of their
-   * letters, as Go finds them: some clients write them small.
+   * Parses the body. Top-level field names are case-insensitive, as in Go: some clients send them
+   * in lower case.
    */
   Object body() {
     if (request.body().isBlank()) {
@@ -50,9 +48,9 @@ record EngineCall(
   }
 
   /**
-   * The {@code version} parameter: the object's version that the client has read.
+   * Returns the {@code version} parameter: the version of the object that the client last read.
    *
-   * @param noun what to call the object in a refusal
+   * @param noun the kind of object, for error messages
    */
   long objectVersion(String noun) {
     String text = request.parameter("version").orElse("");

@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 
-/** The headers that an Engine puts on its answers, as recorded. */
+/** Response headers, as recorded from a real Engine. */
 final class EngineHeaders {
   private static final String SERVER = "Docker/" + EngineInfo.SERVER_VERSION + " (linux)";
 
@@ -15,7 +15,7 @@ final class EngineHeaders {
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** On everything that an operation answers. */
+  /** Headers of every operation's response. */
   static final Map<String, String> SERVED =
       Map.of(
           "Api-Version",
@@ -27,13 +27,13 @@ final class EngineHeaders {
           "Server",
           SERVER);
 
-  /** On the refusal of a version. */
+  /** Headers of the error for an unsupported API version. */
   static final Map<String, String> UNSERVED_VERSION =
       Map.of("Api-Version", ApiVersion.NEWEST.toString(), "Ostype", "linux", "Server", SERVER);
 
   private EngineHeaders() {}
 
-  /** On every answer: when it was given, by the clock of the world. */
+  /** Returns the Date header for a virtual time. */
   static Map<String, String> given(long momentNanos) {
     return Map.of("Date", DATE.format(VirtualClock.EPOCH.plusNanos(momentNanos)));
   }

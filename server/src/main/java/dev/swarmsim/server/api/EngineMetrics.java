@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.run.WorldStage;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What each Engine that runs tells of itself, in dockerd's names. */
+/** Writes dockerd's metrics for each running Engine. */
 final class EngineMetrics {
   private static final double NANO_CPUS = 1e9;
 

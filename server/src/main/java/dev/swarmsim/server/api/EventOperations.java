@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** {@code /events}: what the Engine told since a moment, and what it tells until another. */
+/** {@code /events}: streams past and future events. */
 final class EventOperations {
   private EventOperations() {}
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Commands that are run in containers: made under {@code /containers}, the rest by their id. */
+/** Creates, starts, inspects and resizes exec instances. */
 final class ExecOperations {
   private static final int BAD_REQUEST = 400;
   private static final int CREATED = 201;
@@ -86,7 +86,7 @@ final class ExecOperations {
             });
   }
 
-  /** What it prints, over a connection that is no longer HTTP if the client wants it so. */
+  /** Streams the output, over a hijacked connection if the client requests one. */
   private static HttpResponse attached(EngineCall call, Exec exec) {
     return LogStream.hijacked(
         call,
@@ -105,7 +105,7 @@ final class ExecOperations {
               if (refused != null) {
                 outlet.end();
               } else if (plan.input()) {
-                // Only now is there somebody who reads it.
+                // The process can receive input only after it has started.
                 listen(execs, exec.id(), outlet, reader);
               }
             });
@@ -118,7 +118,7 @@ final class ExecOperations {
         new TypedInput(outlet, reader, text -> execs.type(id, text), () -> execs.endInput(id)));
   }
 
-  /** Who runs it: the container's user, unless another was named. */
+  /** Returns the user of the exec, which defaults to the container's user. */
   private static String user(Engine engine, Exec exec) {
     return exec.plan().user().isEmpty()
         ? engine.containers().stream()
@@ -161,7 +161,7 @@ final class ExecOperations {
             });
   }
 
-  /** Nothing here depends on how large a terminal is. */
+  /** Only validates the request: the terminal size has no effect in a simulation. */
   private static CompletableFuture<HttpResponse> resize(EngineCall call) {
     for (String side : new String[] {"h", "w"}) {
       String size = call.request().parameter(side).orElse("");

@@ -2,9 +2,9 @@ package dev.swarmsim.server.api;
 
 import java.util.SortedMap;
 
-/** Writes figures in Prometheus' text format 0.0.4. */
+/** Writes metrics in the Prometheus text format 0.0.4. */
 final class Exposition {
-  /** What the format is called in HTTP. */
+  /** Media type of the format. */
   static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private static final double LARGEST_WHOLE = 1e15;
@@ -12,7 +12,7 @@ final class Exposition {
   private final StringBuilder text = new StringBuilder();
 
   /**
-   * Begins a family of figures.
+   * Starts a metric family.
    *
    * @param type {@code gauge} or {@code counter}
    */
@@ -21,7 +21,7 @@ final class Exposition {
     text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
   }
 
-  /** One label. */
+  /** Formats a label, escaping its value. */
   static String label(String name, String value) {
     return name
         + "=\""
@@ -30,9 +30,9 @@ final class Exposition {
   }
 
   /**
-   * One figure.
+   * Writes one sample.
    *
-   * @param labels with commas between them; may be empty
+   * @param labels separated by commas; may be empty
    */
   void line(String name, String labels, double value) {
     text.append(name);
@@ -45,20 +45,20 @@ final class Exposition {
         .append('\n');
   }
 
-  /** A family of one figure without labels. */
+  /** Writes a family with a single unlabelled sample. */
   void single(String name, String type, String help, double value) {
     family(name, type, help);
     line(name, "", value);
   }
 
-  /** A figure for each state. */
+  /** Writes one sample per state. */
   void states(String name, String node, SortedMap<String, Long> states) {
     states.forEach(
         (state, count) ->
             line(name, label("node", node) + "," + label("state", state), (double) count));
   }
 
-  /** All that was written. */
+  /** Returns the text written so far. */
   String text() {
     return text.toString();
   }

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Docker's way to send two streams over one: eight bytes, which name stream and length, then text.
+ * Encodes frames of Docker's multiplexed stream: an 8-byte header with stream and length, then the
+ * text.
  */
 final class Frames {
   private static final byte STANDARD_OUTPUT = 1;

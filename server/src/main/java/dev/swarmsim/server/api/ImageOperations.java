@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /images} and {@code /distribution}: what the node has, and what its registry has. */
+/** {@code /images} and {@code /distribution}: local images and the registry. */
 final class ImageOperations {
   private static final int CREATED = 201;
 
@@ -86,7 +86,7 @@ final class ImageOperations {
         });
   }
 
-  /** Nothing was ever built here. */
+  /** The build cache is always empty. */
   private static CompletableFuture<HttpResponse> pruneBuilds(EngineCall call) {
     return call.node()
         .ask(

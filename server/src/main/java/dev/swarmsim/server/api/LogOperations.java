@@ -54,7 +54,7 @@ final class LogOperations {
                     stage -> sources(call, stage, other -> other.getId().equals(task.getId()))));
   }
 
-  /** The containers of such tasks whose logs the manager can reach. */
+  /** Returns the containers of matching tasks whose logs the manager can reach. */
   private static List<LogStream.Source> sources(
       EngineCall call, WorldStage stage, Predicate<Task> wanted) {
     Optional<Engine> manager = stage.engine(call.node().node());

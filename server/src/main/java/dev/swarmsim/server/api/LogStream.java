@@ -16,9 +16,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * One client that reads what containers print; remembers how far it has come with each. Lines come
- * in Docker's frames of eight bytes and a line; those of a container with a terminal come as they
- * are. New ones are looked for some times a virtual second.
+ * Streams container output to one client, tracking the position in each log. Output is framed
+ * unless the container has a TTY. Polls for new lines several times per virtual second.
  */
 final class LogStream {
   private static final String MULTIPLEXED = "application/vnd.docker.multiplexed-stream";
@@ -34,20 +33,20 @@ final class LogStream {
   private volatile boolean gone;
 
   /**
-   * Where lines come from.
+   * A container whose log is streamed.
    *
-   * @param container its id
-   * @param details what is told of it with each line
+   * @param container the container id
+   * @param details the attributes that {@code details=1} adds to each line
    */
   record Source(String node, String container, String details) {}
 
   /**
-   * How lines are read.
+   * Settings of a stream.
    *
-   * @param framed whether each has a head
-   * @param follows whether to wait for more
-   * @param lookNanos how often to look for more
-   * @param over whether no more will come
+   * @param framed whether each line has a frame header
+   * @param follows whether to wait for new lines
+   * @param lookNanos the polling interval
+   * @param over tests whether the output has ended
    */
   private record Manner(
       boolean framed, boolean follows, long lookNanos, Predicate<WorldStage> over) {}
@@ -63,7 +62,7 @@ final class LogStream {
             Moments.parameter(call, "until").filter(nanos -> nanos > 0));
   }
 
-  /** The logs of many containers; with {@code follow} until the client goes away. */
+  /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
   static HttpResponse of(EngineCall call, Function<WorldStage, List<Source>> sources) {
     boolean follows = call.request().flag("follow");
     var stream =
@@ -71,7 +70,7 @@ final class LogStream {
     return new HttpResponse.Streamed(200, MULTIPLEXED, stream::begin);
   }
 
-  /** The logs of one container; with {@code follow} until it ends. */
+  /** Streams the log of one container; with {@code follow}, until it exits. */
   static HttpResponse of(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     var manner =
@@ -85,10 +84,9 @@ final class LogStream {
   }
 
   /**
-   * What a container prints from now on, or has printed too if {@code logs} are asked for, until it
-   * ends; over a connection that is no longer HTTP if the client wants it so.
+   * Streams new output of a container until it exits; with {@code logs}, earlier output too.
    *
-   * @param printed how many lines it has printed so far
+   * @param printed the number of lines already in its log
    */
   static HttpResponse attached(EngineCall call, Container container, int printed) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
@@ -97,7 +95,7 @@ final class LogStream {
             !terminal,
             call.request().flag("stream"),
             ONE_LOOK_NANOS,
-            // It may not have started yet, or not again.
+            // The container may still be waiting for its first or next start.
             stage ->
                 now(stage, call, container)
                     .map(
@@ -113,9 +111,9 @@ final class LogStream {
   }
 
   /**
-   * A stream over a connection that is no longer HTTP, if the client wants it so.
+   * Returns a streamed response that hijacks the connection if the client requests an upgrade.
    *
-   * @param terminal whether it comes as it is, not in frames
+   * @param terminal whether the output is raw instead of framed
    */
   static HttpResponse hijacked(
       EngineCall call, boolean terminal, Consumer<HttpResponse.BodyWriter> source) {
@@ -153,7 +151,7 @@ final class LogStream {
                 }));
   }
 
-  /** On the world's thread. */
+  /** Sends new lines. Runs on the world's thread. */
   private void look(WorldStage stage, HttpResponse.BodyWriter outlet) {
     boolean over = manner.over().test(stage);
     for (Source source : sources.apply(stage)) {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A world's figures for Prometheus.
+ * Prometheus metrics of a live world.
  *
- * <p>Names that begin with {@code swarm_} are SwarmKit's, those with {@code engine_daemon_} the
- * Engine's, as dockerd has them at its {@code metrics-addr}: there each node tells its own, so here
- * each has a label {@code node}. Names that begin with {@code swarmsim_} are this program's;
- * dockerd tells no term and no commit index.
+ * <p>Metrics named {@code swarm_*} and {@code engine_daemon_*} are those that dockerd exposes at
+ * its {@code metrics-addr}. One endpoint serves all nodes here, so they have an additional {@code
+ * node} label. Metrics named {@code swarmsim_*} are our own; dockerd exposes neither term nor
+ * commit index.
  */
 final class Metrics {
   private static final double NANOS = 1e9;
@@ -30,7 +30,7 @@ final class Metrics {
     this.stage = stage;
   }
 
-  /** The figures now; on the world's thread. */
+  /** Renders the current metrics. Runs on the world's thread. */
   static String of(LiveWorld world, WorldStage stage) {
     var metrics = new Metrics(world, stage);
     metrics.time();

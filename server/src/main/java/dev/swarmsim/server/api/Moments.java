@@ -3,15 +3,15 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.simulator.dockerd.Timestamps;
 import java.util.Optional;
 
-/** Times as the API's parameters give them: seconds since 1970, perhaps with a fraction. */
+/** Parses time parameters: Unix seconds with an optional fraction. */
 final class Moments {
 
   private Moments() {}
 
   /**
-   * The moment that a parameter names, in virtual nanoseconds; empty without it.
+   * Returns a parameter in virtual nanoseconds; empty if it is absent.
    *
-   * @throws ApiException 400 if it is no number
+   * @throws ApiException 400 if it is not a number
    */
   static Optional<Long> parameter(EngineCall call, String name) {
     Optional<String> text = call.request().parameter(name).filter(given -> !given.isEmpty());

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /networks}: the node's own, and the swarm's as far as the node may know them. */
+/** {@code /networks}: local networks, and the swarm networks visible to the node. */
 final class NetworkOperations {
 
   private NetworkOperations() {}

@@ -9,21 +9,21 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The way from a call to its node's Engine, over the world's own thread. */
+/** Calls the Engine of a node on the world's thread. */
 record NodePort(LiveWorld world, String node) {
   private static final long LOOK_NANOS = 200_000_000;
 
-  /** Asks the Engine something that takes virtual time. */
+  /** Runs an operation that takes virtual time. */
   <T> CompletableFuture<T> await(Function<Engine, CompletableFuture<T>> question) {
     return world.submitAsync(stage -> whenAwake(stage).thenCompose(question));
   }
 
-  /** Asks the Engine something it can say at once. */
+  /** Runs an operation that returns immediately. */
   <T> CompletableFuture<T> ask(Function<Engine, T> question) {
     return world.submitAsync(stage -> whenAwake(stage).thenApply(question));
   }
 
-  /** A paused Engine takes requests and answers none of them until it goes on. */
+  /** Waits while the Engine is paused: it accepts requests but responds only after it resumes. */
   private CompletableFuture<Engine> whenAwake(WorldStage stage) {
     if (stage.engine(node).isPresent() || !stage.runs(node)) {
       return CompletableFuture.completedFuture(engine(stage));
@@ -32,9 +32,9 @@ record NodePort(LiveWorld world, String node) {
   }
 
   /**
-   * The node's Engine; to be called on the world's thread.
+   * Returns the node's Engine. Must be called on the world's thread.
    *
-   * @throws EngineLostException if it does not run
+   * @throws EngineLostException if it is not running
    */
   Engine engine(WorldStage stage) {
     return stage.engine(node).orElseThrow(() -> new EngineLostException(node));

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** What a pull tells while it goes on: one JSON object a line, as {@code docker pull} prints it. */
+/** Streams the progress of a pull as JSON lines. */
 final class PullProgress {
 
   private PullProgress() {}

@@ -7,17 +7,16 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Objects of the swarm as JSON, each written once. Clients ask for the same thousands of tasks and
- * nodes again and again, and few of them have changed in between. A text is kept as long as the
- * object is in somebody's store.
+ * Caches the JSON of swarm objects. Clients poll thousands of tasks and nodes, few of which change
+ * between requests. An entry is kept while any store references its object.
  */
 final class Renderings {
   private final Map<Message, Json.Written> texts = new WeakHashMap<>();
 
   /**
-   * An object's JSON.
+   * Returns the JSON of an object.
    *
-   * @param write makes the tree; always the same one for objects of one kind
+   * @param write builds the tree; must be the same function for all objects of a kind
    */
   synchronized <M extends Message> Json.Written of(M object, Function<M, ?> write) {
     Json.Written known = texts.get(object);

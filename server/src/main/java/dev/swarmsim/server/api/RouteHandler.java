@@ -3,13 +3,13 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 
-/** What one path and method do. */
+/** Handles one method and path. */
 @FunctionalInterface
 interface RouteHandler {
   /**
-   * Does it.
+   * Handles a call.
    *
-   * @throws ApiException if the request is refused at once
+   * @throws ApiException if the request is rejected immediately
    */
   CompletableFuture<HttpResponse> call(EngineCall call);
 }

@@ -16,9 +16,9 @@ final class Routes {
   }
 
   /**
-   * An operation that was found.
+   * The result of a route lookup.
    *
-   * @param argument what the path has in place of {@code {}}; empty if it has no such place
+   * @param argument the path parameter; empty if the route has none
    */
   record Match(RouteHandler operation, String argument) {}
 
@@ -27,13 +27,13 @@ final class Routes {
   /**
    * Adds an operation.
    *
-   * @param path with {@code {}} where a name or id stands; a name may hold slashes
+   * @param path uses {@code {}} for a name or id, which may contain slashes
    */
   Routes add(String method, String path, RouteHandler operation) {
     return add(method, path, operation, true);
   }
 
-  /** Adds an operation that does nothing but refuse, in words of our own. */
+  /** Adds an operation that always responds that it is not simulated. */
   Routes refuse(String method, String path, RouteHandler refusal) {
     return add(method, path, refusal, false);
   }
@@ -49,9 +49,9 @@ final class Routes {
   }
 
   /**
-   * The operations, as {@code GET /nodes/{}}, in the order in which they are looked for.
+   * Returns the routes, such as {@code GET /nodes/{}}, in matching order.
    *
-   * @param simulated those that do something, or those that only refuse
+   * @param simulated whether to list the simulated operations or the rejected ones
    */
   List<String> templates(boolean simulated) {
     return routes.stream()
@@ -60,7 +60,7 @@ final class Routes {
         .toList();
   }
 
-  /** The first operation that fits. */
+  /** Returns the first matching route. */
   Optional<Match> find(String method, String path) {
     for (Route route : routes) {
       Matcher matcher = route.path().matcher(path);

@@ -39,7 +39,7 @@ final class ServiceOperations {
         : ServiceJson.of(listed.service());
   }
 
-  /** What is to run; services can run containers only. */
+  /** Parses the service spec. Only the container runtime is supported. */
   private static ServiceSpec wanted(EngineCall call) {
     ServiceSpec spec = ServiceJson.readSpec(call.body());
     if (!spec.getTask().hasContainer()) {
@@ -77,7 +77,7 @@ final class ServiceOperations {
         .thenApply(done -> Answers.ok(Collections.singletonMap("Warnings", null)));
   }
 
-  /** A service, and what is to become of it. */
+  /** A service and its new spec. */
   private record Update(Service service, ServiceSpec spec) {}
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {

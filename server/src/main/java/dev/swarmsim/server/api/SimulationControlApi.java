@@ -17,12 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Acts on a live world. Plain text in, plain text out:
+ * Routes of the control port that change a live world. Bodies are plain text:
  *
  * <ul>
- *   <li>{@code POST /step} with a step of the scenario language, <code>{crash: m2, for: 20s}</code>
- *   <li>{@code POST /docker?on=m1} with a docker command, typed on that node (default: the first);
- *       answered in JSON when it ends, {@code {"exit": 0, "out": "...", "err": ""}}
+ *   <li>{@code POST /step} with a scenario step, <code>{crash: m2, for: 20s}</code>
+ *   <li>{@code POST /docker?on=m1} with a docker command to run on that node (default: the first);
+ *       responds in JSON when it exits, {@code {"exit": 0, "out": "...", "err": ""}}
  *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
  *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event)
  * </ul>
@@ -30,7 +30,7 @@ import java.util.concurrent.CompletionException;
 public final class SimulationControlApi implements HttpHandler {
   private static final double NANOS = 1e9;
 
-  /** How long a typed docker command may take; after that somebody presses Ctrl-C. */
+  /** Time after which a docker command is interrupted, as if by Ctrl-C. */
   private static final long PATIENCE_NANOS = 120_000_000_000L;
 
   private static final long LONGEST_SKIP_NANOS = 86_400_000_000_000L;
@@ -40,7 +40,7 @@ public final class SimulationControlApi implements HttpHandler {
   private final ScenarioReader reader;
   private int steps;
 
-  /** Acts on that world, whose machines are those of the plan. */
+  /** Creates the API for a world and the plan that it was built from. */
   public SimulationControlApi(LiveWorld world, ClusterPlan cluster, ScenarioReader reader) {
     this.world = world;
     this.cluster = cluster;

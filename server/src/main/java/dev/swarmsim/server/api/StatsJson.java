@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The figures of a container. A simulated process does no work: its processor time stands still and
- * its memory is none; limits and the size of the machine are as they are.
+ * JSON of container statistics. Simulated processes use no CPU time or memory; limits and machine
+ * size are the configured ones.
  */
 final class StatsJson {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final String NEVER = "0001-01-01T00:00:00Z";
 
-  /** What cgroups of the first version tell of a process's memory. */
+  /** Memory counters of cgroups v1. */
   private static final List<String> MEMORY =
       List.of(
           "active_anon",

@@ -5,11 +5,11 @@ import dev.swarmsim.simulator.engine.ExecReader;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Hands on what a process prints to a client.
+ * Forwards the output of a process to a client.
  *
- * @param terminal whether it comes as it is, not in frames
- * @param output whether the client wants standard output
- * @param errors whether the client wants standard error
+ * @param terminal whether the output is raw instead of framed
+ * @param output whether to forward standard output
+ * @param errors whether to forward standard error
  */
 record StreamReader(
     HttpResponse.BodyWriter outlet, boolean terminal, boolean output, boolean errors)

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.json.ClusterJson;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the bodies of {@code /swarm/init}, {@code /swarm/join} and {@code /swarm/unlock}. */
+/** Parses the bodies of {@code /swarm/init}, {@code /swarm/join} and {@code /swarm/unlock}. */
 final class SwarmBodies {
   private static final int BAD_REQUEST = 400;
 
@@ -40,7 +40,7 @@ final class SwarmBodies {
     return ListenAddress.parse(text(fields(body), "ListenAddr"));
   }
 
-  /** The first of the addresses given is asked: here every manager can be reached or none. */
+  /** Parses a join request. Only the first remote address is used. */
   static SwarmJoin join(Object body) {
     Map<?, ?> fields = fields(body);
     List<String> remotes = texts(fields.get("RemoteAddrs"));

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What each manager's store holds, in SwarmKit's names. */
+/** Writes SwarmKit's object counts for each manager's store. */
 final class SwarmMetrics {
   private final WorldStage stage;
   private final Exposition out;

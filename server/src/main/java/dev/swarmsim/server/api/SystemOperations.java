@@ -43,7 +43,7 @@ final class SystemOperations {
                     "OK"));
   }
 
-  /** How the node stands in a swarm, as API 1.42 says it in a header. */
+  /** Returns the value of the Swarm header (API 1.42). */
   private static String standing(EngineInfo info) {
     return info.state().equals("active")
         ? info.manager() ? "active/manager" : "active/worker"

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What a client sends to a process in a container. A simulated process keeps all that it has read,
- * so there is a limit, at which the connection ends.
+ * Forwards client input to a process. A simulated process keeps all its input, so the connection is
+ * closed at a size limit.
  */
 final class TypedInput implements HttpResponse.InputListener {
   private static final int MOST_CHARACTERS = 1 << 20;
@@ -20,9 +20,9 @@ final class TypedInput implements HttpResponse.InputListener {
   private long taken;
 
   /**
-   * @param screen shows the client why no more is taken
+   * @param screen receives the error message when the limit is exceeded
    * @param type sends text to the process
-   * @param end tells it that no more comes
+   * @param end closes its standard input
    */
   TypedInput(
       HttpResponse.BodyWriter outlet, ExecReader screen, Consumer<String> type, Runnable end) {

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-/** There is no such path, or not with this method. */
+/** Thrown when no route matches the method and path. */
 final class UnknownPageException extends ApiException {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-/** The client speaks a version of the API that is not served. */
+/** Thrown when the client requests an unsupported API version. */
 final class UnservedVersionException extends ApiException {
   private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 
-/** What a real Engine does and a simulated one cannot: 501, and words that say so. */
+/** Operations that cannot be simulated: they respond with 501 and an explanation. */
 final class UnsimulatedOperations {
   private static final String NO_FILES =
       "simulated containers have no files; mount what a test needs to see elsewhere";

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /volumes}: those of the node. */
+/** {@code /volumes}. */
 final class VolumeOperations {
 
   private VolumeOperations() {}
@@ -75,7 +75,7 @@ final class VolumeOperations {
             });
   }
 
-  /** From API 1.42 on only those without a name, unless all are asked for. */
+  /** Since API 1.42, prunes only anonymous volumes unless {@code all} is set. */
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     Filters filters =
         call.version().atLeast(42) ? call.filters() : call.filters().with("all", "true");

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What {@code /info} says besides the swarm, for clients that insist on it: an Engine on a kernel
- * with everything, as an untouched installation has it.
+ * Host fields of {@code /info} that some clients require, with the values of a default
+ * installation.
  */
 final class EngineFacts {
   private static final String ROOT = "/var/lib/docker";
@@ -28,7 +28,7 @@ final class EngineFacts {
 
   private EngineFacts() {}
 
-  /** The facts, with all that is known of the Engine in their place. */
+  /** Returns the given fields together with the defaults for all missing ones. */
   static Map<String, Object> addedTo(Map<String, Object> known, int images, int listeners) {
     var json = new JsonObject();
     ABILITIES.forEach(ability -> json.put(ability, true));
@@ -51,7 +51,7 @@ final class EngineFacts {
                 .put("NoProxy", "")
                 .put(
                     "Runtimes",
-                    // Not Map.of: its order is another in every run of the program.
+                    // Not Map.of: its order differs between JVM runs.
                     new JsonObject().put("io.containerd.runc.v2", runc).put("runc", runc).build())
                 .put("DefaultRuntime", "runc")
                 .put("InitBinary", "docker-init")

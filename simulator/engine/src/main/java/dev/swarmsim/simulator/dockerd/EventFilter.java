@@ -35,14 +35,14 @@ public record EventFilter(Filters filters) {
             .allMatch(type -> filters.matches(type, name -> isAbout(event, type, name)));
   }
 
-  /** Events of an image itself, and of the containers made of it; its tag need not be named. */
+  /** Matches events of an image and of its containers; the tag is optional. */
   private static boolean isOfImage(EngineEvent event, String image) {
     String name = event.attributes().get(event.type().equals("image") ? "name" : "image");
     return event.id().equals(image)
         || (name != null && (name.equals(image) || ImageName.of(name).repository().equals(image)));
   }
 
-  /** Events of an object itself, and of the containers that belong to it. */
+  /** Matches events of an object and of its containers. */
   private static boolean isAbout(EngineEvent event, String type, String name) {
     if (event.type().equals(type)) {
       return event.id().startsWith(name)

@@ -36,9 +36,9 @@ final class FreeName {
   private FreeName() {}
 
   /**
-   * A name that no service has.
+   * Returns an unused name.
    *
-   * @param nowNanos virtual time, which chooses
+   * @param nowNanos the virtual time, which selects the name
    */
   static String choose(List<Service> services, long nowNanos) {
     SortedSet<String> taken = new TreeSet<>();

@@ -5,18 +5,17 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
 
 /**
- * Which tasks belong to a service as it is specified now (the API's undocumented filter {@code
+ * Decides whether a task matches the current spec of its service (the undocumented filter {@code
  * _up-to-date}; SwarmKit, IsTaskDirty).
  *
- * <p>A task made from the current spec version does. So does one made earlier if nothing that
- * matters to a task has changed since: scaling leaves the old tasks up to date. Where only the
- * placement changed SwarmKit asks whether the task's node satisfies it; here such a task counts as
- * up to date until the orchestrator replaces it.
+ * <p>A task of an older spec version still matches if no field that affects tasks has changed, as
+ * after scaling. If only the placement changed, SwarmKit checks whether the task's node satisfies
+ * it; here the task is up to date until the orchestrator replaces it.
  */
 public final class UpToDate {
   private UpToDate() {}
 
-  /** Whether a task is as its service wants it now. */
+  /** Returns whether a task is up to date. */
   public static boolean isCurrent(Service service, Task task) {
     if (!task.getServiceId().equals(service.getId())) {
       return false;

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.engine;
 
 /**
- * A file or directory of a container that is not as its image has it.
+ * A file or directory of a container that differs from its image.
  *
- * @param path from the root
+ * @param path the absolute path
  */
 public record ChangedFile(String path, Kind kind) {
-  /** What became of it. */
+  /** The kind of change. */
   public enum Kind {
-    /** It has another content; a directory, other entries. */
+    /** The content of a file, or the entries of a directory, changed. */
     MODIFIED(0, "C"),
     ADDED(1, "A"),
     DELETED(2, "D");
@@ -21,12 +21,12 @@ public record ChangedFile(String path, Kind kind) {
       this.letter = letter;
     }
 
-    /** As the API says it. */
+    /** Returns the code used by the API. */
     public int number() {
       return number;
     }
 
-    /** As `docker diff` shows it. */
+    /** Returns the letter shown by {@code docker diff}. */
     public String letter() {
       return letter;
     }

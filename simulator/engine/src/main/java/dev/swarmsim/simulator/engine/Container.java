@@ -6,22 +6,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A container, of a task or of one's own.
+ * Snapshot of a task container or a standalone container. Times are virtual nanoseconds.
  *
  * @param id 64 hexadecimal digits
- * @param name {@code web.1.TASKID}
- * @param task the task it was made for; of one's own, what it is made of in the words of a task
- * @param command what runs in it, as `docker ps` shows it, without quotes
- * @param state where it stands
- * @param createdAtNanos when it was made, in virtual nanoseconds
- * @param startedAtNanos when it started; 0 before that
- * @param endedAtNanos when it ended; 0 before that
- * @param exitCode its exit code once ended
- * @param health what its health check says of it
- * @param healthLog what its health check found lately
- * @param oomKilled whether it was killed for want of memory
- * @param own how it was wished, if it is no task's
- * @param restarts how often the Engine has started it again by itself
+ * @param name such as {@code web.1.TASKID}
+ * @param task its task; for a standalone container, its configuration expressed as a task
+ * @param command the command as shown by {@code docker ps}, without quotes
+ * @param startedAtNanos 0 until it starts
+ * @param endedAtNanos 0 until it exits
+ * @param exitCode valid after it exits
+ * @param healthLog the latest health check results
+ * @param oomKilled whether it was killed because it ran out of memory
+ * @param own the create request of a standalone container; empty for a task container
+ * @param restarts the number of restarts caused by its restart policy
  */
 public record Container(
     String id,
@@ -39,7 +36,7 @@ public record Container(
     Optional<ContainerPlan> own,
     int restarts) {
 
-  /** A task's container without a health check, which was not killed for want of memory. */
+  /** Creates a task container that has no health check and was not OOM-killed. */
   public Container(
       String id,
       String name,
@@ -67,7 +64,7 @@ public record Container(
         0);
   }
 
-  /** Where a container stands. */
+  /** Lifecycle state of a container. */
   public enum State {
     CREATED("created"),
     RUNNING("running"),
@@ -81,18 +78,18 @@ public record Container(
       this.word = word;
     }
 
-    /** Docker's word for it. */
+    /** Returns Docker's name for the state. */
     public String word() {
       return word;
     }
 
-    /** Whether it has a process. */
+    /** Returns whether the container has a process. */
     public boolean alive() {
       return this == RUNNING || this == PAUSED;
     }
   }
 
-  /** What the health check says; {@code NONE} without one. */
+  /** Health status; {@code NONE} without a health check. */
   public enum Health {
     NONE("none"),
     STARTING("starting"),
@@ -105,25 +102,25 @@ public record Container(
       this.word = word;
     }
 
-    /** Docker's word for it. */
+    /** Returns Docker's name for the status. */
     public String word() {
       return word;
     }
   }
 
-  /** Whether it is no task's. */
+  /** Returns whether this is a standalone container, which belongs to no task. */
   public boolean isOwn() {
     return own.isPresent();
   }
 
-  /** The ports of its host at which it is reached. */
+  /** Returns the ports published on its host. */
   public List<PortConfig> hostPorts() {
     return task.getEndpoint().getPortsList().stream()
         .filter(port -> port.getPublishMode() == PortConfig.PublishMode.HOST)
         .toList();
   }
 
-  /** The same container now running, from that moment on. */
+  /** Returns a copy that started running at the given time. */
   public Container running(long nowNanos, Health now) {
     return new Container(
         id,
@@ -142,12 +139,12 @@ public record Container(
         restarts);
   }
 
-  /** The same container with another health. */
+  /** Returns a copy with another health status. */
   public Container with(Health now) {
     return changed(name, task, state, now, own, restarts);
   }
 
-  /** The same container, looked at once more. */
+  /** Returns a copy with another health log. */
   public Container with(HealthLog log) {
     return new Container(
         id,
@@ -166,22 +163,22 @@ public record Container(
         restarts);
   }
 
-  /** The same container in another state. */
+  /** Returns a copy in another state. */
   public Container with(State now) {
     return changed(name, task, now, health, own, restarts);
   }
 
-  /** The same container made of something else. */
+  /** Returns a copy with another task. */
   public Container with(Task other) {
     return changed(name, other, state, health, own, restarts);
   }
 
-  /** The same container, wished otherwise, under the name of the wish. */
+  /** Returns a copy with another plan and that plan's name. */
   public Container with(ContainerPlan other) {
     return changed(other.name(), task, state, health, Optional.of(other), restarts);
   }
 
-  /** The same container, which waits to be started once more. */
+  /** Returns a copy that is waiting to restart. */
   public Container restarting() {
     return changed(name, task, State.RESTARTING, health, own, restarts + 1);
   }
@@ -210,7 +207,7 @@ public record Container(
         newRestarts);
   }
 
-  /** The same container, ended at that moment. */
+  /** Returns a copy that exited at the given time. */
   public Container ended(long nowNanos, int code, boolean outOfMemory) {
     return new Container(
         id,

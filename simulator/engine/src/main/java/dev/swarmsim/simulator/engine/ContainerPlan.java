@@ -7,17 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A container of one's own, as {@code docker create} wishes it.
+ * Request to create a standalone container ({@code docker create}).
  *
- * @param name its name without a slash; empty to have one chosen
- * @param task what it is made of, in the words of a task that belongs to no service: image,
- *     command, limits and the ports of its host ({@code published_port} 0: to be chosen)
- * @param networks the networks it is to be on, by name or id, {@code default} for bridge; what is
- *     said of each as the client said it
- * @param restart when the Engine starts it again
- * @param autoRemove whether it is removed once it has ended
- * @param config what the client said of it, as {@code Config} shows it again
- * @param host what the client said of its host, as {@code HostConfig} shows it again
+ * @param name without a leading slash; empty to generate one
+ * @param task image, command, limits and host ports, expressed as a task without a service; a
+ *     published port of 0 is assigned dynamically
+ * @param networks the client's endpoint settings by network name or id; {@code default} means
+ *     bridge
+ * @param autoRemove whether to remove the container when it exits
+ * @param config the client's {@code Config}, kept for inspect
+ * @param host the client's {@code HostConfig}, kept for inspect
  */
 public record ContainerPlan(
     String name,
@@ -34,13 +33,13 @@ public record ContainerPlan(
   }
 
   /**
-   * When the Engine starts a container again that ended.
+   * Restart policy of a standalone container.
    *
-   * @param when the policy
-   * @param most how often at most after failures; 0 for no limit
+   * @param when the condition
+   * @param most the maximum number of restarts after failures; 0 for no limit
    */
   public record Restart(When when, int most) {
-    /** It stays ended. */
+    /** Never restarts. */
     public static final Restart NO = new Restart(When.NO, 0);
 
     /** Docker's four policies. */
@@ -52,9 +51,9 @@ public record ContainerPlan(
     }
 
     /**
-     * Whether a container that ended by itself is started again.
+     * Returns whether to restart a container that exited on its own.
      *
-     * @param restarts how often it was already
+     * @param restarts the number of restarts so far
      */
     public boolean again(int exitCode, int restarts) {
       return switch (when) {
@@ -65,12 +64,12 @@ public record ContainerPlan(
     }
   }
 
-  /** The same under another name. */
+  /** Returns a copy with another name. */
   public ContainerPlan named(String other) {
     return new ContainerPlan(other, task, networks, restart, autoRemove, config, host);
   }
 
-  /** The networks asked for, by the names that were used. */
+  /** Returns the requested networks as the client named them. */
   public List<String> networkNames() {
     return List.copyOf(networks.keySet());
   }

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** What an Engine answers when it refuses something about single containers, as dockerd does. */
+/** dockerd's errors for containers, execs, volumes and images. */
 public final class ContainerRefusals {
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORIZED = 401;
@@ -14,7 +14,7 @@ public final class ContainerRefusals {
 
   private ContainerRefusals() {}
 
-  /** Another container has the name. */
+  /** The name is in use by another container. */
   public static EngineException nameTaken(String name, String id) {
     return new EngineException(
         CONFLICT,
@@ -23,14 +23,14 @@ public final class ContainerRefusals {
             .formatted(name, id));
   }
 
-  /** No container can be called that. */
+  /** The container name is invalid. */
   public static EngineException badName(String name) {
     return new EngineException(
         BAD_REQUEST,
         "Invalid container name (%s), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed".formatted(name));
   }
 
-  /** The beginning of an id fits several. */
+  /** An id prefix matches several containers. */
   public static EngineException ambiguous(String reference) {
     return new EngineException(
         BAD_REQUEST, "Multiple IDs found with provided prefix: " + reference);
@@ -41,7 +41,7 @@ public final class ContainerRefusals {
     return new EngineException(NOT_FOUND, "No such image: " + image);
   }
 
-  /** Nothing that runs can be removed without force. */
+  /** Removing a running container requires force. */
   public static EngineException removesRunning(Container container) {
     return new EngineException(
         CONFLICT,
@@ -54,23 +54,23 @@ public final class ContainerRefusals {
                 .concat(" removal or force remove"));
   }
 
-  /** A paused container is asked to start. */
+  /** A paused container cannot be started. */
   public static EngineException startsPaused() {
     return new EngineException(CONFLICT, "cannot start a paused container, try unpause instead");
   }
 
-  /** What does not run can be neither paused nor told to go on. */
+  /** The operation requires a running container. */
   public static EngineException notRunning(Container container) {
     return new EngineException(CONFLICT, "Container %s is not running".formatted(container.id()));
   }
 
-  /** Nothing can be run in a container that is paused. */
+  /** Exec is not possible in a paused container. */
   public static EngineException entersPaused(String reference) {
     return new EngineException(
         CONFLICT, "Container %s is paused, unpause the container before exec".formatted(reference));
   }
 
-  /** Nothing can be run in a container that waits to be started again. */
+  /** Exec is not possible in a restarting container. */
   public static EngineException entersRestarting(Container container) {
     return new EngineException(
         CONFLICT,
@@ -78,12 +78,12 @@ public final class ContainerRefusals {
             .formatted(container.id()));
   }
 
-  /** No command of that id was made, or it ended long ago. */
+  /** The exec id is unknown or has expired. */
   public static EngineException noSuchExec(String id) {
     return new EngineException(NOT_FOUND, "No such exec instance: " + id);
   }
 
-  /** A command is started once. */
+  /** An exec can be started only once. */
   public static EngineException execBegun(String id, boolean ended) {
     return new EngineException(
         CONFLICT,
@@ -91,7 +91,7 @@ public final class ContainerRefusals {
             .formatted(id, ended ? "has already run" : "is already running"));
   }
 
-  /** It is paused, or not, as it was asked to be. */
+  /** The container is already paused, or already unpaused. */
   public static EngineException pausedAlready(Container container, boolean still) {
     return still
         ? new EngineException(CONFLICT, "Container " + container.id() + " is already paused")
@@ -103,7 +103,7 @@ public final class ContainerRefusals {
     return new EngineException(BAD_REQUEST, "Invalid signal: " + signal);
   }
 
-  /** The host's port serves another container. */
+  /** The host port is in use by another container. */
   public static EngineException portTaken(Container container, int port) {
     return new EngineException(
         SERVER_ERROR,
@@ -112,7 +112,7 @@ public final class ContainerRefusals {
             .formatted(container.name(), container.id(), Integer.toString(port)));
   }
 
-  /** Only services may be on the overlay. */
+  /** The overlay network does not allow standalone containers. */
   public static EngineException notAttachable(String network) {
     return new EngineException(
         SERVER_ERROR,
@@ -121,14 +121,14 @@ public final class ContainerRefusals {
             .formatted(network, network));
   }
 
-  /** It is on the network already. */
+  /** The container is already connected to the network. */
   public static EngineException onNetwork(String container, String network) {
     return new EngineException(
         FORBIDDEN,
         "endpoint with name %s already exists in network %s".formatted(container, network));
   }
 
-  /** It is not on the network. */
+  /** The container is not connected to the network. */
   public static EngineException notOnNetwork(String container, String network) {
     return new EngineException(
         SERVER_ERROR, "container %s is not connected to network %s".formatted(container, network));
@@ -140,13 +140,13 @@ public final class ContainerRefusals {
         SERVER_ERROR, "no available IPv4 addresses on this network's address pools: " + network);
   }
 
-  /** The swarm's agent would undo it, so the simulator does not begin. */
+  /** The operation is not simulated for task containers, because the agent would undo it. */
   public static EngineException belongsToTask(Container container, String what) {
     return new EngineException(
         CONFLICT, Phrase.CONTAINER_OF_TASK.with(container.name(), container.task().getId(), what));
   }
 
-  /** A real Engine does it, a simulated one cannot. */
+  /** The operation is not simulated. */
   public static EngineException unsimulated(String what, String instead) {
     return new EngineException(NOT_IMPLEMENTED, "swarmsim cannot %s: %s".formatted(what, instead));
   }
@@ -162,7 +162,7 @@ public final class ContainerRefusals {
         CONFLICT, "remove %s: volume is in use - [%s]".formatted(name, container));
   }
 
-  /** Nobody has such a volume driver. */
+  /** The volume driver is unknown. */
   public static EngineException noVolumeDriver(String volume, String driver) {
     return new EngineException(
         NOT_FOUND,
@@ -170,7 +170,7 @@ public final class ContainerRefusals {
             .formatted(volume, driver, driver));
   }
 
-  /** A container is made of the image that is to be removed. */
+  /** A container uses the image. */
   public static EngineException imageInUse(String reference, String container, String imageId) {
     return new EngineException(
         CONFLICT,
@@ -179,7 +179,7 @@ public final class ContainerRefusals {
             .formatted(reference, shortId(container), shortId(imageId.replace("sha256:", ""))));
   }
 
-  /** The registry has no such image, or does not say. */
+  /** The registry does not have the image, or denies access. */
   public static EngineException pullDenied(String repository) {
     return new EngineException(
         NOT_FOUND,
@@ -188,7 +188,7 @@ public final class ContainerRefusals {
             .formatted(repository));
   }
 
-  /** The registry says of an image that is not there, asked for its digest. */
+  /** The registry's error for a digest lookup of an unknown image. */
   public static EngineException distributionDenied() {
     return new EngineException(
         UNAUTHORIZED,

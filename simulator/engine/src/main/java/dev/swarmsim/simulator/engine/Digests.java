@@ -1,6 +1,9 @@
 package dev.swarmsim.simulator.engine;
 
-/** Digests that look like SHA-256 and are made of a text: the same for the same text. */
+/**
+ * Derives deterministic digests from strings. They have the format of SHA-256 but are not
+ * cryptographic.
+ */
 public final class Digests {
   private static final long OFFSET = 0xcbf29ce484222325L;
   private static final long PRIME = 0x100000001b3L;
@@ -8,7 +11,7 @@ public final class Digests {
 
   private Digests() {}
 
-  /** {@code sha256:} and 64 digits. */
+  /** Returns {@code sha256:} and 64 hexadecimal digits. */
   static String of(String text) {
     long mixed = OFFSET;
     var digest = new StringBuilder("sha256:");
@@ -19,7 +22,7 @@ public final class Digests {
     return digest.toString();
   }
 
-  /** A number made of a text (FNV-1a). */
+  /** Returns the FNV-1a hash of a string. */
   static long mixed(String text) {
     return mixed(OFFSET, text);
   }

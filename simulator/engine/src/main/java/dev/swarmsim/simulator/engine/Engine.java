@@ -9,28 +9,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The Docker Engine of one simulated node. It answers for itself: a worker refuses what a worker
- * refuses, a follower asks its leader, a node in no swarm says so.
+ * The Docker Engine of one simulated node. Results depend on the node's role: a follower forwards
+ * swarm operations to its leader, while a worker or a node outside a swarm rejects them.
  *
- * <p>Everything that may wait returns a future that completes on virtual time, on the simulation's
- * own thread. A refusal is an {@link EngineException} in it. Use only the methods of the future
- * that run their argument at once (those without {@code Async}), and never block on it.
+ * <p>Operations that may wait return a future that completes in virtual time on the simulation
+ * thread, or fails with an {@link EngineException}. Never block on such a future or use its {@code
+ * Async} methods.
  */
 public interface Engine {
-  /** The node's host name. */
+  /** Returns the node's host name. */
   String hostname();
 
-  /** What `docker info` reports. Answers at once, leader or not. */
+  /** Returns the data of {@code docker info} immediately, even without a leader. */
   EngineInfo info();
 
   /**
-   * A control operation of the swarm. Reads go to the leader like writes. Never completes with a
-   * {@link ControlReply} that holds an error: that becomes an {@link EngineException}.
+   * Sends a control request to the leader; this applies to reads too. An error in the {@link
+   * ControlReply} is converted to an {@link EngineException}.
    */
   CompletableFuture<ControlReply> control(ControlRequest request);
 
   /**
-   * Begins a new swarm with this node as its only manager.
+   * Creates a swarm with this node as its only manager.
    *
    * @return this node's id
    */
@@ -39,21 +39,21 @@ public interface Engine {
   /**
    * Joins a swarm.
    *
-   * @return as what
+   * @return the node's role
    */
   CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request);
 
   /**
-   * Opens a manager that locked itself when it last ended.
+   * Unlocks an autolocked manager after a restart.
    *
-   * @param key what `docker swarm unlock-key` prints on another manager
+   * @param key the output of {@code docker swarm unlock-key} on another manager
    */
   CompletableFuture<Void> swarmUnlock(String key);
 
   /** Leaves the swarm. */
   CompletableFuture<Void> swarmLeave(boolean force);
 
-  /** This node's containers, of tasks and of its own, newest first, ended ones included. */
+  /** Returns all containers of this node, newest first, including stopped ones. */
   List<Container> containers();
 
   /**
@@ -63,44 +63,41 @@ public interface Engine {
    */
   CompletableFuture<Void> kill(String container);
 
-  /** What it has told since it started, oldest first; nothing is kept over a restart. */
+  /** Returns the latest events since the daemon started, oldest first. */
   List<EngineEvent> events();
 
   /**
-   * Tells what happens from now on, until the Engine ends.
+   * Subscribes to events until the daemon stops.
    *
-   * @return stops it
+   * @return an action that unsubscribes
    */
   Runnable listen(Consumer<EngineEvent> listener);
 
-  /** How many are told what happens. */
+  /** Returns the number of event subscribers. */
   int listeners();
 
-  /** Its networks. */
+  /** Returns the network operations. */
   EngineNetworks networks();
 
-  /** What it does with single containers. */
+  /** Returns the container lifecycle operations. */
   EngineContainers life();
 
-  /** The commands it runs in containers. */
+  /** Returns the exec operations. */
   EngineExecs execs();
 
-  /** Its images. */
+  /** Returns the image operations. */
   EngineImages images();
 
-  /** Its volumes. */
+  /** Returns the volume operations. */
   EngineVolumes volumes();
 
   /**
-   * What a container has printed so far, oldest first; nothing if there is no such container.
+   * Returns the log of a container, oldest line first; empty for an unknown container.
    *
-   * @param containerId its whole id
+   * @param containerId the full id
    */
   List<LogLine> logs(String containerId);
 
-  /**
-   * What the container of a task has printed so far, wherever it is; nothing if its node cannot be
-   * reached.
-   */
+  /** Returns the log of a task on any node; empty if that node is unreachable. */
   List<LogLine> taskLogs(Task task);
 }

@@ -8,114 +8,112 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * What an Engine does with single containers: those of its own, and those of tasks as far as
- * somebody lays hands on them, which the agent then sees.
+ * Container operations of an Engine. They also apply to task containers, whose agent then observes
+ * the change.
  *
- * <p>A reference is a container's id, its name, or a prefix of its id. What takes time completes on
- * virtual time; refusals are {@link EngineException}s in the future.
+ * <p>A reference is a container's id, name or id prefix. Futures complete in virtual time, or fail
+ * with an {@link EngineException}.
  */
 public interface EngineContainers {
   /**
-   * The container that is meant, at once.
+   * Finds a container.
    *
-   * @throws EngineException 404 if there is none
+   * @throws EngineException 404 if it does not exist
    */
   Container find(String reference);
 
   /**
-   * What runs in it, as it was called; its own process first. Nothing if it does not run.
+   * Returns the command lines of a container's processes, main process first; empty if it is not
+   * running.
    *
-   * @throws EngineException 404 if there is none
+   * @throws EngineException 404 if it does not exist
    */
   List<String> processes(String reference);
 
-  /** Makes a container; its id. Its image must be here. */
+  /** Creates a container and returns its id. The image must be on this node. */
   CompletableFuture<String> create(ContainerPlan plan);
 
-  /** Starts it; false if it runs already. */
+  /** Starts a container; the result is false if it was already running. */
   CompletableFuture<Boolean> start(String reference);
 
   /**
-   * Asks it to end, and kills it after a grace period; false if it does not run.
+   * Stops a container, killing it after a grace period; the result is false if it was not running.
    *
-   * @param graceNanos how long it may take; empty for what it was made with, 10 s if nothing was
-   *     said
+   * @param graceNanos empty for the container's stop timeout, which defaults to 10 s
    */
   CompletableFuture<Boolean> stop(String reference, OptionalLong graceNanos);
 
-  /** Stops and starts it. */
+  /** Stops and starts a container. */
   CompletableFuture<Void> restart(String reference, OptionalLong graceNanos);
 
   /**
-   * Sends it a signal.
+   * Sends a signal to a container.
    *
    * @param signal {@code KILL}, {@code SIGTERM}, {@code 9}; empty for KILL
    */
   CompletableFuture<Void> kill(String reference, String signal);
 
-  /** Lets its process stand still, or go on. */
+  /** Pauses or unpauses a container. */
   CompletableFuture<Void> pause(String reference, boolean still);
 
-  /** Gives it another name. */
+  /** Renames a container. */
   CompletableFuture<Void> rename(String reference, String name);
 
   /**
-   * Removes it.
+   * Removes a container.
    *
-   * @param force also if it runs
-   * @param volumes with the volumes without a name that were made for it
+   * @param force whether to remove it even if it is running
+   * @param volumes whether to remove its anonymous volumes
    */
   CompletableFuture<Void> remove(String reference, boolean force, boolean volumes);
 
-  /** Removes all that do not run; their ids. */
+  /** Removes all stopped containers and returns their ids. */
   default CompletableFuture<List<String>> prune() {
     return prune(any -> true);
   }
 
-  /** Removes those that do not run and are chosen; their ids. */
+  /** Removes the stopped containers that match and returns their ids. */
   CompletableFuture<List<String>> prune(Predicate<Container> chosen);
 
   /**
-   * Waits for its end.
+   * Waits for a container to reach a condition ({@code docker wait}).
    *
-   * @param until what to wait for
    * @return its exit code
    */
   CompletableFuture<Integer> end(String reference, Until until);
 
-  /** What {@link #end} waits for. */
+  /** Conditions for {@link #end}. */
   enum Until {
-    /** That it does not run, which may be so now. */
+    /** The container is not running, which may already be true. */
     NOT_RUNNING,
-    /** Its next end, should it not run now. */
+    /** The container exits, even if it has to start first. */
     NEXT_EXIT,
-    /** That it is gone. */
+    /** The container is removed. */
     REMOVED
   }
 
   /**
-   * Lets somebody read what its own process prints from now on, and send it text. It may not have
-   * started yet.
+   * Attaches to the main process, which need not have started yet, and returns its standard input.
    *
-   * @param reader told what it prints, and that it has ended
-   * @throws EngineException 404 if there is none
+   * @param reader receives new output and the exit code
+   * @throws EngineException 404 if the container does not exist
    */
   Typing attach(String reference, ExecReader reader);
 
   /**
-   * What processes have done to its files, by path.
+   * Returns the changes to a container's files, sorted by path.
    *
-   * @throws EngineException 404 if there is none
+   * @throws EngineException 404 if it does not exist
    */
   List<ChangedFile> changedFiles(String reference);
 
-  /** Gives it another restart policy or other limits from now on. */
+  /** Changes the restart policy or the limits of a container. */
   CompletableFuture<Void> update(
       String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> host);
 
-  /** Puts it on a network. */
+  /** Connects a container to a network. */
   CompletableFuture<Void> connect(String network, String reference, Map<String, Object> endpoint);
 
-  /** Takes it off a network. */
+  /** Disconnects a container from a network. */
   CompletableFuture<Void> disconnect(String network, String reference, boolean force);
 }

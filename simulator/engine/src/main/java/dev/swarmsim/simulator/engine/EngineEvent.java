@@ -5,14 +5,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Something an Engine tells those who listen.
+ * An event of {@code docker events}.
  *
- * @param timeNanos when, in virtual nanoseconds
- * @param scope {@code swarm} for what managers see of the swarm, {@code local} for the node's own
+ * @param timeNanos the virtual time
+ * @param scope {@code swarm} for changes that managers see in the store, {@code local} for this
+ *     node
  * @param type node, service, network, secret, config or container
- * @param action create, update, remove; of containers create, start, kill, die, stop, destroy
- * @param id the object's id
- * @param attributes what is told of it, by name
+ * @param action create, update or remove; for containers create, start, kill, die, stop or destroy
+ * @param id the id of the object
  */
 public record EngineEvent(
     long timeNanos,

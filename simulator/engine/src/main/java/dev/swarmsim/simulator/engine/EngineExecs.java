@@ -3,30 +3,30 @@ package dev.swarmsim.simulator.engine;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The commands that an Engine runs in containers beside their own processes: made first, then
- * started once. Refusals are {@link EngineException}s in the future.
+ * Exec operations of an Engine. An exec is created first and then started once. Futures fail with
+ * an {@link EngineException}.
  */
 public interface EngineExecs {
-  /** Makes one; its id. The container must run. */
+  /** Creates an exec in a running container and returns its id. */
   CompletableFuture<String> create(String container, ExecPlan plan);
 
   /**
-   * The one that is meant, at once.
+   * Finds an exec.
    *
-   * @throws EngineException 404 if there is none
+   * @throws EngineException 404 if it does not exist
    */
   Exec find(String id);
 
   /**
-   * Starts it. What cannot be started ends at once, with 126 and words that say why.
+   * Starts an exec. A command that cannot start prints the reason and exits immediately with 126.
    *
-   * @param reader told what it prints
+   * @param reader receives the output
    */
   CompletableFuture<Void> start(String id, ExecReader reader);
 
-  /** Sends text to its standard input, or to the terminal that somebody sits at. */
+  /** Writes to the standard input or the TTY of an exec. */
   void type(String id, String text);
 
-  /** Nothing more comes in. */
+  /** Closes the standard input of an exec. */
   void endInput(String id);
 }

@@ -7,60 +7,58 @@ import java.util.function.Predicate;
 
 /** The images of one node, and the registry that it pulls from. */
 public interface EngineImages {
-  /** All that are here, by their first tag. */
+  /** Returns the local images, sorted by their first tag. */
   List<ImageInfo> list();
 
-  /** The image that a tag, a digest, an id or a prefix of an id means; empty if it is not here. */
+  /** Finds a local image by tag, digest, id or id prefix. */
   Optional<ImageInfo> find(String reference);
 
   /**
-   * Pulls an image: begins now, and says when it ends. The registry is asked also for an image that
-   * is here.
+   * Starts a pull. Contacts the registry even if the image is already present.
    *
-   * @param reference as people write it; the tag {@code latest} if it names none
+   * @param reference the image name; the tag defaults to {@code latest}
    */
   Pull pull(String reference);
 
   /**
-   * A pull that has begun.
+   * A pull in progress.
    *
-   * @param here whether the image was here already
-   * @param refusal why it will fail; empty if it will not
-   * @param done completes on virtual time; with the refusal if there is one
+   * @param here whether the image was already present
+   * @param refusal the error that it will fail with, if any
+   * @param done completes or fails in virtual time
    */
   record Pull(boolean here, Optional<EngineException> refusal, CompletableFuture<ImageInfo> done) {}
 
   /**
-   * The digest that the registry has for an image.
-   *
-   * @return {@code sha256:...}; a refusal if there is no such image or no registry
+   * Returns the registry's digest of an image, {@code sha256:...}. Fails if the image is unknown or
+   * the registry is unreachable.
    */
   CompletableFuture<String> digest(String reference);
 
-  /** Gives an image that is here one more name. */
+  /** Adds a tag to a local image. */
   void tag(String source, String target);
 
   /**
-   * Removes an image or one of its names.
+   * Removes an image or one of its tags.
    *
-   * @return what was done, e.g. {@code Untagged} and {@code nginx:latest}
-   * @throws EngineException 404 if it is not here, 409 if a container needs it
+   * @return the removed tags and ids
+   * @throws EngineException 404 if it is not present, 409 if a container uses it
    */
   List<Removal> remove(String reference, boolean force);
 
   /**
-   * One thing that was removed.
+   * A removed tag or image.
    *
    * @param what {@code Untagged} or {@code Deleted}
    * @param name the tag, or the id
    */
   record Removal(String what, String name) {}
 
-  /** Removes those without a name, or all that no container needs. */
+  /** Removes unused images: untagged ones, or all of them. */
   default List<Removal> prune(boolean all) {
     return prune(all, any -> true);
   }
 
-  /** Removes those among them that are chosen, as {@link #prune(boolean)} does. */
+  /** Like {@link #prune(boolean)}, for matching images only. */
   List<Removal> prune(boolean all, Predicate<ImageInfo> chosen);
 }

@@ -7,22 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an Engine says of itself.
+ * Status of an Engine, as shown by {@code docker info}.
  *
  * @param state {@code inactive}, {@code pending}, {@code active}, {@code error} or {@code locked}
- * @param nodeId its node id; empty outside a swarm
- * @param nodeAddress where it is reached
- * @param manager whether it is a manager now (Docker: ControlAvailable)
- * @param error why the swarm cannot be reached, as the Engine says it; empty if it can
- * @param cluster the cluster as this manager knows it, without its unlock key; empty on workers and
- *     without a leader
- * @param managers how many managers the group counts, dead ones included; 0 on workers
- * @param nodes how many nodes the swarm has; 0 where it is not known
- * @param peers the managers it knows, sorted by address
- * @param description what it has: platform, resources, plugins, labels
- * @param serverVersion the Engine version it claims
- * @param containersRunning running containers
- * @param containersStopped ended containers not yet removed
+ * @param nodeId empty outside a swarm
+ * @param nodeAddress the advertised address
+ * @param manager whether it is currently a manager (Docker: ControlAvailable)
+ * @param error Docker's message if the swarm is unreachable
+ * @param cluster this manager's copy, without the unlock key; empty on workers and without a leader
+ * @param managers the number of managers, including dead ones; 0 on workers
+ * @param nodes the number of nodes; 0 if unknown
+ * @param peers the known managers, sorted by address
+ * @param description platform, resources, plugins and labels
+ * @param serverVersion the reported Engine version
+ * @param containersRunning the number of running containers
+ * @param containersStopped the number of stopped containers
  */
 public record EngineInfo(
     String state,
@@ -38,7 +37,7 @@ public record EngineInfo(
     String serverVersion,
     int containersRunning,
     int containersStopped) {
-  /** The Engine whose behaviour is simulated. */
+  /** The version of the simulated Engine. */
   public static final String SERVER_VERSION = "20.10.24";
 
   private static final String SWARM_PORT = "2377";
@@ -51,12 +50,12 @@ public record EngineInfo(
                Swarm for fault-tolerance.\
       """;
 
-  /** The cluster's id, known to managers. */
+  /** Returns the cluster id, which only managers know. */
   public Optional<String> clusterId() {
     return cluster.map(Cluster::getId);
   }
 
-  /** Where others join the swarm of this manager: its address, and the port it listens on. */
+  /** Returns the address and port at which nodes join through this manager. */
   public String joinAddress() {
     String port =
         peers.stream()
@@ -67,12 +66,12 @@ public record EngineInfo(
     return nodeAddress + ":" + port;
   }
 
-  /** What a manager warns of. */
+  /** Returns the warnings of {@code docker info}. */
   public List<String> warnings() {
     return manager && managers == 2 ? List.of(TWO_MANAGERS) : List.of();
   }
 
-  /** The managers' addresses. */
+  /** Returns the addresses of the known managers. */
   public List<String> remoteManagers() {
     return peers.stream().map(Peer::getAddress).toList();
   }

@@ -2,14 +2,12 @@ package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** The Engine ended while a request was under way: there is no answer. */
+/** Thrown when the daemon stops before it responds to a request. */
 public final class EngineLostException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * The Engine of that node ended.
-   *
-   * @param hostname the node's host name
+   * @param hostname the node whose daemon stopped
    */
   public EngineLostException(String hostname) {
     super(Phrase.ENGINE_ENDED.with(hostname));

@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * What one Engine knows of networks and does with them. Listing and finding work without a leader:
- * the node then shows what it has itself.
+ * Network operations of an Engine. Without a leader, list and find return only the networks present
+ * on the node.
  */
 public interface EngineNetworks {
   /** Names of the networks that every node has. */
   List<String> PREDEFINED = List.of("bridge", "host", "none");
 
-  /** The swarm's networks as far as this node may know them, and the node's own. */
+  /** Returns the local networks and the swarm networks visible to this node. */
   CompletableFuture<List<NetworkInfo>> list();
 
   /** Returns the networks with local scope, without a request to the managers. */
@@ -22,29 +22,28 @@ public interface EngineNetworks {
   }
 
   /**
-   * One network.
+   * Finds a network by id, name or id prefix.
    *
-   * @param reference its id, its name, or a prefix of its id
-   * @param verbose whether to say which services answer on it
+   * @param verbose whether to include the services on it
    */
   CompletableFuture<NetworkInfo> find(String reference, boolean verbose);
 
   /**
-   * Makes a network: of the swarm if its driver is overlay or it is to be, else of this node.
+   * Creates a network and returns its id. The scope is swarm for the overlay driver, otherwise
+   * local.
    *
-   * @param swarm whether it is to span the swarm whatever its driver
-   * @return its id
+   * @param swarm whether to use swarm scope regardless of the driver
    */
   CompletableFuture<String> create(NetworkSpec spec, boolean swarm);
 
   /** Removes a network by id, name or prefix of its id. */
   CompletableFuture<Void> remove(String reference);
 
-  /** Removes all networks that nothing uses; the names of those removed, the node's own first. */
+  /** Removes all unused networks and returns their names, local ones first. */
   default CompletableFuture<List<String>> prune() {
     return prune(any -> true);
   }
 
-  /** Removes those that nothing uses and that are chosen, as {@link #prune()} does. */
+  /** Like {@link #prune()}, for matching networks only. */
   CompletableFuture<List<String>> prune(Predicate<NetworkInfo> chosen);
 }

@@ -4,45 +4,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The volumes of one node. All of it happens at once. */
+/** Volume operations of an Engine. They take no virtual time. */
 public interface EngineVolumes {
-  /** All, by name. */
+  /** Returns all volumes, sorted by name. */
   List<VolumeInfo> list();
 
   /**
-   * One of them.
+   * Finds a volume by name.
    *
    * @throws EngineException 404 if there is none of that name
    */
   VolumeInfo find(String name);
 
   /**
-   * Makes a volume; one that is there already stays as it is.
+   * Creates a volume, or returns the existing one unchanged.
    *
-   * @param name empty for 64 digits
+   * @param name empty to generate 64 hexadecimal digits
    * @param driver empty for {@code local}
    */
   VolumeInfo create(
       String name, String driver, Map<String, String> labels, Map<String, String> options);
 
   /**
-   * Removes one.
+   * Removes a volume.
    *
-   * @param force whether one that is not there is all right
-   * @throws EngineException 404 if there is none, 409 if a container has it mounted
+   * @param force whether to ignore a missing volume
+   * @throws EngineException 404 if it does not exist, 409 if a container has it mounted
    */
   void remove(String name, boolean force);
 
   /**
-   * Removes those that no container has mounted.
+   * Removes unused volumes and returns their names.
    *
-   * @param all also those that somebody named
-   * @return their names
+   * @param all whether to include named volumes
    */
   default List<String> prune(boolean all) {
     return prune(all, any -> true);
   }
 
-  /** Removes those among them that are chosen, as {@link #prune(boolean)} does. */
+  /** Like {@link #prune(boolean)}, for matching volumes only. */
   List<String> prune(boolean all, Predicate<VolumeInfo> chosen);
 }

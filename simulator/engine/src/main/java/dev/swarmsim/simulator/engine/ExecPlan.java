@@ -3,16 +3,16 @@ package dev.swarmsim.simulator.engine;
 import java.util.List;
 
 /**
- * A command that is to be run in a container.
+ * Request to run a command in a container ({@code docker exec}).
  *
- * @param command its words, at least one
- * @param environment more variables, {@code NAME=VALUE}
- * @param terminal whether somebody sits at a terminal
- * @param input whether something may come in on its standard input
- * @param output whether somebody reads its standard output
- * @param errors whether somebody reads its standard error
- * @param user who runs it, as it was asked; nothing depends on it
- * @param privileged as it was asked; nothing depends on it
+ * @param command the program and its arguments; not empty
+ * @param environment additional variables, {@code NAME=VALUE}
+ * @param terminal whether to allocate a TTY
+ * @param input whether to attach standard input
+ * @param output whether to attach standard output
+ * @param errors whether to attach standard error
+ * @param user stored, but has no effect
+ * @param privileged stored, but has no effect
  */
 public record ExecPlan(
     List<String> command,

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.engine;
 
-/** Reads what a command in a container prints; told on virtual time, on the simulation's thread. */
+/** Receives the output and exit code of a process, in virtual time on the simulation thread. */
 public interface ExecReader {
-  /** Nobody reads it. */
+  /** Discards all output. */
   ExecReader NOBODY =
       new ExecReader() {
         @Override
@@ -12,9 +12,9 @@ public interface ExecReader {
         public void ended(int exitCode) {}
       };
 
-  /** A piece of output, which need not end with its line. */
+  /** Receives output, which may be a partial line. */
   void printed(String text, boolean error);
 
-  /** It has ended. */
+  /** Called when the process exits. */
   void ended(int exitCode);
 }

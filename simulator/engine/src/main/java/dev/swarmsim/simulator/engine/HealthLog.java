@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a container's health check found lately.
+ * The latest health check results of a container.
  *
- * @param failingStreak how many failures in a row count
- * @param entries the last five, oldest first
+ * @param failingStreak the number of consecutive failures that count
+ * @param entries the last five probes, oldest first
  */
 public record HealthLog(long failingStreak, List<Entry> entries) {
-  /** Before the first look. */
+  /** The log before the first probe. */
   public static final HealthLog EMPTY = new HealthLog(0, List.of());
 
   private static final int KEPT = 5;
@@ -20,28 +20,26 @@ public record HealthLog(long failingStreak, List<Entry> entries) {
   }
 
   /**
-   * One look at the container.
+   * One probe.
    *
-   * @param beganNanos when its command began, in virtual nanoseconds
-   * @param endedNanos when it ended or was given up
-   * @param result what came of it
+   * @param beganNanos the virtual time at which it started
+   * @param endedNanos the virtual time at which it exited or timed out
    */
   public record Entry(long beganNanos, long endedNanos, Result result) {}
 
   /**
-   * What a check's command said.
+   * The result of a probe.
    *
-   * @param exitCode 0 if the container is well; -1 if it took too long
-   * @param output what it printed
+   * @param exitCode 0 if healthy; -1 after a timeout
    */
   public record Result(int exitCode, String output) {
-    /** It ended with 0. */
+    /** Returns whether the probe succeeded. */
     public boolean isWell() {
       return exitCode == 0;
     }
   }
 
-  /** The same with a further look. */
+  /** Returns a copy with one more probe. */
   public HealthLog with(Entry entry, long streak) {
     var all = new ArrayList<>(entries);
     all.add(entry);

@@ -3,14 +3,13 @@ package dev.swarmsim.simulator.engine;
 import java.util.List;
 
 /**
- * An image that a node has.
+ * An image on a node.
  *
- * @param id {@code sha256:} and 64 digits
- * @param tags its names here, {@code nginx:1.27}, sorted
- * @param digests what the registry calls it, {@code nginx@sha256:...}
- * @param createdAtNanos when it came to this node, in virtual nanoseconds
- * @param sizeBytes its size
- * @param containers how many containers here are made of it
+ * @param id {@code sha256:} and 64 hexadecimal digits
+ * @param tags such as {@code nginx:1.27}, sorted
+ * @param digests registry references, such as {@code nginx@sha256:...}
+ * @param createdAtNanos the virtual time at which this node pulled it
+ * @param containers the number of containers on this node that use it
  */
 public record ImageInfo(
     String id,

@@ -3,17 +3,17 @@ package dev.swarmsim.simulator.engine;
 import java.util.Optional;
 
 /**
- * What people call an image: {@code nginx}, {@code docker.io/library/nginx:1.27}, {@code
+ * An image reference: {@code nginx}, {@code docker.io/library/nginx:1.27}, {@code
  * registry:5000/team/app:v1@sha256:...}.
  *
- * @param repository its short form, without the registry that everybody means: {@code nginx}
- * @param tag {@code latest} if none was named
- * @param digest {@code sha256:...}, if it was named
+ * @param repository the short form without the default registry, such as {@code nginx}
+ * @param tag defaults to {@code latest}
+ * @param digest {@code sha256:...}, if given
  */
 public record ImageName(String repository, String tag, Optional<String> digest) {
   private static final String[] UNSAID = {"docker.io/library/", "docker.io/", "library/"};
 
-  /** Reads a name; whatever stands there, it is one. */
+  /** Parses a reference without validating it. */
   public static ImageName of(String text) {
     int at = text.indexOf('@');
     String name = withoutDigest(text);
@@ -32,7 +32,7 @@ public record ImageName(String repository, String tag, Optional<String> digest) 
         at < 0 ? Optional.empty() : Optional.of(text.substring(at + 1)));
   }
 
-  /** As docker's tables show it: short and without a digest, unless that is all it has. */
+  /** Shortens a reference for docker's tables, dropping the digest if it has a tag. */
   public static String inTable(String text) {
     return isTagged(withoutDigest(text)) ? of(text).tagged() : text;
   }
@@ -46,22 +46,22 @@ public record ImageName(String repository, String tag, Optional<String> digest) 
     return name.lastIndexOf(':') > name.lastIndexOf('/');
   }
 
-  /** {@code nginx:latest}: what it is known by on a node. */
+  /** Returns repository and tag, such as {@code nginx:latest}. */
   public String tagged() {
     return repository + ":" + tag;
   }
 
-  /** The digest under which the registry keeps it: made of its name, the same everywhere. */
+  /** Returns the registry digest. It is derived from the name unless the reference has one. */
   public String manifestDigest() {
     return digest.orElseGet(() -> Digests.of("manifest " + tagged()));
   }
 
-  /** The id of its content: made of its name, the same on every node. */
+  /** Returns the image id, derived from the name and therefore equal on all nodes. */
   public String imageId() {
     return Digests.of(tagged());
   }
 
-  /** How large it is: made of its name, from 5 to 205 MB. */
+  /** Returns a size between 5 and 205 MB, derived from the name. */
   public long sizeBytes() {
     return 5_000_000 + Math.floorMod(Digests.mixed(tagged()), 200_000_000L);
   }

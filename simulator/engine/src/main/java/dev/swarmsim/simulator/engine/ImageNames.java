@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.engine;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Whether a text can name an image (distribution/reference). */
+/** Validates image references (distribution/reference). */
 public final class ImageNames {
   private static final Pattern NAME =
       Pattern.compile(
@@ -13,7 +13,7 @@ public final class ImageNames {
 
   private ImageNames() {}
 
-  /** What is wrong with it; empty if nothing is. */
+  /** Returns Docker's error message for a reference; empty if it is valid. */
   public static String complaint(String image) {
     if (NAME.matcher(image).matches()) {
       return "";
@@ -24,7 +24,7 @@ public final class ImageNames {
         : "invalid reference format: repository name (%s) must be lowercase".formatted(repository);
   }
 
-  /** Without registry and tag, as its registry calls it. */
+  /** Returns the repository path, without registry and tag. */
   private static String repository(String image) {
     int slash = image.indexOf('/');
     String first = image.substring(0, Math.max(slash, 0));

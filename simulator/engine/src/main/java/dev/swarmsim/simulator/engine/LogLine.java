@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.engine;
 
 /**
- * A line that a container printed.
+ * One line of a container's log.
  *
- * @param timeNanos when, in virtual nanoseconds
- * @param text without the end of the line
- * @param error whether it was printed on standard error
+ * @param timeNanos the virtual time
+ * @param text without the line terminator
+ * @param error whether it was written to standard error
  */
 public record LogLine(long timeNanos, String text, boolean error) {}

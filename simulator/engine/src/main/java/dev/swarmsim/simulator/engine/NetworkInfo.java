@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A network as one Engine shows it.
+ * A network as seen by one Engine.
  *
- * @param network its name, driver, subnets and options; a node's own network has 64 hexadecimal
- *     digits for an id, a swarm's has 25 characters
- * @param swarm whether it spans the swarm
- * @param here how it looks on this node; empty where only the managers' objects speak of it
+ * @param network name, driver, subnets and options; the id has 64 hexadecimal digits for a local
+ *     network and 25 characters for a swarm network
+ * @param swarm whether it has swarm scope
+ * @param here its state on this node; empty if it exists only in the managers' store
  */
 public record NetworkInfo(Network network, boolean swarm, Optional<Presence> here) {
 
   /**
-   * A network on one node.
+   * The state of a network on one node.
    *
-   * @param createdAtNanos when this node made it, in virtual nanoseconds
-   * @param attachments the containers on it here, and the node's own load balancer
-   * @param peers the nodes this one knows to have it too, itself included
-   * @param services what this node knows to answer on it, by service; only when asked for
+   * @param createdAtNanos the virtual time at which this node created it
+   * @param attachments the local containers and the node's load balancer
+   * @param peers the nodes known to have the network, including this one
+   * @param services the known services on it; filled only for verbose requests
    */
   public record Presence(
       long createdAtNanos,
@@ -35,7 +35,7 @@ public record NetworkInfo(Network network, boolean swarm, Optional<Presence> her
   }
 
   /**
-   * Something with an address.
+   * An endpoint on a network.
    *
    * @param key the container's id, or {@code lb-front} for a load balancer
    * @param name the container's name
@@ -44,11 +44,10 @@ public record NetworkInfo(Network network, boolean swarm, Optional<Presence> her
   public record Attachment(String key, String name, String address) {}
 
   /**
-   * A service that answers on a network.
+   * A service on a network.
    *
-   * @param name its name
-   * @param vip its virtual address without prefix; empty in round-robin mode
-   * @param tasks those that answer: name, address, node
+   * @param vip the virtual IP without prefix length; empty in DNS round-robin mode
+   * @param tasks the tasks that receive traffic
    */
   public record ServiceOnNetwork(String name, String vip, List<Backend> tasks) {
     public ServiceOnNetwork {
@@ -56,35 +55,35 @@ public record NetworkInfo(Network network, boolean swarm, Optional<Presence> her
     }
   }
 
-  /** A task that answers: its container's name, its address without prefix, its node. */
+  /** A task that receives traffic: container name, address without prefix length, and node. */
   public record Backend(String name, String address, String node) {}
 
-  /** Its id. */
+  /** Returns the network id. */
   public String id() {
     return network.getId();
   }
 
-  /** Its name. */
+  /** Returns the network name. */
   public String name() {
     return network.getSpec().getAnnotations().getName();
   }
 
-  /** Its driver; empty for a swarm's network that the allocator has not served. */
+  /** Returns the driver; empty for a swarm network that is not allocated yet. */
   public String driver() {
     return network.getDriverState().getName();
   }
 
-  /** When it was made, on this node if it is there, in virtual nanoseconds. */
+  /** Returns the virtual creation time: the local one if the network is present on this node. */
   public long createdAtNanos() {
     return here.map(Presence::createdAtNanos).orElse(network.getMeta().getCreatedAt());
   }
 
-  /** Whether nothing is on it here. */
+  /** Returns whether the network has no endpoints on this node. */
   public boolean isUnused() {
     return here.map(Presence::attachments).orElse(List.of()).isEmpty();
   }
 
-  /** {@code swarm} or {@code local}. */
+  /** Returns {@code swarm} or {@code local}. */
   public String scope() {
     return swarm ? "swarm" : "local";
   }

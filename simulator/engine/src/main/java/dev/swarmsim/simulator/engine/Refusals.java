@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ControlError;
 
-/** What an Engine answers when it refuses, word for word as dockerd 20.10 does. */
+/** Errors for swarm and network operations, with the exact messages of dockerd 20.10. */
 public final class Refusals {
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORIZED = 401;
@@ -16,17 +16,17 @@ public final class Refusals {
   private static final String LEAVING_MANAGER =
       "You are attempting to leave the swarm on a node that is participating as a manager. ";
 
-  /** The sentence that a swarm without a quorum answers everything with. */
+  /** The error message of a swarm without a quorum. */
   public static final String NO_LEADER =
       "The swarm does not have a leader. It's possible that too few managers are online."
           + " Make sure more than half of the managers are online.";
 
-  /** What a locked node answers everything with. */
+  /** The error message of a locked node. */
   public static final String LOCKED =
       "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker swarm"
           + " unlock\" to unlock it.";
 
-  /** What is answered where a manager has stopped and its node is no worker yet. */
+  /** The error of a node whose manager has stopped but which is not a worker yet. */
   public static final ControlError STOPPED =
       ControlError.newBuilder()
           .setCode(ControlError.Code.UNAVAILABLE)
@@ -37,7 +37,7 @@ public final class Refusals {
 
   private Refusals() {}
 
-  /** The node is in no swarm, and a swarm's business was asked of it. */
+  /** A swarm operation was sent to a node outside a swarm. */
   public static EngineException notInSwarm() {
     return new EngineException(
         UNAVAILABLE,
@@ -45,12 +45,12 @@ public final class Refusals {
             + " connect this node to swarm and try again.");
   }
 
-  /** The node is in no swarm and is asked to leave it. */
+  /** A node outside a swarm cannot leave. */
   public static EngineException notPartOfSwarm() {
     return new EngineException(UNAVAILABLE, "This node is not part of a swarm");
   }
 
-  /** The node is in a swarm and is asked to begin or join one. */
+  /** A node in a swarm cannot create or join another. */
   public static EngineException alreadyInSwarm() {
     return new EngineException(
         UNAVAILABLE,
@@ -58,7 +58,7 @@ public final class Refusals {
             + " join another one.");
   }
 
-  /** A worker is asked for a manager's business. */
+  /** A manager operation was sent to a worker. */
   public static EngineException worker() {
     return new EngineException(
         UNAVAILABLE,
@@ -67,7 +67,7 @@ public final class Refusals {
             + " manager.");
   }
 
-  /** A manager that is not a member yet is asked for a manager's business. */
+  /** The manager is not a Raft member yet. */
   public static EngineException managerBeingPrepared() {
     return new EngineException(
         UNAVAILABLE,
@@ -75,7 +75,7 @@ public final class Refusals {
             + " the cluster.");
   }
 
-  /** A manager that was taken out of the group and does not know yet that it is a worker. */
+  /** The manager was removed from the Raft group and has not received its new role yet. */
   public static EngineException managerStopped() {
     return control(STOPPED);
   }
@@ -86,7 +86,7 @@ public final class Refusals {
         ControlError.newBuilder().setCode(ControlError.Code.UNKNOWN).setMessage(NO_LEADER).build());
   }
 
-  /** The answer did not come within the Engine's 20 s. */
+  /** No reply arrived within the Engine's timeout of 20 s. */
   public static EngineException deadlineExceeded() {
     return control(
         ControlError.newBuilder()
@@ -104,14 +104,14 @@ public final class Refusals {
             + " node.");
   }
 
-  /** A join was told a name that no machine has. */
+  /** The host name of the join address does not resolve. */
   public static EngineException noSuchHost(String host) {
     return new EngineException(
         SERVER_ERROR,
         "could not find local IP address: dial udp: lookup " + host + ": no such host");
   }
 
-  /** Nobody listens at the address a join was told. */
+  /** No manager listens at the join address. */
   public static EngineException cannotConnect(String address) {
     return new EngineException(
         UNAVAILABLE,
@@ -121,17 +121,17 @@ public final class Refusals {
             + ": connect: connection refused\"");
   }
 
-  /** A token that is none. */
+  /** The join token is malformed. */
   public static EngineException invalidToken() {
     return new EngineException(SERVER_ERROR, "invalid join token");
   }
 
-  /** The node locked itself and was not given its key yet. */
+  /** The node is locked. */
   public static EngineException locked() {
     return new EngineException(UNAVAILABLE, LOCKED);
   }
 
-  /** A locked node is asked to leave. */
+  /** A locked node cannot leave without force. */
   public static EngineException lockedLeaves() {
     return new EngineException(
         UNAVAILABLE,
@@ -144,17 +144,17 @@ public final class Refusals {
     return new EngineException(UNAUTHORIZED, "swarm could not be unlocked: invalid key provided");
   }
 
-  /** What was given for a key is none. */
+  /** The unlock key is malformed. */
   public static EngineException invalidUnlockKey() {
     return new EngineException(BAD_REQUEST, "invalid key string");
   }
 
-  /** A node is to be unlocked that is not locked. */
+  /** The node to unlock is not locked. */
   public static EngineException notLocked() {
     return new EngineException(CONFLICT, "swarm is not locked");
   }
 
-  /** The address that others are to use is none of this node's. */
+  /** The advertise address is invalid for this node. */
   public static EngineException badAdvertiseAddress() {
     return new EngineException(
         BAD_REQUEST,
@@ -162,29 +162,29 @@ public final class Refusals {
             + " number)");
   }
 
-  /** Overlay traffic cannot use that port. */
+  /** The data path port is out of range. */
   public static EngineException badDataPathPort(int port) {
     return new EngineException(
         SERVER_ERROR, "Datapath port number is not in valid range (1024-49151) : " + port);
   }
 
-  /** No subnets of that size can be cut. */
+  /** The subnet size is out of range. */
   public static EngineException badSubnetSize(int size) {
     return new EngineException(SERVER_ERROR, "subnet size is out of range: " + size);
   }
 
-  /** A manager that cannot keep a log does not begin. */
+  /** The manager cannot start because it cannot write its Raft log. */
   public static EngineException noRaftNode(String why) {
     return new EngineException(SERVER_ERROR, "can't initialize raft node: " + why);
   }
 
-  /** A swarm was begun, and ended at once because its settings were refused. */
+  /** Swarm init failed because its settings were rejected. */
   public static EngineException settingsRefused(EngineException refusal) {
     return new EngineException(
         SERVER_ERROR, "error updating cluster settings: " + refusal.getMessage());
   }
 
-  /** The only manager is asked to leave. */
+  /** The last manager cannot leave without force. */
   public static EngineException lastManagerLeaves() {
     return new EngineException(
         UNAVAILABLE,
@@ -193,7 +193,7 @@ public final class Refusals {
             + " ignore this message. ");
   }
 
-  /** A manager is asked to leave whom the quorum needs. */
+  /** The swarm would lose its quorum if this manager left. */
   public static EngineException quorumLeaves(int left, int managers) {
     return new EngineException(
         UNAVAILABLE,
@@ -207,7 +207,7 @@ public final class Refusals {
             + " `--force` to suppress this message.");
   }
 
-  /** A manager is asked to leave while there is no leader. */
+  /** A manager cannot leave without force while there is no leader. */
   public static EngineException leaderlessLeaves() {
     return new EngineException(
         UNAVAILABLE,
@@ -216,7 +216,7 @@ public final class Refusals {
             + " `--force-new-cluster`. Use `--force` to suppress this message.");
   }
 
-  /** A manager is asked to leave whom the quorum can spare. */
+  /** A manager cannot leave without force, even if a quorum remains. */
   public static EngineException managerLeaves() {
     return new EngineException(
         UNAVAILABLE, LEAVING_MANAGER + "Use `--force` to ignore this message.");
@@ -232,24 +232,24 @@ public final class Refusals {
     return new EngineException(SERVER_ERROR, "network " + id + " not found");
   }
 
-  /** A name or a prefix of an id fits more than one network. */
+  /** A name or id prefix matches several networks. */
   public static EngineException ambiguousNetwork(String network, int matches) {
     return new EngineException(
         BAD_REQUEST,
         "network " + network + " is ambiguous (" + matches + " matches found based on name)");
   }
 
-  /** A network of that name is there. */
+  /** The network name is in use. */
   public static EngineException networkExists(String name) {
     return new EngineException(CONFLICT, "network with name " + name + " already exists");
   }
 
-  /** A node in no swarm is asked for a network that spans one. */
+  /** A node outside a swarm cannot create a swarm network. */
   public static EngineException overlayWithoutSwarm() {
     return new EngineException(SERVER_ERROR, notInSwarm().getMessage());
   }
 
-  /** A worker is asked for a network that spans the swarm. */
+  /** A worker cannot create a swarm network. */
   public static EngineException overlayFromWorker() {
     return new EngineException(
         FORBIDDEN,
@@ -257,29 +257,29 @@ public final class Refusals {
             + " manager node.");
   }
 
-  /** A driver that no node has. */
+  /** The network driver is unknown. */
   public static EngineException noSuchDriver(String driver) {
     return new EngineException(NOT_FOUND, "plugin \"" + driver + "\" not found");
   }
 
-  /** A network that every node has is to be made or removed. */
+  /** A predefined network cannot be removed. */
   public static EngineException predefinedNetwork(String name) {
     return new EngineException(FORBIDDEN, name + " is a pre-defined network and cannot be removed");
   }
 
-  /** The name belongs to a network that every node has. */
+  /** The name is reserved for a predefined network. */
   public static EngineException predefinedName(String name) {
     return new EngineException(
         FORBIDDEN, "operation is not permitted on predefined " + name + " network");
   }
 
-  /** The node's own network has containers on it. */
+  /** A local network still has containers attached. */
   public static EngineException networkHasEndpoints(String name) {
     return new EngineException(
         FORBIDDEN, "error while removing network: network " + name + " has active endpoints");
   }
 
-  /** The node's own pools are used up, or the subnet asked for overlaps another. */
+  /** The local address pools are exhausted, or the requested subnet overlaps another. */
   public static EngineException noLocalSubnet(String wanted) {
     return new EngineException(
         wanted.isEmpty() ? NOT_FOUND : FORBIDDEN,
@@ -294,14 +294,14 @@ public final class Refusals {
     return new EngineException(NOT_FOUND, "No such container: " + container);
   }
 
-  /** The container does not run. */
+  /** The container to kill is not running. */
   public static EngineException notRunning(String container) {
     return new EngineException(
         CONFLICT,
         "Cannot kill container: %s: Container %s is not running".formatted(container, container));
   }
 
-  /** A control operation was refused: gRPC's code in words, and the HTTP status for it. */
+  /** Converts a control error to gRPC's message and the matching HTTP status. */
   public static EngineException control(ControlError error) {
     return new EngineException(
         status(error.getCode()),

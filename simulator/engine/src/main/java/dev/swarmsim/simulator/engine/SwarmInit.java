@@ -5,17 +5,15 @@ import dev.swarmsim.scheduler.model.NodeSpec;
 import java.util.List;
 
 /**
- * How a swarm is to begin.
+ * Parameters of {@code docker swarm init}.
  *
- * @param forceNewCluster keep this manager's state and drop all other members, instead of beginning
- *     with nothing
- * @param availability what the node gets
- * @param settings what is to differ from Docker's settings; the rest is left unset
- * @param addressPools what subnets are cut from; empty for Docker's
- * @param subnetSize the prefix length of subnets; 0 for Docker's
- * @param dataPathPort the UDP port of overlay traffic; 0 for Docker's
- * @param advertiseAddress where others reach the node; empty for its own address
- * @param listenPort where its manager listens; 0 for Docker's port
+ * @param forceNewCluster whether to keep this manager's state and drop all other members
+ * @param settings overrides of Docker's defaults; other fields are unset
+ * @param addressPools the pools that subnets are allocated from; empty for the default
+ * @param subnetSize the prefix length of subnets; 0 for the default
+ * @param dataPathPort the UDP port of overlay traffic; 0 for the default
+ * @param advertiseAddress the address that other nodes connect to; empty for the node's address
+ * @param listenPort the manager's port; 0 for the default
  */
 public record SwarmInit(
     boolean forceNewCluster,
@@ -26,7 +24,7 @@ public record SwarmInit(
     int dataPathPort,
     String advertiseAddress,
     int listenPort) {
-  /** A new swarm as Docker makes it. */
+  /** Docker's defaults. */
   public static final SwarmInit DEFAULT =
       new SwarmInit(
           false,

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.engine;
 
-/** The way from somebody who sends text to a process, or to the terminal before it. */
+/** The standard input or TTY of a process. */
 public interface Typing {
-  /** Sends text, which need not end with its line. */
+  /** Writes text, which may be a partial line. */
   void type(String text);
 
-  /** Nothing more comes. */
+  /** Closes the input. */
   void end();
 }

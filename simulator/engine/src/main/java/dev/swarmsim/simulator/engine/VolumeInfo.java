@@ -5,13 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A volume of one node.
+ * A volume on a node.
  *
- * @param name its name; 64 digits if it was given none
+ * @param name 64 hexadecimal digits for an anonymous volume
  * @param driver {@code local}
- * @param anonymous whether nobody gave it a name
- * @param createdAtNanos when it was made, in virtual nanoseconds
- * @param users how many containers here have it mounted, ended ones included
+ * @param createdAtNanos the virtual creation time
+ * @param users the number of containers that mount it, including stopped ones
  */
 public record VolumeInfo(
     String name,
@@ -26,7 +25,7 @@ public record VolumeInfo(
     options = Collections.unmodifiableMap(new TreeMap<>(options));
   }
 
-  /** Where it is on its node. */
+  /** Returns the path of the volume on its node. */
   public String mountpoint() {
     return "/var/lib/docker/volumes/" + name + "/_data";
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The swarm itself, as {@code GET /swarm} and {@code GET /info} answer it. */
+/** JSON of the swarm, for {@code GET /swarm} and {@code GET /info}. */
 public final class ClusterJson {
   private static final long SUBNET_SIZE = 24;
   private static final long DATA_PATH_PORT = 4789;
@@ -16,7 +16,7 @@ public final class ClusterJson {
 
   private ClusterJson() {}
 
-  /** What {@code GET /info} shows of it: everything but the join tokens. */
+  /** Returns the swarm for {@code GET /info}, without the join tokens. */
   public static Map<String, Object> info(Cluster cluster, Optional<TlsInfo> trusted) {
     List<String> pools = cluster.getDefaultAddressPoolList();
     var json = new JsonObject().put("ID", cluster.getId());
@@ -32,7 +32,7 @@ public final class ClusterJson {
         .build();
   }
 
-  /** What {@code GET /info} shows on a manager that knows no leader: a swarm of zeros. */
+  /** Returns the zero values that {@code GET /info} shows on a manager without a leader. */
   public static Map<String, Object> unknown() {
     var json = new JsonObject().put("ID", "").put("Version", Map.of());
     json.put("CreatedAt", NEVER).put("UpdatedAt", NEVER);
@@ -45,7 +45,7 @@ public final class ClusterJson {
         .build();
   }
 
-  /** What {@code GET /swarm} answers. */
+  /** Returns the body of {@code GET /swarm}. */
   public static Map<String, Object> of(Cluster cluster, Optional<TlsInfo> trusted) {
     Map<String, Object> json = info(cluster, trusted);
     json.put(
@@ -57,25 +57,25 @@ public final class ClusterJson {
     return json;
   }
 
-  /** The spec with its defaults filled in. */
+  /** Returns the spec with its defaults filled in. */
   public static Map<String, Object> spec(ClusterSpec spec) {
     return ClusterShapes.SPEC.write(ClusterShapes.withDefaults(spec));
   }
 
   /**
-   * Reads the body of {@code POST /swarm/update}, or the {@code Spec} in that of {@code
+   * Parses the body of {@code POST /swarm/update}, or the {@code Spec} in that of {@code
    * /swarm/init}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static ClusterSpec readSpec(Object body) {
     return (ClusterSpec) ClusterShapes.SPEC.readRoot(body);
   }
 
   /**
-   * Reads what {@link #of} wrote, but for what the swarm trusts.
+   * Parses the output of {@link #of}, except for {@code TLSInfo}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Cluster read(Object json) {
     var fields = JsonFields.root("Swarm", json);
@@ -86,7 +86,7 @@ public final class ClusterJson {
         .object("Spec", "Spec")
         .ifPresent(spec -> ClusterShapes.SPEC.readInto(spec, cluster.getSpecBuilder()));
     if (!cluster.getSpec().hasHeartbeatPeriod()) {
-      // What was answered has its defaults filled in: a period that is left out is 0.
+      // Responses include defaults, so an omitted period is 0.
       cluster.getSpecBuilder().setHeartbeatPeriod(0);
     }
     cluster.addAllDefaultAddressPool(fields.texts("DefaultAddrPool"));

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Map;
 
-/** What a whole swarm is specified by. */
+/** JSON mapping of the swarm spec. */
 final class ClusterShapes {
   private static final long SECOND = 1_000_000_000L;
   private static final long CERTIFICATE_EXPIRY = 90L * 24 * 3600 * SECOND;
@@ -57,7 +57,7 @@ final class ClusterShapes {
 
   private ClusterShapes() {}
 
-  /** The spec with SwarmKit's defaults for what is unset, and the name that all swarms have. */
+  /** Fills unset fields with SwarmKit's defaults, including the name. */
   static ClusterSpec withDefaults(ClusterSpec spec) {
     var filled = spec.toBuilder();
     if (spec.getAnnotations().getName().isEmpty()) {
@@ -84,7 +84,7 @@ final class ClusterShapes {
     return filled.build();
   }
 
-  /** A spec of which nothing is known, in Go's zero values. */
+  /** Returns a spec of Go's zero values. */
   static Map<String, Object> unknown() {
     return new JsonObject()
         .put("Labels", null)

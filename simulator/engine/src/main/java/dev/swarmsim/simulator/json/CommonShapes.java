@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Platform;
 import dev.swarmsim.scheduler.model.Resources;
 
-/** Objects that several others hold. */
+/** JSON mappings shared by several objects. */
 final class CommonShapes {
   static final Shape META =
       Shape.of(

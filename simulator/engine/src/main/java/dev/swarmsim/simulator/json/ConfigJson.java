@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigSpec;
 import java.util.Map;
 
-/** Configs as {@code GET /configs} and its like answer them, and as clients send them. */
+/** Converts configs to and from JSON. */
 public final class ConfigJson {
   private static final Shape SPEC =
       Shape.of(
@@ -24,24 +24,24 @@ public final class ConfigJson {
 
   private ConfigJson() {}
 
-  /** A config with its data. */
+  /** Returns a config, including its data. */
   public static Map<String, Object> of(Config config) {
     return CONFIG.write(config);
   }
 
   /**
-   * Reads what {@link #of} wrote.
+   * Parses the output of {@link #of}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Config read(Object json) {
     return (Config) CONFIG.readRoot(json);
   }
 
   /**
-   * Reads the body of {@code POST /configs/create} and {@code /configs/{id}/update}.
+   * Parses the body of {@code POST /configs/create} and {@code /configs/{id}/update}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static ConfigSpec readSpec(Object body) {
     return (ConfigSpec) SPEC.readRoot(body);

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a container was made from: its configuration and what the host grants it. */
+/** JSON of a container's {@code Config} and {@code HostConfig}. */
 final class ContainerConfigJson {
   private static final int SHORT_ID = 12;
 
   private ContainerConfigJson() {}
 
-  /** Its configuration; of one's own as it was wished, with what the Engine has added. */
+  /**
+   * Returns {@code Config}. For a standalone container, the client's values override the defaults.
+   */
   static Map<String, Object> config(Container container, Map<String, String> labels) {
     Map<String, Object> made = made(container, labels);
     return container.own().map(own -> over(made, own.config())).orElse(made);
@@ -55,7 +57,10 @@ final class ContainerConfigJson {
             .build());
   }
 
-  /** What the host grants it; of one's own as it was wished, with what the Engine has added. */
+  /**
+   * Returns {@code HostConfig}. For a standalone container, the client's values override the
+   * defaults.
+   */
   static Map<String, Object> host(Container container) {
     Map<String, Object> granted = granted(container.task().getSpec());
     if (container.own().isEmpty()) {
@@ -108,7 +113,10 @@ final class ContainerConfigJson {
             .build());
   }
 
-  /** A service's hosts are «address name», a container's «name:address». */
+  /**
+   * Converts hosts from the service format, "address name", to the container format,
+   * "name:address".
+   */
   private static List<String> extraHosts(ContainerSpec spec) {
     List<String> hosts = new ArrayList<>();
     for (String line : spec.getHostsList()) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads {@code POST /containers/create}. What matters to a simulated container goes into its task
- * and policy; all of it is kept as it was said, to be shown again.
+ * Parses {@code POST /containers/create}. Simulated settings go into the task and the restart
+ * policy; the whole request is also kept for inspect.
  */
 public final class ContainerCreateJson {
   private static final String STRUCT = "ContainerConfigWrapper";
@@ -21,10 +21,10 @@ public final class ContainerCreateJson {
   private ContainerCreateJson() {}
 
   /**
-   * The container that a body wishes for.
+   * Parses a request body.
    *
-   * @param name its name without a slash; empty to have one chosen
-   * @throws JsonException if the body is none of that kind
+   * @param name without a leading slash; empty to generate one
+   * @throws JsonException if the body is invalid
    */
   public static ContainerPlan read(Object body, String name) {
     JsonFields fields = JsonFields.root(STRUCT, body);
@@ -86,7 +86,7 @@ public final class ContainerCreateJson {
     return map;
   }
 
-  /** The mode of the host's configuration, then what the networking says besides. */
+  /** Returns the network of {@code NetworkMode}, followed by those of {@code EndpointsConfig}. */
   private static Map<String, Object> networks(
       Map<String, Object> host, Map<String, Object> networking) {
     String mode = String.valueOf(host.getOrDefault("NetworkMode", "default"));
@@ -134,7 +134,7 @@ public final class ContainerCreateJson {
     return task.build();
   }
 
-  /** A command may be one text, which then is its only word. */
+  /** Parses a command, given as an array or as a single string. */
   private static List<String> words(JsonFields fields, String name) {
     return fields.isText(name) ? List.of(fields.text(name).orElseThrow()) : fields.texts(name);
   }
@@ -149,7 +149,7 @@ public final class ContainerCreateJson {
         .build();
   }
 
-  /** The policy's name as clients write it. */
+  /** Returns the API's name for a restart policy. */
   static String name(ContainerPlan.Restart.When when) {
     return switch (when) {
       case NO -> "no";

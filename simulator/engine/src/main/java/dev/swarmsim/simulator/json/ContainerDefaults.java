@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an Engine tells of a container that nobody asked anything special for, key by key in its own
- * order. Clients that make a container anew read all of it.
+ * Default values of {@code Config} and {@code HostConfig}, in dockerd's key order. Clients that
+ * recreate a container read all of them.
  */
 final class ContainerDefaults {
   private static final long SHARED_MEMORY_BYTES = 64L << 20;
@@ -90,12 +90,12 @@ final class ContainerDefaults {
     Arrays.stream(keys).forEach(key -> all.put(key, value));
   }
 
-  /** What the host grants, with what is known of it in the place of the usual. */
+  /** Returns the default {@code HostConfig}, overridden by the given fields. */
   static Map<String, Object> host(Map<String, Object> known) {
     return over(HOST, known);
   }
 
-  /** The configuration, with what is known of it in the place of the usual. */
+  /** Returns the default {@code Config}, overridden by the given fields. */
   static Map<String, Object> config(Map<String, Object> known) {
     return over(CONFIG, known);
   }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Containers as {@code GET /containers/json} and {@code /containers/{id}/json} answer them. What
- * belongs to the host and not to the swarm (paths, drivers, cgroups) is as on any host.
+ * JSON of containers, for {@code GET /containers/json} and {@code /containers/{id}/json}. Paths,
+ * drivers and cgroups have the values of a default installation.
  */
 public final class ContainerJson {
   private static final long SECOND = 1_000_000_000L;
@@ -21,9 +21,9 @@ public final class ContainerJson {
   private ContainerJson() {}
 
   /**
-   * A container as lists have it.
+   * Returns the summary used in lists.
    *
-   * @param nowNanos the present, for {@code Status}
+   * @param nowNanos the current time, for {@code Status}
    */
   public static Map<String, Object> listed(Container container, long nowNanos) {
     return new JsonObject()
@@ -43,7 +43,7 @@ public final class ContainerJson {
         .build();
   }
 
-  /** A container as inspecting it shows it. */
+  /** Returns the details shown by inspect. */
   public static Map<String, Object> inspected(Container container) {
     List<String> words = new ArrayList<>(spec(container).getCommandList());
     words.addAll(spec(container).getArgsList());
@@ -74,7 +74,7 @@ public final class ContainerJson {
         .build();
   }
 
-  /** Where its files are on the host. */
+  /** Returns the storage driver's directories. */
   private static Map<String, Object> layers(Container container) {
     String layer = LAYERS + new StringBuilder(container.id()).reverse();
     String image = LAYERS + imageId(spec(container).getImage()).replace("sha256:", "");
@@ -109,7 +109,7 @@ public final class ContainerJson {
         + Math.floorDiv(container.createdAtNanos(), SECOND);
   }
 
-  /** A digest that is the same wherever the image is, made of its name. */
+  /** Returns the image id, derived from the name. */
   public static String imageId(String image) {
     return ImageName.of(image).imageId();
   }
@@ -118,7 +118,7 @@ public final class ContainerJson {
     return container.state().word();
   }
 
-  /** How a container stands, in the words of {@code docker ps}. */
+  /** Returns the STATUS column of {@code docker ps}. */
   public static String status(Container container, long nowNanos) {
     return switch (container.state()) {
       case CREATED -> "Created";
@@ -168,7 +168,10 @@ public final class ContainerJson {
         .build();
   }
 
-  /** What a container's process is called by its host: made of its id, above what a host needs. */
+  /**
+   * Returns the host PID of the main process; unless the task has one, it is derived from the
+   * container id.
+   */
   public static long pid(Container container) {
     long known = container.task().getStatus().getPid();
     return known > 0
@@ -202,7 +205,7 @@ public final class ContainerJson {
     return nanos == 0 ? "0001-01-01T00:00:00Z" : Rfc3339.text(nanos);
   }
 
-  /** The labels of the service's containers and those that Docker adds. */
+  /** Returns the configured labels and those that Docker adds to task containers. */
   public static Map<String, String> labels(Container container) {
     var task = container.task();
     Map<String, String> labels = new TreeMap<>(spec(container).getLabelsMap());

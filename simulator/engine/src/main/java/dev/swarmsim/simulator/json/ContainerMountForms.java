@@ -5,8 +5,8 @@ import dev.swarmsim.scheduler.model.Mount;
 import java.util.Locale;
 
 /**
- * What a container asks to have mounted, in Docker's three forms: {@code Binds} ({@code
- * name:/data:ro}), {@code Mounts}, and {@code Volumes} without a name.
+ * Parses the mounts of a container from {@code Binds} ({@code name:/data:ro}), {@code Mounts} and
+ * anonymous {@code Volumes}.
  */
 final class ContainerMountForms {
   private ContainerMountForms() {}
@@ -58,7 +58,7 @@ final class ContainerMountForms {
               .formatted(text));
     }
     if (path) {
-      // The old form makes what is not there.
+      // Unlike Mounts, Binds creates a missing source directory.
       mount.getBindBuilder().setCreateMountpoint(true);
     }
     return mount.build();

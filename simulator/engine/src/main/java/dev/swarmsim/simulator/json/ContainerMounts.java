@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What a container has mounted. */
+/** JSON of a container's mounts. */
 final class ContainerMounts {
   private ContainerMounts() {}
 

@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Where a container is reached: its networks and its host's ports. */
+/** JSON of a container's networks and published ports. */
 final class ContainerNetworkJson {
   private static final int SHORT_ID = 12;
 
   private ContainerNetworkJson() {}
 
-  /** As inspecting it shows it; the bridge's address also at the top, as old clients look there. */
+  /**
+   * Returns {@code NetworkSettings}. The bridge address is repeated at the top level for old
+   * clients.
+   */
   static Map<String, Object> settings(Container container) {
     Map<String, Object> networks = networks(container);
     Map<?, ?> bridge = networks.get("bridge") instanceof Map<?, ?> map ? map : Map.of();
@@ -121,12 +124,12 @@ final class ContainerNetworkJson {
         .build();
   }
 
-  /** That of every machine, on which nobody has a name. */
+  /** Returns whether this is the default bridge, which has no DNS names. */
   private static boolean isBridge(NetworkAttachment attachment) {
     return attachment.getNetwork().getSpec().getAnnotations().getName().equals("bridge");
   }
 
-  /** The same as in the network's own list. */
+  /** Returns the same endpoint id as network inspect. */
   private static String endpointId(Container container, NetworkAttachment attachment) {
     String address = attachment.getAddressesCount() == 0 ? "" : attachment.getAddresses(0);
     return NodeNetworkJson.endpointId(container.id() + address);
@@ -141,7 +144,7 @@ final class ContainerNetworkJson {
     return aliases.isEmpty() ? null : aliases;
   }
 
-  /** That of the network; where none was asked for, the first address of its subnet. */
+  /** Returns the gateway, which defaults to the first address of the subnet. */
   private static String gateway(NetworkAttachment attachment) {
     if (attachment.getNetwork().getIpam().getConfigsCount() == 0) {
       return "";
@@ -154,7 +157,7 @@ final class ContainerNetworkJson {
         : subnet.substring(0, last) + (Integer.parseInt(subnet.substring(last)) + 1);
   }
 
-  /** Overlay networks make hardware addresses of Internet addresses. */
+  /** Derives a MAC address from an IP address, as the overlay driver does. */
   private static String macAddress(String address) {
     var mac = new StringBuilder("02:42");
     for (String part : address.split("\\.", -1)) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The ports of its host that a container asks for: {@code {"80/tcp": [{"HostPort": "8080"}]}}. */
+/** Parses the port bindings of a container: {@code {"80/tcp": [{"HostPort": "8080"}]}}. */
 final class ContainerPortForms {
   private static final int LAST_PORT = 65_535;
   private static final Pattern PORT = Pattern.compile("([0-9]{1,5})(?:/(tcp|udp|sctp))?");
@@ -59,7 +59,7 @@ final class ContainerPortForms {
         .build();
   }
 
-  /** The first number; 0 if there is none. */
+  /** Returns the first group as a number; 0 if it is absent. */
   private static int number(Matcher read) {
     return read.group(1) == null ? 0 : Integer.parseInt(read.group(1));
   }

@@ -11,7 +11,7 @@ import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Map;
 
-/** What the containers of a service are made of. */
+/** JSON mapping of a service's container spec. */
 final class ContainerSpecShapes {
   private static final Shape FILE =
       Shape.of(
@@ -101,7 +101,7 @@ final class ContainerSpecShapes {
 
   private ContainerSpecShapes() {}
 
-  /** A config without a file is there for the runtime. */
+  /** A config without a file target has a runtime target. */
   private static Part runtimeTarget() {
     return new Part() {
       @Override
@@ -113,7 +113,7 @@ final class ContainerSpecShapes {
 
       @Override
       public void read(JsonFields from, Message.Builder to) {
-        // Known by the missing file.
+        // Implied by the missing file target.
       }
     };
   }

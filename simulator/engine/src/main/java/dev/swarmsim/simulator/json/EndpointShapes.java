@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.model.VirtualIp;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Map;
 
-/** How a service is reached. */
+/** JSON mapping of service endpoints and ports. */
 final class EndpointShapes {
   static final Shape PORT =
       Shape.of(

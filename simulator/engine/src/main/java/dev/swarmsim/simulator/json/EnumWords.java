@@ -6,37 +6,37 @@ import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Fields of a {@link Shape} that hold one of some words. */
+/** Enum fields of a {@link Shape}. */
 final class EnumWords {
   private EnumWords() {}
 
-  /** How a field that holds none of the words is taken. */
+  /** How an unknown value is handled. */
   private enum Unknown {
     REFUSED,
     IGNORED
   }
 
   /**
-   * A word such as {@code stop-first} for {@code STOP_FIRST}; always written.
+   * Maps {@code STOP_FIRST} to {@code stop-first}. Always written; an empty string is read as
+   * unset.
    *
-   * @param refusal what is said of another word, {@code %s} standing for it; empty words are taken
-   *     for none
+   * @param refusal the error message for an unknown value, which replaces {@code %s}
    */
   static Part word(String name, String field, String refusal) {
     return new Word(name, field, '-', refusal, Unknown.REFUSED, false);
   }
 
-  /** As {@link #word}, with low lines: {@code rollback_started}. */
+  /** Like {@link #anyWord}, with underscores: {@code rollback_started}. */
   static Part lowLineWord(String name, String field) {
     return new Word(name, field, '_', "", Unknown.IGNORED, false);
   }
 
-  /** As {@link #word}; other words are taken for none. */
+  /** Like {@link #word}, but reads unknown values as unset. */
   static Part anyWord(String name, String field) {
     return new Word(name, field, '-', "", Unknown.IGNORED, false);
   }
 
-  /** As {@link #word}, left out if the message does not have it. */
+  /** Like {@link #word}, but omitted if unset. */
   static Part wordIfSet(String name, String field, String refusal) {
     return new Word(name, field, '-', refusal, Unknown.REFUSED, true);
   }

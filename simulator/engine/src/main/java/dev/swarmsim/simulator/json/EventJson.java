@@ -4,13 +4,13 @@ import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Map;
 
-/** Events as {@code GET /events} tells them, one object each. */
+/** JSON of events, for {@code GET /events}. */
 public final class EventJson {
   private static final long SECOND = 1_000_000_000L;
 
   private EventJson() {}
 
-  /** An event. */
+  /** Returns the JSON tree of an event. */
   public static Map<String, Object> of(EngineEvent event) {
     var json = new JsonObject();
     if (event.type().equals("container")) {

@@ -2,13 +2,13 @@ package dev.swarmsim.simulator.json;
 
 import java.util.Locale;
 
-/** Ages in words, as docker tells them: «About a minute», «3 weeks» (Docker's go-units). */
+/** Formats durations as Docker's go-units does: "About a minute", "3 weeks". */
 public final class HumanDuration {
   private static final long SECOND = 1_000_000_000L;
 
   private HumanDuration() {}
 
-  /** The words for a duration; negative ones count as none. */
+  /** Formats a duration; a negative one counts as 0. */
   public static String of(long nanos) {
     long seconds = Math.max(0, nanos) / SECOND;
     if (seconds < 1) {
@@ -31,7 +31,7 @@ public final class HumanDuration {
   }
 
   private static String ofHours(long seconds) {
-    // Hours are rounded to the nearest, where seconds and minutes are cut.
+    // Hours are rounded, whereas seconds and minutes are truncated.
     long hours = (seconds + 1800) / 3600;
     if (hours == 1) {
       return "About an hour";
@@ -51,7 +51,7 @@ public final class HumanDuration {
     return seconds / 3600 / 24 / 365 + " years";
   }
 
-  /** In lower case and with «ago», as tables of tasks have it. */
+  /** Formats an age for task tables: in lower case, followed by "ago". */
   public static String ago(long nanos) {
     return of(nanos).toLowerCase(Locale.ROOT) + " ago";
   }

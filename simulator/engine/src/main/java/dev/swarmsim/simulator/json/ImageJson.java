@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Map;
 
-/** Images as the API shows them. */
+/** JSON of images. */
 public final class ImageJson {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long NOT_COUNTED = -1;
@@ -14,7 +14,7 @@ public final class ImageJson {
 
   private ImageJson() {}
 
-  /** An image that the registry has. */
+  /** Returns a search result. */
   public static Map<String, Object> found(String name, boolean official) {
     return new JsonObject()
         .put("star_count", 0)
@@ -25,12 +25,12 @@ public final class ImageJson {
         .build();
   }
 
-  /** In a list: what is shared and used is not counted there. */
+  /** Returns the summary used in lists, without shared size and container count. */
   public static Map<String, Object> listed(ImageInfo image) {
     return listed(image, NOT_COUNTED, NOT_COUNTED);
   }
 
-  /** As disk usage shows it. */
+  /** Returns the summary for {@code GET /system/df}. */
   public static Map<String, Object> used(ImageInfo image) {
     return listed(image, image.containers(), 0);
   }
@@ -91,7 +91,7 @@ public final class ImageJson {
         .build();
   }
 
-  /** An image's one layer. */
+  /** Returns the history entry of an image's only layer. */
   public static Map<String, Object> layer(ImageInfo image) {
     return new JsonObject()
         .put("Comment", "")
@@ -103,7 +103,7 @@ public final class ImageJson {
         .build();
   }
 
-  /** What a registry says of an image. */
+  /** Returns the registry's descriptor of an image. */
   public static Map<String, Object> distribution(String digest) {
     return new JsonObject()
         .put(

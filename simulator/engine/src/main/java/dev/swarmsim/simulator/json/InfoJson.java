@@ -10,17 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * What an Engine says of itself, as {@code GET /info} answers it. What belongs to the host and not
- * to the swarm (storage, kernel, security) is left out.
- */
+/** JSON of {@code GET /info}, without the constant host fields (storage, kernel, security). */
 public final class InfoJson {
   private InfoJson() {}
 
   /**
-   * What {@code GET /info} answers.
+   * Returns the JSON tree of an Engine's status.
    *
-   * @param nowNanos the present, for {@code SystemTime}
+   * @param nowNanos the current time, for {@code SystemTime}
    */
   public static Map<String, Object> of(
       EngineInfo info, String hostname, long nowNanos, Optional<TlsInfo> trusted) {
@@ -70,7 +67,7 @@ public final class InfoJson {
     return plugins;
   }
 
-  /** The part that is about the swarm. */
+  /** Returns the {@code Swarm} object. */
   public static Map<String, Object> swarm(EngineInfo info, Optional<TlsInfo> trusted) {
     var json =
         new JsonObject()

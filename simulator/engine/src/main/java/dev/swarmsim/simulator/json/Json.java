@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads and writes JSON as trees: maps (keys in order), lists, texts, numbers ({@code Long} if
- * whole and not too large, else {@code BigDecimal}), booleans and null.
+ * Parses and writes JSON as trees of ordered maps, lists, strings, numbers ({@code Long} for
+ * integers that fit, otherwise {@code BigDecimal}), booleans and null.
  */
 public final class Json {
   private static final String INDENT = "    ";
@@ -16,7 +16,7 @@ public final class Json {
   private final boolean escapeHtml;
 
   /**
-   * A part of a tree that is text already.
+   * A subtree that is already serialized.
    *
    * @param json one value on one line, as {@link #compact} writes it
    */
@@ -28,18 +28,18 @@ public final class Json {
   }
 
   /**
-   * Reads one value; what follows it is not looked at, as the Engine does not.
+   * Parses one value and ignores trailing text, as dockerd does.
    *
-   * @throws JsonException if the text is no JSON
+   * @throws JsonException if the text is not JSON
    */
   public static Object parse(String text) {
     return new JsonParser(text).value();
   }
 
   /**
-   * Reads one value that must be all of the text, but for blanks.
+   * Parses one value, which only whitespace may follow.
    *
-   * @throws JsonException if the text is no JSON, or something follows the value
+   * @throws JsonException if the text is not exactly one JSON value
    */
   public static Object parseWhole(String text) {
     var parser = new JsonParser(text);
@@ -48,27 +48,27 @@ public final class Json {
     return value;
   }
 
-  /** On one line, without blanks, as the Engine answers. */
+  /** Serializes without whitespace, as in API responses. */
   public static String compact(Object value) {
     return new Json(null, false).whole(value);
   }
 
-  /** Writes a part of a tree that will be part of others, so that it is written but once. */
+  /** Serializes a subtree once, for reuse in other trees. */
   public static Written written(Object value) {
     return new Written(compact(value));
   }
 
-  /** As {@link #compact}, with {@code < > &} escaped, as docker's {@code json} format has it. */
+  /** Like {@link #compact}, but escapes {@code < > &}, as docker's {@code json} format does. */
   public static String escaped(Object value) {
     return new Json(null, true).whole(value);
   }
 
-  /** Over many lines, four blanks deeper for each level, as docker's inspect prints. */
+  /** Serializes with an indent of four spaces, as {@code docker inspect} does. */
   public static String pretty(Object value) {
     return pretty(value, INDENT);
   }
 
-  /** Over many lines, with that indentation for each level. */
+  /** Serializes with the given indent. */
   public static String pretty(Object value, String indent) {
     return new Json(indent, false).whole(value);
   }
@@ -81,7 +81,7 @@ public final class Json {
   /**
    * Writes one value.
    *
-   * @param newline the line break before something on this level; null to stay on the line
+   * @param newline the line break and indent of this level; null for compact output
    */
   private void write(Object value, String newline) {
     switch (value) {

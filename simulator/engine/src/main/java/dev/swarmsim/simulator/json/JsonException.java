@@ -1,15 +1,13 @@
 package dev.swarmsim.simulator.json;
 
 /**
- * JSON that cannot be read, or does not fit; the message is what the Engine says, with status 400.
+ * Thrown for malformed JSON or an invalid field. The Engine API responds with 400 and this message.
  */
 public final class JsonException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Refuses.
-   *
-   * @param message what the Engine says
+   * @param message dockerd's error message
    */
   public JsonException(String message) {
     super(message);

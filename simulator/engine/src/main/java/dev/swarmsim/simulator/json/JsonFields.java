@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One JSON object as it is read: fields by name, whatever the case of their letters, and what does
- * not fit refused as Go refuses it. A field that is null counts as missing.
+ * Reads the fields of a JSON object as Go does: names are case-insensitive, null means unset, and a
+ * wrong type is rejected with Go's message.
  */
 final class JsonFields {
   private final String struct;
@@ -23,9 +23,9 @@ final class JsonFields {
   }
 
   /**
-   * The object that a whole body is.
+   * Wraps the top-level object of a body.
    *
-   * @param struct what the Engine calls it, for refusals
+   * @param struct the Go struct name, for error messages
    */
   static JsonFields root(String struct, Object tree) {
     return switch (tree) {
@@ -50,7 +50,7 @@ final class JsonFields {
     return fields.get(name) instanceof String;
   }
 
-  /** An object as it is, sorted by name; nothing if there is none. */
+  /** Returns an object's raw values, sorted by key; empty if it is unset. */
   Map<String, Object> tree(String name) {
     Map<String, Object> tree = new TreeMap<>();
     switch (fields.get(name)) {
@@ -78,9 +78,9 @@ final class JsonFields {
   }
 
   /**
-   * A whole number.
+   * Returns an integer.
    *
-   * @param type Go's name of its type; a {@code uint} is not negative
+   * @param type the Go type; a {@code uint} must not be negative
    */
   Optional<Long> number(String name, String type) {
     return switch (fields.get(name)) {
@@ -129,7 +129,7 @@ final class JsonFields {
     return map;
   }
 
-  /** An object, or nothing. */
+  /** Returns a nested object, if set. */
   Optional<JsonFields> object(String name, String innerStruct) {
     return switch (fields.get(name)) {
       case null -> Optional.empty();

@@ -5,17 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Builds one JSON object, keys in the order in which they are put. */
+/** Builds a JSON object with keys in insertion order. */
 public final class JsonObject {
   private final Map<String, Object> fields = new LinkedHashMap<>();
 
-  /** Puts a value, also an empty one. */
+  /** Adds a field, even if its value is empty. */
   public JsonObject put(String key, Object value) {
     fields.put(key, value);
     return this;
   }
 
-  /** Puts it unless it is empty, 0, false or null, as Go's {@code omitempty} has it. */
+  /** Adds a field unless it is empty, 0, false or null, like Go's {@code omitempty}. */
   public JsonObject putIfAny(String key, Object value) {
     boolean empty =
         switch (value) {
@@ -30,12 +30,12 @@ public final class JsonObject {
     return empty ? this : put(key, value);
   }
 
-  /** Puts names and values, sorted. */
+  /** Adds a string map, sorted by key. */
   public JsonObject putLabels(String key, Map<String, String> labels) {
     return put(key, new TreeMap<>(labels));
   }
 
-  /** What was put. */
+  /** Returns the fields. */
   public Map<String, Object> build() {
     return fields;
   }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads one JSON value and complains in the words of Go's encoding/json, which clients of the
- * Engine get to see.
+ * Parses one JSON value. Error messages are those of Go's encoding/json, because API clients see
+ * them.
  */
 final class JsonParser {
-  /** Go reads 10,000 levels; a thread of Java's has not the stack to look at so many. */
+  /** Go allows 10,000 levels, which would overflow the stack of a Java thread. */
   private static final int MAX_DEPTH = 200;
 
   private static final char END = '\uffff';
@@ -41,7 +41,7 @@ final class JsonParser {
     };
   }
 
-  /** Demands that nothing but blanks follows. */
+  /** Rejects trailing text other than whitespace. */
   void end() {
     skipBlanks();
     if (at < text.length()) {

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.Mount;
 
-/** What is mounted into containers. */
+/** JSON mapping of mounts. */
 final class MountShapes {
   private static final Shape BIND =
       Shape.of(

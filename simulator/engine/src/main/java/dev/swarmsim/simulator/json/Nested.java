@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The kinds of fields of a {@link Shape} that hold others: lists, maps, objects. */
+/** List, map and object fields of a {@link Shape}. */
 final class Nested {
   private Nested() {}
 
-  /** Texts, left out if there are none. */
+  /** A string list, omitted if empty. */
   static Part texts(String name, String field) {
     return new Part() {
       @Override
@@ -29,12 +29,12 @@ final class Nested {
     };
   }
 
-  /** Names with values, left out if there are none. */
+  /** A string map, omitted if empty. */
   static Part map(String name, String field) {
     return map(name, field, false);
   }
 
-  /** Names with values, {@code {}} if there are none. */
+  /** A string map, written as {@code {}} if empty. */
   static Part mapAlways(String name, String field) {
     return map(name, field, true);
   }
@@ -73,12 +73,12 @@ final class Nested {
     to.addRepeatedField(known, entry.build());
   }
 
-  /** An object, left out if the message does not have it. */
+  /** An object, omitted if unset. */
   static Part object(String name, String field, Shape shape) {
     return object(name, field, shape, false);
   }
 
-  /** An object, there with what it always has even if the message does not have it. */
+  /** An object, written with default values if unset. */
   static Part objectAlways(String name, String field, Shape shape) {
     return object(name, field, shape, true);
   }
@@ -101,7 +101,7 @@ final class Nested {
     };
   }
 
-  /** An object that the Engine shows as {@code {}} where the message does not have it. */
+  /** An object, written as {@code {}} if unset. */
   static Part objectOrEmpty(String name, String field, Shape shape) {
     Part filled = object(name, field, shape);
     return new Part() {
@@ -120,7 +120,7 @@ final class Nested {
     };
   }
 
-  /** Objects, left out if there are none. */
+  /** An object list, omitted if empty. */
   static Part objects(String name, String field, Shape shape) {
     return new Part() {
       @Override
@@ -141,7 +141,7 @@ final class Nested {
     };
   }
 
-  /** A message of the model whose fields stand in the object itself. */
+  /** A nested message whose fields are inlined in the JSON object. */
   static Part flat(String field, Shape shape) {
     return new Part() {
       @Override
@@ -159,7 +159,7 @@ final class Nested {
     };
   }
 
-  /** An object whose fields stand in the message itself; always there. */
+  /** A nested JSON object whose fields are inlined in the message; always written. */
   static Part group(String name, String struct, Part... parts) {
     List<Part> inner = List.of(parts);
     return new Part() {

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Networks in their two forms: as {@code GET /networks} answers them and {@code POST
- * /networks/create} takes them, and as tasks hold them.
+ * Converts networks to and from JSON, in the format of {@code /networks} and in the format embedded
+ * in tasks.
  */
 public final class NetworkJson {
   private NetworkJson() {}
 
   /**
-   * A swarm's network as {@code GET /networks} answers it on a manager.
+   * Returns a swarm network as a manager lists it.
    *
-   * <p>Options and subnets are as allocated: none before that. Who is on it ({@code Containers}) is
-   * a matter of each node and null here, as in lists.
+   * <p>Options and subnets are absent until it is allocated. {@code Containers} differs between
+   * nodes and is null here.
    */
   public static Map<String, Object> of(Network network) {
     NetworkSpec spec = network.getSpec();
@@ -67,25 +67,25 @@ public final class NetworkJson {
         .build();
   }
 
-  /** A network in the swarm's form, as tasks hold it. */
+  /** Returns a network in the format embedded in tasks. */
   public static Map<String, Object> attached(Network network) {
     return NetworkShapes.NETWORK.write(network);
   }
 
   /**
-   * Reads what {@link #attached} wrote.
+   * Parses the output of {@link #attached}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Network readAttached(Object json) {
     return (Network) NetworkShapes.NETWORK.readRoot(json);
   }
 
   /**
-   * Reads the body of {@code POST /networks/create}. Whether the network is to be a swarm's at all
-   * its driver and {@code Scope} say; ask {@link #scope}.
+   * Parses the body of {@code POST /networks/create}. The driver and {@link #scope} determine
+   * whether it is a swarm network.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static NetworkSpec readCreate(Object body) {
     var fields = JsonFields.root("NetworkCreateRequest", body);
@@ -112,7 +112,7 @@ public final class NetworkJson {
     return spec.build();
   }
 
-  /** The scope that a body of {@code POST /networks/create} asks for; empty if it does not say. */
+  /** Returns the requested scope; empty if it is unset. */
   public static String scope(Object body) {
     return JsonFields.root("NetworkCreateRequest", body).text("Scope").orElse("");
   }

@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Map;
 
-/** Networks as tasks hold them: in the swarm's form, not in that of {@code GET /networks}. */
+/** JSON mapping of networks embedded in tasks, which differs from that of {@code GET /networks}. */
 final class NetworkShapes {
   private static final Shape CONFIG =
       Shape.of(

@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Nodes as {@code GET /nodes} and its like answer them, and as clients send them. */
+/** Converts nodes to and from JSON. */
 public final class NodeJson {
   private static final Shape SPEC =
       Shape.of(
@@ -68,12 +68,12 @@ public final class NodeJson {
 
   private NodeJson() {}
 
-  /** A node, without what it trusts. */
+  /** Returns a node without {@code TLSInfo}. */
   public static Map<String, Object> of(Node node) {
     return NODE.write(node);
   }
 
-  /** A node that has certificates: {@code Description.TLSInfo} is there. */
+  /** Returns a node with {@code Description.TLSInfo}. */
   public static Map<String, Object> of(Node node, TlsInfo trusted) {
     Map<String, Object> json = of(node);
     Map<String, Object> description = new LinkedHashMap<>(DESCRIPTION.write(node.getDescription()));
@@ -83,19 +83,18 @@ public final class NodeJson {
   }
 
   /**
-   * Reads what {@link #of(Node)} wrote. The role that was brought about and the addresses on
-   * networks are not in it.
+   * Parses the output of {@link #of(Node)}, which lacks the current role and the network addresses.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Node read(Object json) {
     return (Node) NODE.readRoot(json);
   }
 
   /**
-   * Reads the body of {@code POST /nodes/{id}/update}.
+   * Parses the body of {@code POST /nodes/{id}/update}.
    *
-   * @throws JsonException if something does not fit; a spec without role or availability too
+   * @throws JsonException if a field is invalid, or role or availability is missing
    */
   public static NodeSpec readSpec(Object body) {
     var fields = JsonFields.root("NodeSpec", body);
@@ -107,7 +106,7 @@ public final class NodeJson {
     return (NodeSpec) SPEC.readRoot(body);
   }
 
-  /** The spec alone, as clients send it. */
+  /** Returns the spec as clients send it. */
   public static Map<String, Object> spec(NodeSpec spec) {
     return SPEC.write(spec);
   }

@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** A network as one node answers for it: its own, a swarm's that it takes part in, or another. */
+/** JSON of a local or swarm network as seen by one node. */
 public final class NodeNetworkJson {
   private NodeNetworkJson() {}
 
-  /** In the list of all: who is on it is told by itself alone. */
+  /** Returns the summary used in lists, without containers. */
   public static Map<String, Object> listed(NetworkInfo info) {
     Map<String, Object> json = of(info);
     json.computeIfPresent("Containers", (key, containers) -> Map.of());
     return json;
   }
 
-  /** As {@code GET /networks/ID} answers it on that node. */
+  /** Returns the body of {@code GET /networks/ID}. */
   public static Map<String, Object> of(NetworkInfo info) {
     Network network = info.network();
     if (info.here().isEmpty()) {
@@ -90,7 +90,7 @@ public final class NodeNetworkJson {
   }
 
   /**
-   * 64 hexadecimal digits that stay the same for the same endpoint.
+   * Derives a stable endpoint id of 64 hexadecimal digits.
    *
    * @param of a container's id and its address on the network, or another name of the endpoint
    */
@@ -100,7 +100,7 @@ public final class NodeNetworkJson {
         .formatted(digits.nextLong(), digits.nextLong(), digits.nextLong(), digits.nextLong());
   }
 
-  /** 02:42 and the address, as the overlay driver has it. */
+  /** Returns 02:42 followed by the IP address, as the overlay driver does. */
   private static String mac(String address) {
     if (address.isEmpty()) {
       return "";

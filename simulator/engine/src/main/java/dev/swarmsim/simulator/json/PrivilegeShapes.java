@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.Privileges;
 import dev.swarmsim.simulator.json.Shape.Part;
 
-/** What a container may do. */
+/** JSON mapping of container privileges. */
 final class PrivilegeShapes {
   private static final Shape CREDENTIALS =
       Shape.of(
@@ -46,7 +46,7 @@ final class PrivilegeShapes {
 
   private PrivilegeShapes() {}
 
-  /** An object that is written as null where the message does not have it. */
+  /** An object, written as null if unset. */
   private static Part orNull(String name, String field, Shape shape) {
     Part filled = Nested.object(name, field, shape);
     return new Part() {
@@ -63,7 +63,7 @@ final class PrivilegeShapes {
     };
   }
 
-  /** An object whose fields stand in the message itself; left out if it would be empty. */
+  /** A nested JSON object whose fields are inlined in the message; omitted if empty. */
   private static Part inlineIfAny(String name, Shape shape) {
     return new Part() {
       @Override

@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code docker top} shows: a container's processes as the host's {@code ps} lists them.
+ * The output of {@code docker top}: a container's processes as listed by the host's {@code ps}.
  *
- * @param titles of the columns
- * @param rows a process each, the container's own first
+ * @param titles the column headings
+ * @param rows one per process, main process first
  */
 public record ProcessTable(List<String> titles, List<List<String>> rows) {
   private static final int SERVER_ERROR = 500;
@@ -24,7 +24,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
   private static final List<Column> BY_USER =
       Column.named("user,pid,pcpu,pmem,vsz,rss,tname,stat,start_time,bsdtime,command");
 
-  /** One that is wished by name: {@code -o pid,args}, {@code o user}, {@code -eo pid=}. */
+  /** A format option: {@code -o pid,args}, {@code o user}, {@code -eo pid=}. */
   private static final Pattern FORMAT = Pattern.compile("-?[a-zA-Z]*o(.*)");
 
   private static final Pattern ALL_BY_USER = Pattern.compile("-?(?=.*u)[aux]+");
@@ -35,7 +35,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
     rows = List.copyOf(rows);
   }
 
-  /** What is known of a process. */
+  /** A process attribute that {@code ps} can show. */
   private enum Fact {
     USER("USER", "user|uname|euser|ruser"),
     UID("UID", "uid|euid"),
@@ -66,7 +66,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
     private final String names;
 
     /**
-     * @param names by which it may be wished, a bar between two
+     * @param names the format specifiers, separated by {@code |}
      */
     Fact(String title, String names) {
       this.title = title;
@@ -79,7 +79,10 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
   }
 
   private record Column(String title, Fact fact) {
-    /** As in {@code pid,ppid,wchan:20,args}, where {@code uname=WHO} gives a title of one's own. */
+    /**
+     * Parses a list such as {@code pid,ppid,wchan:20,args}; {@code uname=WHO} sets a custom
+     * heading.
+     */
     static List<Column> named(String names) {
       return Arrays.stream(names.split("[, ]+"))
           .filter(name -> !name.isEmpty())
@@ -101,10 +104,11 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
   /**
    * Lists processes.
    *
-   * @param container an id, the beginning of one, or a name
-   * @param arguments of {@code ps}, as in {@code aux} or {@code -eo pid,args}; {@code -ef} if empty
-   * @throws EngineException if the container does not run, or if {@code ps} would refuse its
-   *     arguments or not tell of process ids
+   * @param container an id, id prefix or name
+   * @param arguments for {@code ps}, such as {@code aux} or {@code -eo pid,args}; {@code -ef} if
+   *     empty
+   * @throws EngineException if the container is not running, or the arguments are invalid or select
+   *     no PID column
    */
   public static ProcessTable of(
       EngineContainers containers, String container, List<String> arguments) {

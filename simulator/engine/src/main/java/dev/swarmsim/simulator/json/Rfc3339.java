@@ -5,18 +5,16 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 
-/** Moments as the Engine writes them: RFC 3339 in UTC, up to nine decimals, no trailing zeros. */
+/**
+ * Timestamps in dockerd's format: RFC 3339 in UTC, with up to nine decimals and no trailing zeros.
+ */
 public final class Rfc3339 {
   private Rfc3339() {}
 
-  /**
-   * A virtual moment as a date.
-   *
-   * @param momentNanos virtual nanoseconds since the world began
-   */
+  /** Formats a time given in virtual nanoseconds. */
   public static String text(long momentNanos) {
     String date = VirtualClock.EPOCH.plusNanos(momentNanos).toString();
-    // Java writes decimals by threes, Go without trailing zeros.
+    // Java writes decimals in groups of three; Go drops trailing zeros.
     if (date.indexOf('.') < 0) {
       return date;
     }
@@ -28,9 +26,9 @@ public final class Rfc3339 {
   }
 
   /**
-   * A date as a virtual moment; negative before the world began.
+   * Parses a timestamp to virtual nanoseconds, which are negative before the virtual epoch.
    *
-   * @throws JsonException if it is no date, as Go's time package says it
+   * @throws JsonException with Go's message if it is malformed
    */
   public static long nanos(String text) {
     try {

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The kinds of plain fields that a {@link Shape} is made of. */
+/** Scalar fields of a {@link Shape}. */
 final class ScalarParts {
   private ScalarParts() {}
 
@@ -16,11 +16,11 @@ final class ScalarParts {
   private enum Presence {
     ALWAYS,
     IF_ANY,
-    /** Written if the message has it, be it 0. */
+    /** Written if set, even to 0. */
     IF_SET
   }
 
-  /** A text, left out if empty. */
+  /** A string, omitted if empty. */
   static Part text(String name, String field) {
     return scalar(name, field, Presence.IF_ANY, from -> from.text(name));
   }
@@ -29,7 +29,7 @@ final class ScalarParts {
     return scalar(name, field, Presence.ALWAYS, from -> from.text(name));
   }
 
-  /** An address that is shown without its port; left out if empty. */
+  /** An address without its port, omitted if empty. */
   static Part host(String name, String field) {
     return new Part() {
       @Override
@@ -47,7 +47,7 @@ final class ScalarParts {
     };
   }
 
-  /** A number that is left out if 0. */
+  /** A number, omitted if 0. */
   static Part number(String name, String field, String type) {
     return scalar(name, field, Presence.IF_ANY, from -> from.number(name, type));
   }
@@ -56,7 +56,7 @@ final class ScalarParts {
     return scalar(name, field, Presence.ALWAYS, from -> from.number(name, type));
   }
 
-  /** A number that is left out if the message does not have it. */
+  /** A number, omitted if unset. */
   static Part numberIfSet(String name, String field, String type) {
     return scalar(name, field, Presence.IF_SET, from -> from.number(name, type));
   }
@@ -73,7 +73,7 @@ final class ScalarParts {
     return scalar(name, field, Presence.IF_SET, from -> from.flag(name));
   }
 
-  /** A moment. */
+  /** A timestamp. */
   static Part time(String name, String field) {
     return new Part() {
       @Override
@@ -88,7 +88,7 @@ final class ScalarParts {
     };
   }
 
-  /** A moment that is left out if it is 0. */
+  /** A timestamp, omitted if 0. */
   static Part timeIfAny(String name, String field) {
     Part always = time(name, field);
     return new Part() {
@@ -106,7 +106,7 @@ final class ScalarParts {
     };
   }
 
-  /** Bytes in Base64, left out if there are none. */
+  /** Bytes in Base64, omitted if empty. */
   static Part bytes(String name, String field) {
     return new Part() {
       @Override
@@ -159,7 +159,7 @@ final class ScalarParts {
     };
   }
 
-  /** Numbers come as 64 bits; some fields of the model have 32. */
+  /** Narrows a parsed number for the model's 32-bit fields. */
   private static Object sized(FieldDescriptor field, Object value) {
     return field.getJavaType() == FieldDescriptor.JavaType.INT
         ? (Object) ((Long) value).intValue()

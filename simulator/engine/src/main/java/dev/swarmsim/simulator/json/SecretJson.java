@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import java.util.Map;
 
-/** Secrets as {@code GET /secrets} and its like answer them, and as clients send them. */
+/** Converts secrets to and from JSON. */
 public final class SecretJson {
   private static final Shape SPEC =
       Shape.of(
@@ -25,24 +25,24 @@ public final class SecretJson {
 
   private SecretJson() {}
 
-  /** A secret. Its data is in it if the message has it; answers of the managers do not. */
+  /** Returns a secret, including its data if set. Managers remove the data from their replies. */
   public static Map<String, Object> of(Secret secret) {
     return SECRET.write(secret);
   }
 
   /**
-   * Reads what {@link #of} wrote.
+   * Parses the output of {@link #of}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Secret read(Object json) {
     return (Secret) SECRET.readRoot(json);
   }
 
   /**
-   * Reads the body of {@code POST /secrets/create} and {@code /secrets/{id}/update}.
+   * Parses the body of {@code POST /secrets/create} and {@code /secrets/{id}/update}.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static SecretSpec readSpec(Object body) {
     return (SecretSpec) SPEC.readRoot(body);

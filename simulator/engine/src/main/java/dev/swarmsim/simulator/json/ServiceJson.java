@@ -10,18 +10,18 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import java.util.Map;
 
-/** Services as {@code GET /services} and its like answer them, and as clients send them. */
+/** Converts services to and from JSON. */
 public final class ServiceJson {
   private static final long SECOND = 1_000_000_000L;
 
   private ServiceJson() {}
 
-  /** A service with what its clients sent, and no more. */
+  /** Returns a service without inserting defaults. */
   public static Map<String, Object> of(Service service) {
     return ServiceShapes.SERVICE.write(service);
   }
 
-  /** As {@link #of(Service)}, with the counts that {@code ?status=true} asks for. */
+  /** Returns a service with its task counts ({@code ?status=true}). */
   public static Map<String, Object> of(Service service, ControlReply.ServiceCount count) {
     Map<String, Object> json = of(service);
     json.put(
@@ -34,43 +34,43 @@ public final class ServiceJson {
     return json;
   }
 
-  /** A service with defaults for what was not sent, as {@code ?insertDefaults=true} asks for. */
+  /** Returns a service with defaults for unset fields ({@code ?insertDefaults=true}). */
   public static Map<String, Object> withDefaults(Service service) {
     return of(service.toBuilder().setSpec(withDefaults(service.getSpec())).build());
   }
 
-  /** The spec alone, as clients send it. */
+  /** Returns the spec as clients send it. */
   public static Map<String, Object> spec(ServiceSpec spec) {
     return ServiceShapes.SPEC.write(spec);
   }
 
   /**
-   * Reads the body of {@code POST /services/create} and {@code /services/{id}/update}.
+   * Parses the body of {@code POST /services/create} and {@code /services/{id}/update}.
    *
    * @param body as {@link Json#parse} gives it
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static ServiceSpec readSpec(Object body) {
     return (ServiceSpec) ServiceShapes.SPEC.readRoot(body);
   }
 
   /**
-   * Reads what {@link #of(Service)} wrote. The spec versions are not in it.
+   * Parses the output of {@link #of(Service)}, which lacks the spec versions.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Service read(Object json) {
     return (Service) ServiceShapes.SERVICE.readRoot(json);
   }
 
-  /** The spec with SwarmKit's defaults for what is unset (api/defaults). */
+  /** Fills unset fields with SwarmKit's defaults (api/defaults). */
   public static ServiceSpec withDefaults(ServiceSpec spec) {
     var filled = spec.toBuilder();
     if (filled.getTaskBuilder().hasContainer()) {
       fill(filled.getTaskBuilder().getContainerBuilder());
     }
     fill(filled.getTaskBuilder().getRestartBuilder());
-    // Jobs too, though they are never updated step by step.
+    // Jobs get these too, although they have no rolling updates.
     filled.setUpdate(filled(spec.hasUpdate(), spec.getUpdate()));
     filled.setRollback(filled(spec.hasRollback(), spec.getRollback()));
     if (!spec.hasEndpoint()) {

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Services and what they are specified by. */
+/** JSON mapping of services and their specs. */
 final class ServiceShapes {
   private static final Shape UPDATE = updateConfig("update");
   private static final Shape ROLLBACK = updateConfig("rollback");
@@ -69,7 +69,7 @@ final class ServiceShapes {
         EnumWords.word("Order", "order", "unrecognized " + kind + " order %s"));
   }
 
-  /** An update status that says nothing is as good as none. */
+  /** Omits an update status whose state is unknown. */
   private static Part known(Part status) {
     return new Part() {
       @Override
@@ -116,7 +116,7 @@ final class ServiceShapes {
     };
   }
 
-  /** As the Engine does: without a mode one replica, and only one mode. */
+  /** Parses the mode. At most one is allowed; the default is one replica. */
   private static void readMode(java.util.Optional<JsonFields> given, ServiceSpec.Builder spec) {
     var mode = given.orElse(JsonFields.root("ServiceMode", null));
     int modes = 0;

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One JSON object and the message it stands for: a table of parts that is read in both directions.
+ * Two-way mapping between a JSON object and a protobuf message.
  *
- * @param struct what the Engine calls the object, for refusals
+ * @param struct the Go struct name, for error messages
  * @param prototype the message's default instance
- * @param parts the fields, in the order in which they are written
+ * @param parts the fields, in output order
  */
 record Shape(String struct, Message prototype, List<Part> parts) {
-  /** A field, or some, of an object and of the message. */
+  /** Mapping of one field or a group of fields. */
   interface Part {
-    /** Puts what the message says into the object. */
+    /** Copies from the message to the JSON object. */
     void write(Message from, JsonObject to);
 
-    /** Sets in the message what the object says. */
+    /** Copies from the JSON object to the message. */
     void read(JsonFields from, Message.Builder to);
   }
 

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of a {@link Shape} that are like no others. */
+/** Fields of a {@link Shape} that need a custom mapping. */
 final class Special {
   private Special() {}
 
-  /** What is always the same, and of no matter when read. */
+  /** A constant, ignored in input. */
   static Part constant(String name, Object value) {
     return new Part() {
       @Override
@@ -23,15 +23,12 @@ final class Special {
 
       @Override
       public void read(JsonFields from, Message.Builder to) {
-        // Nothing of the model depends on it.
+        // The model has no such field.
       }
     };
   }
 
-  /**
-   * {@code {"Index": 7}}, {@code {}} for 0; left out if {@code ifSet} and the message does not have
-   * it.
-   */
+  /** A version: {@code {"Index": 7}}, or {@code {}} for 0. With {@code ifSet}, omitted if unset. */
   static Part index(String name, String field, boolean ifSet) {
     return new Part() {
       @Override
@@ -51,7 +48,7 @@ final class Special {
     };
   }
 
-  /** Names of containers' isolation, {@code default} for none. */
+  /** The isolation mode, written as {@code default} if unset. */
   static Part isolation() {
     return new Part() {
       @Override
@@ -62,7 +59,7 @@ final class Special {
 
       @Override
       public void read(JsonFields from, Message.Builder to) {
-        // SwarmKit knows these two besides the default, which it also takes all other words for.
+        // SwarmKit treats every other value as the default.
         from.text("Isolation")
             .filter(word -> word.equals("process") || word.equals("hyperv"))
             .ifPresent(word -> to.setField(field(to, "isolation"), word));
@@ -70,7 +67,7 @@ final class Special {
     };
   }
 
-  /** Placement preferences: only spreading exists. */
+  /** Placement preferences; spread is the only kind. */
   static Part preferences() {
     return new Part() {
       @Override
@@ -94,7 +91,7 @@ final class Special {
     };
   }
 
-  /** Pieces by name, or numbers of a kind. */
+  /** Named and discrete generic resources. */
   static Part genericResources(String field) {
     return new Part() {
       @Override

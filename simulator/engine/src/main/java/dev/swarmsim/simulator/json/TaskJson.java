@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Locale;
 import java.util.Map;
 
-/** Tasks as {@code GET /tasks} and its like answer them. */
+/** Converts tasks to and from JSON. */
 public final class TaskJson {
   private static final Shape STATUS =
       Shape.of(
@@ -49,22 +49,22 @@ public final class TaskJson {
 
   private TaskJson() {}
 
-  /** A task. */
+  /** Returns the JSON tree of a task. */
   public static Map<String, Object> of(Task task) {
     return TASK.write(task);
   }
 
   /**
-   * Reads what {@link #of} wrote. Not in it are the spec version, the service's annotations and
-   * endpoint, the log driver and who applied the status when.
+   * Parses the output of {@link #of}, which lacks the spec version, the service's annotations and
+   * endpoint, the log driver, and which manager applied the status when.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Task read(Object json) {
     return (Task) TASK.readRoot(json);
   }
 
-  /** What the runtime says; there is nothing of it before a container is made. */
+  /** The container status, omitted until a container is created. */
   private static Part container() {
     Part inner =
         Nested.group(
@@ -77,7 +77,7 @@ public final class TaskJson {
       @Override
       public void write(Message from, JsonObject to) {
         var status = (TaskStatus) from;
-        // A container that could not be made leaves an empty status.
+        // A failed create leaves an empty status.
         boolean refused =
             status.getState() == TaskState.REJECTED && status.getMessage().equals("preparing");
         if (!status.getContainerId().isEmpty() || status.getExitCode() != 0 || refused) {

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the tasks of a service are made of. */
+/** JSON mapping of task specs. */
 final class TaskSpecShapes {
   private static final Shape RESTART =
       Shape.of(
@@ -36,10 +36,10 @@ final class TaskSpecShapes {
           Nested.texts("Aliases", "aliases"),
           Nested.map("DriverOpts", "driver_options"));
 
-  /** As a service holds it. */
+  /** The {@code TaskTemplate} of a service. */
   static final Shape IN_SERVICE = of(List.of(Special.constant("Runtime", "container")));
 
-  /** As a task holds it. */
+  /** The {@code Spec} of a task. */
   static final Shape IN_TASK = of(List.of());
 
   private TaskSpecShapes() {}

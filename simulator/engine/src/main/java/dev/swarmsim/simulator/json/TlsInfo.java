@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whom a swarm trusts.
+ * The trust root and certificate issuer of a swarm or node.
  *
  * @param trustRoot the root certificate in PEM
  * @param issuerSubject the issuer's subject in DER and Base64
@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record TlsInfo(String trustRoot, String issuerSubject, String issuerPublicKey) {
   /**
-   * The root certificate of a digest.
+   * Returns the root certificate with a digest.
    *
    * @param digest empty if there is none yet
    */
@@ -28,8 +28,8 @@ public record TlsInfo(String trustRoot, String issuerSubject, String issuerPubli
   }
 
   /**
-   * The root certificate of a swarm, whose digest is in its join tokens. During a rotation the
-   * issuer is the new root.
+   * Returns the root certificate of a swarm, identified by the digest in its join tokens. During a
+   * rotation the issuer is the new root.
    */
   public static Optional<TlsInfo> of(Cluster cluster) {
     return JoinToken.parse(cluster.getJoinTokens().getWorker())
@@ -42,7 +42,7 @@ public record TlsInfo(String trustRoot, String issuerSubject, String issuerPubli
     return new TlsInfo(trustRoot, other.issuerSubject, other.issuerPublicKey);
   }
 
-  /** In the shape of the API. */
+  /** Returns the {@code TLSInfo} object of the API. */
   public Map<String, Object> json() {
     return new JsonObject()
         .putIfAny("TrustRoot", trustRoot)

@@ -19,7 +19,7 @@ public final class VolumeJson {
         .build();
   }
 
-  /** As disk usage shows it. */
+  /** Returns a volume with its usage, for {@code GET /system/df}. */
   public static Map<String, Object> used(VolumeInfo volume) {
     Map<String, Object> json = of(volume);
     json.put("UsageData", new JsonObject().put("RefCount", volume.users()).put("Size", 0).build());

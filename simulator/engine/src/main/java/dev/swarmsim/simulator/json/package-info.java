@@ -1,22 +1,21 @@
 /**
- * The Engine API's JSON (version 1.41, and what newer versions add where the model has it) and the
- * model, translated both ways. Knows no HTTP and no docker command: both stand on it.
+ * Converts between the model and the JSON of the Engine API: version 1.41, plus newer fields that
+ * the model has. The protobuf classes are the only model; JSON exists only at this boundary, so
+ * there is no second set of objects to keep in sync.
  *
- * <p>One class for each object: {@link dev.swarmsim.simulator.json.NodeJson}, {@link
- * dev.swarmsim.simulator.json.ServiceJson}, {@link dev.swarmsim.simulator.json.TaskJson}, {@link
- * dev.swarmsim.simulator.json.NetworkJson}, {@link dev.swarmsim.simulator.json.SecretJson}, {@link
- * dev.swarmsim.simulator.json.ConfigJson}, {@link dev.swarmsim.simulator.json.ClusterJson}, {@link
- * dev.swarmsim.simulator.json.ContainerJson}, {@link dev.swarmsim.simulator.json.InfoJson}. Each
- * turns a message of the model into a tree of maps, lists, texts and numbers, which {@link
- * dev.swarmsim.simulator.json.Json} writes; those that clients send are read from such a tree, too.
+ * <p>Start at {@link dev.swarmsim.simulator.json.ServiceJson}. Each kind of object has such a
+ * class, which converts to and from trees of maps, lists, strings and numbers. {@link
+ * dev.swarmsim.simulator.json.Json} parses and serializes the trees.
  *
- * <p>Behind them stands one table for each object, a {@code Shape}, that is read in both
- * directions, so that what is written can be read. A field is left out where dockerd 20.10 leaves
- * it out. What the model does not distinguish comes out in one form: an empty map or list that was
- * sent is left out, and {@code Resources}, {@code Placement} and {@code Labels} are always there.
+ * <p>Each object has one field table, a {@code Shape}, used in both directions, so all output can
+ * be parsed again. Fields are omitted where dockerd 20.10 omits them. The model does not
+ * distinguish empty from unset: empty maps and lists are omitted, while {@code Resources}, {@code
+ * Placement} and {@code Labels} are always written.
  *
- * <p>Malformed input is refused with a {@link dev.swarmsim.simulator.json.JsonException} in the
- * words of the Engine, which are those of Go's encoding/json. Engines from 1.45 on put {@code
- * "invalid JSON: "} before them; that is for the caller to do.
+ * <p>Invalid input throws a {@link dev.swarmsim.simulator.json.JsonException} with the message of
+ * Go's encoding/json. The prefix {@code "invalid JSON: "} of API 1.45 and later is left to the
+ * caller.
+ *
+ * <p>This package does not depend on HTTP or the docker command; both use it.
  */
 package dev.swarmsim.simulator.json;

@@ -20,7 +20,7 @@ final class Comparisons {
     functions.put("ge", arguments -> compare(arguments, 1, order -> order >= 0));
   }
 
-  /** Whether the first argument is one of the others. */
+  /** Returns whether the first argument equals any later one. */
   private static Object equalsAny(Arguments arguments) {
     if (arguments.count() < 2) {
       throw arguments.fail("missing argument for comparison");

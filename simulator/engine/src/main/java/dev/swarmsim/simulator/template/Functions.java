@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The functions of templates: Go's own and those that docker adds. */
+/** Template functions: Go's built-in ones and those that docker adds. */
 final class Functions {
   private static final Pattern WORD_START = Pattern.compile("(?<![\\p{L}\\d_'])\\p{L}");
 
-  /** A function; it looks only at the arguments that it needs. */
+  /** A template function. Its arguments are evaluated lazily. */
   @FunctionalInterface
   interface Function {
     Object call(Arguments arguments);
@@ -90,7 +90,9 @@ final class Functions {
     return all;
   }
 
-  /** The first argument that holds, or does not, else the last; later ones are not looked at. */
+  /**
+   * Returns the first argument with the given truth value, or the last argument. Short-circuits.
+   */
   private static Object firstThat(Arguments arguments, boolean holds) {
     Object value = null;
     for (int i = 0; i < arguments.count(); i++) {
@@ -135,7 +137,7 @@ final class Functions {
     return place;
   }
 
-  /** A map of texts has an empty one for what it lacks. */
+  /** Looks up a key. A string map returns an empty string for a missing one. */
   private static Object entry(Map<?, ?> map, String key) {
     boolean texts = map.values().stream().allMatch(String.class::isInstance);
     return map.containsKey(key) ? map.get(key) : texts ? "" : null;
@@ -154,7 +156,7 @@ final class Functions {
         : ((String) value).substring(from, to);
   }
 
-  /** Blanks stand between two values of which neither is a text. */
+  /** Concatenates values, with a space between two that are not strings. */
   private static Object print(Arguments arguments) {
     var text = new StringBuilder();
     Object before = "";

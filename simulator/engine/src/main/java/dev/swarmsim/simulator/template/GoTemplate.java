@@ -3,11 +3,10 @@ package dev.swarmsim.simulator.template;
 import java.util.List;
 
 /**
- * A format such as {@code {{range .Ports}}{{.PublishedPort}} {{end}}}, ready to be filled in.
+ * A parsed Go template, such as {@code {{range .Ports}}{{.PublishedPort}} {{end}}}.
  *
- * <p>It stands on trees as {@link dev.swarmsim.simulator.json.Json} has them: maps, lists, texts,
- * numbers, booleans; and on {@link Struct}s. A map that lacks a field says {@code <no value>}, and
- * to ask for a field of that is an error, as it is in docker.
+ * <p>Its data are {@link dev.swarmsim.simulator.json.Json} trees and {@link Struct}s. As in docker,
+ * a missing map key prints {@code <no value>}, and selecting a field of it is an error.
  */
 public final class GoTemplate {
   private final List<Piece> pieces;
@@ -17,28 +16,27 @@ public final class GoTemplate {
   }
 
   /**
-   * Reads a template.
+   * Parses a template.
    *
-   * @throws TemplateException if it cannot be read
+   * @throws TemplateException on a syntax error
    */
   public static GoTemplate parse(String source) {
     return new GoTemplate(Reader.read(source));
   }
 
   /**
-   * The text with everything filled in.
+   * Executes the template.
    *
-   * @throws TemplateException if something cannot be
+   * @throws TemplateException if evaluation fails
    */
   public String fill(Object data) {
     return new Run(data, Functions.OF_VALUES).text(pieces);
   }
 
   /**
-   * The headings over a table whose rows are made of this template: functions that change how a
-   * value looks leave a heading as it is.
+   * Renders the header row of a table. Formatting functions leave headings unchanged.
    *
-   * @param headings by field
+   * @param headings the heading of each field
    */
   public String headings(Struct headings) {
     return new Run(headings, Functions.OF_HEADINGS).text(pieces);

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** How Go prints values, and which of them hold. */
+/** Go's formatting, type names and truth values. */
 final class GoText {
   static final String NO_VALUE = "<no value>";
 
   private GoText() {}
 
-  /** As {@code %v} prints it. */
+  /** Formats a value like {@code %v}. */
   static String of(Object value) {
     return switch (value) {
       case null -> "<nil>";
@@ -27,7 +27,7 @@ final class GoText {
     };
   }
 
-  /** Go's name of its type. */
+  /** Returns the Go type name of a value. */
   static String type(Object value) {
     return switch (value) {
       case null -> "nil";
@@ -41,7 +41,7 @@ final class GoText {
     };
   }
 
-  /** What is missing, empty, false or 0 does not hold. */
+  /** Returns the truth value: false for nil, false, 0 and empty values. */
   static boolean holds(Object value) {
     return switch (value) {
       case null -> false;

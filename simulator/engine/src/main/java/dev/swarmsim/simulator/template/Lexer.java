@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Cuts an action into its tokens. */
+/** Splits a template action into tokens. */
 final class Lexer {
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -21,9 +21,9 @@ final class Lexer {
   private Lexer() {}
 
   /**
-   * The tokens of the text between two places, and an end.
+   * Returns the tokens between two offsets, followed by an end token.
    *
-   * @throws TemplateException if something is none
+   * @throws TemplateException on an invalid token
    */
   static List<TemplateToken> tokens(String source, int from, int to) {
     List<TemplateToken> tokens = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Lexer {
     return tokens;
   }
 
-  /** The line on which something stands, from 1. */
+  /** Returns the line number of an offset, starting at 1. */
   static int line(String source, int at) {
     return 1 + (int) source.substring(0, at).chars().filter(next -> next == '\n').count();
   }

@@ -2,15 +2,15 @@ package dev.swarmsim.simulator.template;
 
 import java.util.List;
 
-/** A part of a template. */
+/** A node in the syntax tree of a template. */
 sealed interface Piece {
-  /** What is printed as it stands. */
+  /** Literal text. */
   record Text(String text) implements Piece {}
 
-  /** What is printed unless it is kept in a variable. */
+  /** A pipeline whose result is printed unless it is assigned to a variable. */
   record Output(Pipeline value) implements Piece {}
 
-  /** {@code if}, and {@code with}, which moves the dot to what it looked at. */
+  /** {@code if}, or {@code with}, which also sets dot to the value of the condition. */
   record Choice(Pipeline condition, boolean moves, List<Piece> then, List<Piece> otherwise)
       implements Piece {}
 
@@ -21,9 +21,9 @@ sealed interface Piece {
   record Jump(boolean leaves) implements Piece {}
 
   /**
-   * Calls, each with the result of the one before as its last argument.
+   * A sequence of calls, each of which receives the previous result as its last argument.
    *
-   * @param variables where the result is kept; none, one, or two in a {@code range}
+   * @param variables the assigned variables: none, one, or two in a {@code range}
    * @param declares whether the variables are new
    */
   record Pipeline(List<String> variables, boolean declares, List<Call> calls) {}

@@ -4,11 +4,11 @@ import dev.swarmsim.simulator.template.Piece.Pipeline;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes pieces of a template's text. */
+/** Parses a template into a syntax tree. */
 final class Reader {
   private static final String COMMENT = "/*";
 
-  /** How a list of pieces ended: {@code end}, {@code else}, or the end of the text. */
+  /** A block and the {@code end} or {@code else} that closes it; null at the end of the source. */
   private record Part(List<Piece> pieces, TemplateActionParser closer) {}
 
   private final String source;
@@ -19,17 +19,17 @@ final class Reader {
   }
 
   /**
-   * @throws TemplateException if it cannot be read
+   * @throws TemplateException on a syntax error
    */
   static List<Piece> read(String source) {
     return new Reader(source).pieces(0, false).pieces();
   }
 
   /**
-   * Reads up to what closes the list.
+   * Parses a block.
    *
-   * @param depth how many {@code range}s are around
-   * @param inside whether an {@code end} is due
+   * @param depth the number of enclosing {@code range} actions
+   * @param inside whether an {@code end} is required
    */
   private Part pieces(int depth, boolean inside) {
     List<Piece> pieces = new ArrayList<>();
@@ -80,7 +80,10 @@ final class Reader {
     return new Piece.Loop(items, body.pieces(), otherwise(body.closer(), depth));
   }
 
-  /** What stands after {@code else}; {@code else if} is an {@code if} in it that shares its end. */
+  /**
+   * Parses the {@code else} branch. {@code else if} is a nested {@code if} that shares the same
+   * {@code end}.
+   */
   private List<Piece> otherwise(TemplateActionParser closer, int depth) {
     boolean more = closer.word().equals("else");
     closer.skipWord();
@@ -101,7 +104,7 @@ final class Reader {
     return rest.pieces();
   }
 
-  /** Adds the text up to the next action and returns that; null at the end. */
+  /** Adds the literal text before the next action and returns that action; null at the end. */
   private TemplateActionParser textAndAction(List<Piece> pieces) {
     while (true) {
       int open = source.indexOf("{{", at);
@@ -140,7 +143,7 @@ final class Reader {
     return index < source.length() && Character.isWhitespace(source.charAt(index));
   }
 
-  /** Where the action that begins there ends; braces in quotes do not end it. */
+  /** Returns the offset of the closing braces, skipping quoted text. */
   private int close(int from) {
     char quote = 0;
     for (int i = from; i < source.length(); i++) {

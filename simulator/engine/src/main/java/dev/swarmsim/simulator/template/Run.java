@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Fills a template in, once. */
+/** One execution of a template. */
 final class Run {
-  /** What a map answers for a field that it does not have. */
+  /** The value of a missing map key. */
   private record Absent(String name) {}
 
-  /** What came of the pieces of a loop's body. */
+  /** Control flow after a piece: proceed, {@code continue} or {@code break}. */
   private enum Went {
     ON,
     NEXT,
@@ -116,7 +116,7 @@ final class Run {
     return Went.ON;
   }
 
-  /** What a range walks over, by index or key. */
+  /** Returns the elements of a range, by index or key. */
   private static Map<Object, Object> items(Object value) {
     Map<Object, Object> items = new TreeMap<>();
     switch (value) {
@@ -161,7 +161,7 @@ final class Run {
   }
 
   /**
-   * @param last the result of the call before, if there was one
+   * @param last the result of the previous call, if any
    */
   private Object call(Call call, Object dot, List<Object> last) {
     Term head = call.terms().getFirst();
@@ -184,7 +184,7 @@ final class Run {
     return value;
   }
 
-  /** The arguments of a function, each looked at when it is asked for. */
+  /** The arguments of a function, evaluated on demand. */
   final class Arguments {
     private final Place place;
     private final String function;
@@ -211,7 +211,7 @@ final class Run {
           : last.get(index - terms.size());
     }
 
-    /** Refuses another number of arguments. */
+    /** Checks the number of arguments. */
     void expect(int count) {
       if (count() != count) {
         throw TemplateException.of(

@@ -5,29 +5,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Something with a fixed set of fields: to ask for another is an error. (A map answers {@code <no
- * value>}.)
+ * Template data with a fixed set of fields. An unknown field is an error, whereas a map prints
+ * {@code <no value>}.
  *
- * @param type Go's name of its type, for complaints
- * @param fields their values; a {@link Method} takes arguments
+ * @param type the Go type name, for error messages
+ * @param fields the values; a {@link Method} takes arguments
  */
 public record Struct(String type, Map<String, Object> fields) {
-  /**
-   * A field that is called, with arguments or without, as {@code .Label "zone"}. {@code json}
-   * leaves it out.
-   */
+  /** A callable field, such as {@code .Label "zone"}. {@code json} omits it. */
   @FunctionalInterface
   public interface Method {
-    /** What it answers. */
+    /** Calls the method. */
     Object call(List<Object> arguments);
   }
 
-  /** Its type as complaints name it: Go hands those that have a name over as pointers. */
+  /** Returns the type for error messages; docker passes named types as pointers. */
   String goType() {
     return type.startsWith("struct ") ? type : "*" + type;
   }
 
-  /** The fields as {@code json} writes them. */
+  /** Returns the fields that {@code json} writes. */
   Map<String, Object> tree() {
     Map<String, Object> tree = new LinkedHashMap<>(fields);
     tree.values().removeIf(Method.class::isInstance);

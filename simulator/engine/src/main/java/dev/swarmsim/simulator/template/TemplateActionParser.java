@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.template.Term.Place;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what stands in one pair of braces. */
+/** Parses one action, the text between a pair of double braces. */
 final class TemplateActionParser {
   private final String source;
   private final List<TemplateToken> tokens;
@@ -19,7 +19,7 @@ final class TemplateActionParser {
     skipBlanks();
   }
 
-  /** The word that stands next; empty if something else does. */
+  /** Returns the next token if it is an identifier, otherwise an empty string. */
   String word() {
     return token().kind() == Kind.WORD ? token().text() : "";
   }
@@ -40,9 +40,9 @@ final class TemplateActionParser {
   }
 
   /**
-   * Reads a pipeline up to the end of the action.
+   * Parses a pipeline up to the end of the action.
    *
-   * @param where what it stands in, for complaints
+   * @param where the enclosing construct, for error messages
    */
   Pipeline pipeline(String where) {
     Pipeline pipeline = variablesAndCalls(where);
@@ -101,7 +101,7 @@ final class TemplateActionParser {
     if (names.isEmpty()) {
       return base;
     }
-    // Go tells the place of the second name if there are several.
+    // Go reports the position of the second name if there are several.
     int told = names.size() > 1 && first == begin ? first + 1 : first;
     return new Term.Path(base, List.copyOf(names), place(begin, tokens.get(told).at()));
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.template;
 
-/** A template that cannot be read or filled in, in Go's words. */
+/** A syntax or execution error in a template, with Go's message. */
 public final class TemplateException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -19,14 +19,14 @@ public final class TemplateException extends RuntimeException {
     return new TemplateException("template: :" + message, true);
   }
 
-  /** The complaint about a template that has a name. */
+  /** Returns the message for a named template. */
   public String messageAbout(String name) {
     return getMessage()
         .replaceFirst("^template: :", "template: " + name + ":")
         .replaceFirst("executing \"\"", "executing \"" + name + "\"");
   }
 
-  /** Whether it asks for a field that the thing never has, whatever its values are. */
+  /** Returns whether the template uses a field that the data's type does not have. */
   public boolean isUnknownField() {
     return unknownField;
   }

@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.template;
 
 /**
- * A word of an action.
+ * A token of an action.
  *
- * @param text as it was written
- * @param value what a text or number stands for
- * @param at where it begins in the template
+ * @param text the source text
+ * @param value the value of a literal
+ * @param at the offset in the template
  */
 record TemplateToken(Kind kind, String text, Object value, int at) {
   enum Kind {
-    /** {@code .Name}; the dot belongs to it. */
+    /** {@code .Name}, including the dot. */
     FIELD,
     DOT,
     VARIABLE,

@@ -2,36 +2,36 @@ package dev.swarmsim.simulator.template;
 
 import java.util.List;
 
-/** What stands in an action between blanks. */
+/** An operand in an action. */
 sealed interface Term {
-  /** The dot: what the template stands on at the moment. */
+  /** Dot, the current value. */
   record Dot() implements Term {}
 
   /**
-   * A variable; {@code $} is what the template was begun with.
+   * A variable; {@code $} is the data passed to the template.
    *
    * @param name with its dollar sign
    */
   record Variable(String name) implements Term {}
 
-  /** A text, a number, a boolean, or null for {@code nil}. */
+  /** A string, a number, a boolean, or null for {@code nil}. */
   record Literal(Object value) implements Term {}
 
-  /** A function by its name. */
+  /** A function name. */
   record Named(String name, Place place) implements Term {}
 
-  /** What stands in parentheses. */
+  /** A pipeline in parentheses. */
   record Nested(Piece.Pipeline pipeline) implements Term {}
 
-  /** Fields of something, one in the other. */
+  /** A chain of field selections. */
   record Path(Term base, List<String> names, Place place) implements Term {}
 
   /**
-   * Where it stands, for complaints.
+   * A source position, for error messages.
    *
-   * @param line from 1
-   * @param column from 0
-   * @param text as it was written
+   * @param line starts at 1
+   * @param column starts at 0
+   * @param text the source text
    */
   record Place(int line, int column, String text) {
     String during() {

@@ -1,10 +1,10 @@
 /**
- * The template language that docker's {@code --format} speaks: Go's {@code text/template} with the
- * functions that docker adds.
+ * Go's {@code text/template} with docker's additional functions, as used by {@code --format}.
  *
- * <p>Start at {@link dev.swarmsim.simulator.template.GoTemplate}. {@code Lexer} cuts an action into
- * tokens, {@code Reader} makes {@code Piece}s and {@code Term}s of them, and {@code Run} fills them
- * in. Absent are {@code define}, {@code template} and {@code block}, for which one line has no use,
- * and the functions {@code call}, {@code html}, {@code js} and {@code urlquery}.
+ * <p>Start at {@link dev.swarmsim.simulator.template.GoTemplate}. {@code Lexer} splits an action
+ * into tokens, {@code Reader} builds a tree of {@code Piece} and {@code Term} nodes, and {@code
+ * Run} executes it. Not supported are {@code define}, {@code template} and {@code block}, which
+ * one-line formats do not need, and the functions {@code call}, {@code html}, {@code js} and {@code
+ * urlquery}.
  */
 package dev.swarmsim.simulator.template;
