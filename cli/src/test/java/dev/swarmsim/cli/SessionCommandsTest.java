@@ -297,8 +297,8 @@ class SessionCommandsTest {
 
     assertEquals(
         List.of(
-            "2 error: that hit nothing: no container of wbe.1 runs\n",
-            "2 error: that hit nothing: nothing to restart: m2 runs already\n",
+            "2 error: the fault had no effect: no container of wbe.1 runs\n",
+            "2 error: the fault had no effect: nothing to restart: m2 runs already\n",
             "0 ",
             "0 "),
         answers.stream().map(answer -> answer.exitCode() + " " + answer.err()).toList());
@@ -318,7 +318,8 @@ class SessionCommandsTest {
     assertEquals(125, answers.get(2).exitCode());
     assertTrue(answers.get(2).err().startsWith("unknown flag: --nme\n"), answers.get(2).err());
     assertEquals(
-        new Shell.Said(2, "", "error: there is no node \"m9\"; the first is m1\n"), answers.get(3));
+        new Shell.Said(2, "", "error: unknown node \"m9\"; the first node is m1\n"),
+        answers.get(3));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.swarmsim.server;
 
-import dev.swarmsim.server.api.ControlDoor;
+import dev.swarmsim.server.api.ControlPortHandler;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
@@ -42,7 +42,7 @@ public final class EngineServer implements AutoCloseable {
         server
             .open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()),
-                new ControlDoor(
+                new ControlPortHandler(
                     world.live(),
                     world.endpoint(EndpointName.CONTROL),
                     world.journal()::about,

@@ -20,13 +20,16 @@ class EngineApiPageTest {
   private static final Path PAGE = Path.of("..", "docs", "generated", "engine-api.md");
   private static final String INTRODUCTION =
       """
-      # The Engine API, operation by operation
+      # Engine API operations
 
-      What `swarmsim serve` answers, of what the published descriptions of the API name; written by the tests
-      (`EngineApiPageTest`). Every answer that the tests provoke, refusals included, is held against the descriptions of 1.41
-      and 1.50 and against the keys and types of a real Engine's recorded answers (`DescribedAnswersTest`); what
-      differs on purpose is listed below, and a difference that is not listed fails the build. Any other path or method
-      answers 404, `page not found`.
+      The operations of the published Engine API specification, and which of them
+      [`swarmsim serve`](../live.md) supports. Any other path or method returns 404, `page not found`.
+      For differences in behaviour, see [fidelity](../fidelity.md).
+
+      `DescribedAnswersTest` checks responses, including errors, against the specifications of 1.41 and 1.50 and against
+      the keys and types recorded from a real Engine. A difference that is not listed below fails the build.
+      `EngineApiPageTest` generates this page; the reasons are in
+      [its resources](../../server/src/test/resources/engine-api/README.md).
       """;
 
   @Test
@@ -35,8 +38,8 @@ class EngineApiPageTest {
     String page =
         INTRODUCTION
             + operations(reasons)
-            + differences("Other than described", "deviations.txt")
-            + differences("Other than recorded", "recorded-deviations.txt");
+            + differences("Differences from the specification", "deviations.txt")
+            + differences("Differences from recorded responses", "recorded-deviations.txt");
 
     if (Boolean.getBoolean("golden.rewrite")) {
       Files.writeString(PAGE, page);
@@ -57,14 +60,14 @@ class EngineApiPageTest {
     int count = 0;
     for (String operation : sorted(all)) {
       var known = description.operations().containsKey(operation) ? description : old;
-      String since = old.operations().containsKey(operation) ? "" : "since 1.42 or later";
+      String since = old.operations().containsKey(operation) ? "" : "added after 1.41";
       boolean answered = served.contains(operation);
       count += answered ? 1 : 0;
       String why =
           answered
               ? since
               : refused.contains(operation)
-                  ? "refused in words (501)"
+                  ? "returns 501 with an explanation"
                   : reasons.reason(operation).orElse("**no reason given**");
       lines.add(
           "| `%s` | %s | %s | %s |"
@@ -74,9 +77,9 @@ class EngineApiPageTest {
                   answered ? "yes" : "no",
                   why));
     }
-    return "\n## %s of %s operations are served\n\n"
+    return "\n## %s of %s operations are supported\n\n"
             .formatted(Integer.toString(count), Integer.toString(all.size()))
-        + "| operation | what | served | remark |\n|---|---|---|---|\n"
+        + "| operation | summary | supported | note |\n|---|---|---|---|\n"
         + String.join("\n", lines)
         + "\n";
   }
@@ -93,7 +96,7 @@ class EngineApiPageTest {
   private static String differences(String title, String file) {
     return "\n## "
         + title
-        + "\n\n| answer | why |\n|---|---|\n"
+        + "\n\n| response | reason |\n|---|---|\n"
         + String.join("\n", Deviations.read(file).lines())
         + "\n";
   }

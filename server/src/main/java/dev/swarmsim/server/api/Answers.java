@@ -20,7 +20,7 @@ final class Answers {
   }
 
   /** Ignores a future. It can fail only if the simulation fails, which the next request reports. */
-  static void letGo(CompletableFuture<?> unused) {
+  static void ignore(CompletableFuture<?> unused) {
     // The result is not needed.
   }
 
@@ -30,12 +30,12 @@ final class Answers {
   }
 
   /** Returns 204 No Content. */
-  static HttpResponse gone() {
+  static HttpResponse noContent() {
     return HttpResponse.empty(204);
   }
 
   /** Returns an error response in Docker's format. */
-  static HttpResponse refusal(int status, String message) {
+  static HttpResponse error(int status, String message) {
     return HttpResponse.json(status, Json.compact(Map.of("message", message)));
   }
 }

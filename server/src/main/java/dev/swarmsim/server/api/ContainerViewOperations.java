@@ -93,12 +93,12 @@ final class ContainerViewOperations {
                   200,
                   "application/json",
                   outlet ->
-                      Answers.letGo(
+                      Answers.ignore(
                           call.node()
                               .world()
                               .submit(
                                   world -> {
-                                    new Figures(call, container.id(), outlet).begin(world);
+                                    new StatsStream(call, container.id(), outlet).begin(world);
                                     return null;
                                   })));
             });
@@ -114,18 +114,18 @@ final class ContainerViewOperations {
   }
 
   /** Sends statistics to one client every virtual second. */
-  private record Figures(
+  private record StatsStream(
       EngineCall call, String id, HttpResponse.BodyWriter outlet, AtomicBoolean gone) {
-    Figures(EngineCall call, String id, HttpResponse.BodyWriter outlet) {
+    StatsStream(EngineCall call, String id, HttpResponse.BodyWriter outlet) {
       this(call, id, outlet, new AtomicBoolean());
     }
 
     void begin(WorldStage stage) {
       outlet.onClose(() -> gone.set(true));
-      tell(stage);
+      send(stage);
     }
 
-    private void tell(WorldStage stage) {
+    private void send(WorldStage stage) {
       var engine = stage.engine(call.node().node());
       var container =
           engine.flatMap(
@@ -136,7 +136,7 @@ final class ContainerViewOperations {
       }
       Map<String, Object> figures = statsJson(call, stage, container.get());
       outlet.write((Json.escaped(figures) + "\n").getBytes(StandardCharsets.UTF_8));
-      Answers.letGo(stage.sleep(SECOND_NANOS).thenRun(() -> tell(stage)));
+      Answers.ignore(stage.sleep(SECOND_NANOS).thenRun(() -> send(stage)));
     }
   }
 
@@ -149,7 +149,7 @@ final class ContainerViewOperations {
         call,
         terminal,
         outlet ->
-            Answers.letGo(
+            Answers.ignore(
                 call.node()
                     .ask(
                         engine -> {

@@ -32,7 +32,7 @@ final class ControlViews implements HttpHandler {
   /** Rendering the state uses at most 1/SHARE of the world thread's time. */
   private static final long SHARE = 10;
 
-  private record Made(String json, long atNanos, long costNanos) {
+  private record CachedState(String json, long atNanos, long costNanos) {
     boolean isFresh(long nowNanos) {
       return nowNanos - atNanos < Math.max(FRESH_NANOS, costNanos * SHARE);
     }
@@ -41,7 +41,7 @@ final class ControlViews implements HttpHandler {
   private final LiveWorld world;
   private final Supplier<String> recording;
   private final String command;
-  private volatile Made made = new Made("", 0, -1);
+  private volatile CachedState cached = new CachedState("", 0, -1);
 
   /**
    * @param recording supplies the status of the session's recording
@@ -72,7 +72,7 @@ final class ControlViews implements HttpHandler {
   /** Returns the state, cached so that many clients or a large swarm do not slow the world down. */
   private CompletableFuture<HttpResponse> state() {
     if (isFresh()) {
-      return CompletableFuture.completedFuture(json(made.json()));
+      return CompletableFuture.completedFuture(json(cached.json()));
     }
     return world
         .submit(
@@ -81,20 +81,20 @@ final class ControlViews implements HttpHandler {
                 long began = world.realNanos();
                 String json = LiveState.json(world, stage, recording.get(), command);
                 long ended = world.realNanos();
-                made = new Made(json, ended, ended - began);
+                cached = new CachedState(json, ended, ended - began);
               }
-              return json(made.json());
+              return json(cached.json());
             })
         .exceptionally(failure -> json(failed()));
   }
 
   private boolean isFresh() {
-    return made.costNanos() >= 0 && made.isFresh(world.realNanos());
+    return cached.costNanos() >= 0 && cached.isFresh(world.realNanos());
   }
 
   private String failed() {
     Throwable failure = world.failure();
-    String text = failure == null ? "this world has ended" : String.valueOf(failure.getMessage());
+    String text = failure == null ? "the session has ended" : String.valueOf(failure.getMessage());
     return Json.compact(Map.of("failure", text));
   }
 

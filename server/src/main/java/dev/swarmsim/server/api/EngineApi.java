@@ -53,7 +53,7 @@ public final class EngineApi implements HttpHandler {
     PayloadOperations.addTo(routes);
     EventOperations.addTo(routes);
     ContainerOperations.addTo(routes);
-    ContainerLifeOperations.addTo(routes);
+    ContainerLifecycleOperations.addTo(routes);
     ContainerViewOperations.addTo(routes);
     ExecOperations.addTo(routes);
     ImageOperations.addTo(routes);
@@ -65,22 +65,22 @@ public final class EngineApi implements HttpHandler {
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    return answered(request)
-        .thenApply(answer -> answer.with(EngineHeaders.given(node.world().nowNanos())));
+    return respond(request)
+        .thenApply(response -> response.with(EngineHeaders.date(node.world().nowNanos())));
   }
 
-  private CompletableFuture<HttpResponse> answered(HttpRequest request) {
+  private CompletableFuture<HttpResponse> respond(HttpRequest request) {
     try {
       return call(request)
-          .exceptionally(EngineApi::refusal)
-          .thenApply(answer -> answer.with(EngineHeaders.SERVED));
+          .exceptionally(EngineApi::errorResponse)
+          .thenApply(response -> response.with(EngineHeaders.SERVED));
     } catch (UnservedVersionException unserved) {
       return CompletableFuture.completedFuture(
-          refusal(unserved).with(EngineHeaders.UNSERVED_VERSION));
+          errorResponse(unserved).with(EngineHeaders.UNSERVED_VERSION));
     } catch (UnknownPageException unknown) {
-      return CompletableFuture.completedFuture(refusal(unknown));
-    } catch (RuntimeException | StackOverflowError refused) {
-      return CompletableFuture.completedFuture(refusal(refused).with(EngineHeaders.SERVED));
+      return CompletableFuture.completedFuture(errorResponse(unknown));
+    } catch (RuntimeException | StackOverflowError error) {
+      return CompletableFuture.completedFuture(errorResponse(error).with(EngineHeaders.SERVED));
     }
   }
 
@@ -121,18 +121,18 @@ public final class EngineApi implements HttpHandler {
     return version;
   }
 
-  private static HttpResponse refusal(Throwable failure) {
+  private static HttpResponse errorResponse(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
     return switch (cause) {
-      case ApiException refused -> Answers.refusal(refused.status(), refused.getMessage());
-      case EngineException refused -> Answers.refusal(refused.status(), refused.getMessage());
-      case JsonException malformed -> Answers.refusal(400, malformed.getMessage());
+      case ApiException error -> Answers.error(error.status(), error.getMessage());
+      case EngineException error -> Answers.error(error.status(), error.getMessage());
+      case JsonException malformed -> Answers.error(400, malformed.getMessage());
       case EngineLostException lost -> HttpResponse.hangUp();
-      case StackOverflowError deep -> Answers.refusal(400, "the request is nested too deeply");
-      default -> Answers.refusal(500, "the simulation itself failed: " + cause);
+      case StackOverflowError deep -> Answers.error(400, "the request is nested too deeply");
+      default -> Answers.error(500, "internal error in swarmsim: " + cause);
     };
   }
 }

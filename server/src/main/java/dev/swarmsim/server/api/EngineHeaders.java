@@ -34,7 +34,7 @@ final class EngineHeaders {
   private EngineHeaders() {}
 
   /** Returns the Date header for a virtual time. */
-  static Map<String, String> given(long momentNanos) {
-    return Map.of("Date", DATE.format(VirtualClock.EPOCH.plusNanos(momentNanos)));
+  static Map<String, String> date(long timeNanos) {
+    return Map.of("Date", DATE.format(VirtualClock.EPOCH.plusNanos(timeNanos)));
   }
 }

@@ -24,8 +24,8 @@ final class EventOperations {
         new Subscription(
             call.node(),
             new EventFilter(call.filters()),
-            Moments.parameter(call, "since"),
-            Moments.parameter(call, "until"));
+            TimeParameters.parameter(call, "since"),
+            TimeParameters.parameter(call, "until"));
     return call.ask(
         daemon -> new HttpResponse.Streamed(200, "application/json", subscription::open));
   }
@@ -43,7 +43,7 @@ final class EventOperations {
     }
 
     private void inWorld(Consumer<WorldStage> action) {
-      Answers.letGo(
+      Answers.ignore(
           node.world()
               .submit(
                   stage -> {

@@ -32,7 +32,7 @@ final class ExecOperations {
     if (call.body() instanceof Map<?, ?> body) {
       return body;
     }
-    throw new ApiException(BAD_REQUEST, "invalid JSON: an object is wanted");
+    throw new ApiException(BAD_REQUEST, "invalid JSON: expected an object");
   }
 
   private static boolean flag(Map<?, ?> body, String name) {
@@ -91,7 +91,7 @@ final class ExecOperations {
     return LogStream.hijacked(
         call,
         exec.plan().terminal(),
-        outlet -> Answers.letGo(call.node().await(engine -> begin(engine.execs(), exec, outlet))));
+        outlet -> Answers.ignore(call.node().await(engine -> begin(engine.execs(), exec, outlet))));
   }
 
   private static CompletableFuture<Void> begin(
@@ -101,8 +101,8 @@ final class ExecOperations {
     return execs
         .start(exec.id(), reader)
         .whenComplete(
-            (begun, refused) -> {
-              if (refused != null) {
+            (begun, failure) -> {
+              if (failure != null) {
                 outlet.end();
               } else if (plan.input()) {
                 // The process can receive input only after it has started.

@@ -56,7 +56,7 @@ final class LogOperations {
 
   /** Returns the containers of matching tasks whose logs the manager can reach. */
   private static List<LogStream.Source> sources(
-      EngineCall call, WorldStage stage, Predicate<Task> wanted) {
+      EngineCall call, WorldStage stage, Predicate<Task> selected) {
     Optional<Engine> manager = stage.engine(call.node().node());
     var sources = new TreeMap<Task, LogStream.Source>(TaskBackend.LOG_ORDER);
     for (String node : stage.names()) {
@@ -64,7 +64,7 @@ final class LogOperations {
           stage.engine(node).map(Engine::containers).orElse(List.of()).reversed()) {
         Task task = container.task();
         if (!container.isOwn()
-            && wanted.test(task)
+            && selected.test(task)
             && manager.filter(engine -> !engine.taskLogs(task).isEmpty()).isPresent()) {
           sources.put(task, new LogStream.Source(node, container.id(), details(task)));
         }

@@ -22,15 +22,15 @@ import java.util.function.Predicate;
 final class LogStream {
   private static final String MULTIPLEXED = "application/vnd.docker.multiplexed-stream";
   private static final String RAW = "application/vnd.docker.raw-stream";
-  private static final long LOOK_NANOS = 500_000_000;
-  private static final long ONE_LOOK_NANOS = 50_000_000;
+  private static final long SERVICE_POLL_NANOS = 500_000_000;
+  private static final long CONTAINER_POLL_NANOS = 50_000_000;
 
   private final EngineCall call;
   private final Function<WorldStage, List<Source>> sources;
-  private final Manner manner;
+  private final Options options;
   private final TreeMap<String, Integer> read = new TreeMap<>();
   private final LogFilter filter;
-  private volatile boolean gone;
+  private volatile boolean disconnected;
 
   /**
    * A container whose log is streamed.
@@ -45,41 +45,42 @@ final class LogStream {
    *
    * @param framed whether each line has a frame header
    * @param follows whether to wait for new lines
-   * @param lookNanos the polling interval
+   * @param pollNanos the polling interval
    * @param over tests whether the output has ended
    */
-  private record Manner(
-      boolean framed, boolean follows, long lookNanos, Predicate<WorldStage> over) {}
+  private record Options(
+      boolean framed, boolean follows, long pollNanos, Predicate<WorldStage> over) {}
 
-  private LogStream(EngineCall call, Function<WorldStage, List<Source>> sources, Manner manner) {
+  private LogStream(EngineCall call, Function<WorldStage, List<Source>> sources, Options options) {
     this.call = call;
     this.sources = sources;
-    this.manner = manner;
+    this.options = options;
     this.filter =
         new LogFilter(
             call.request().parameter("tail").orElse(""),
-            Moments.parameter(call, "since").filter(nanos -> nanos > 0),
-            Moments.parameter(call, "until").filter(nanos -> nanos > 0));
+            TimeParameters.parameter(call, "since").filter(nanos -> nanos > 0),
+            TimeParameters.parameter(call, "until").filter(nanos -> nanos > 0));
   }
 
   /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
   static HttpResponse of(EngineCall call, Function<WorldStage, List<Source>> sources) {
     boolean follows = call.request().flag("follow");
     var stream =
-        new LogStream(call, sources, new Manner(true, follows, LOOK_NANOS, stage -> false));
+        new LogStream(
+            call, sources, new Options(true, follows, SERVICE_POLL_NANOS, stage -> false));
     return new HttpResponse.Streamed(200, MULTIPLEXED, stream::begin);
   }
 
   /** Streams the log of one container; with {@code follow}, until it exits. */
   static HttpResponse of(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
-    var manner =
-        new Manner(
+    var options =
+        new Options(
             !terminal,
             call.request().flag("follow"),
-            ONE_LOOK_NANOS,
+            CONTAINER_POLL_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
-    var stream = new LogStream(call, stage -> List.of(source(call, container)), manner);
+    var stream = new LogStream(call, stage -> List.of(source(call, container)), options);
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
@@ -90,11 +91,11 @@ final class LogStream {
    */
   static HttpResponse attached(EngineCall call, Container container, int printed) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
-    var manner =
-        new Manner(
+    var options =
+        new Options(
             !terminal,
             call.request().flag("stream"),
-            ONE_LOOK_NANOS,
+            CONTAINER_POLL_NANOS,
             // The container may still be waiting for its first or next start.
             stage ->
                 now(stage, call, container)
@@ -103,7 +104,7 @@ final class LogStream {
                             now.state() == Container.State.EXITED
                                 && now.endedAtNanos() != container.endedAtNanos())
                     .orElse(true));
-    var stream = new LogStream(call, stage -> List.of(source(call, container)), manner);
+    var stream = new LogStream(call, stage -> List.of(source(call, container)), options);
     if (!call.request().flag("logs")) {
       stream.read.put(container.id(), printed);
     }
@@ -140,20 +141,20 @@ final class LogStream {
   }
 
   private void begin(HttpResponse.BodyWriter outlet) {
-    Answers.letGo(
+    Answers.ignore(
         call.node()
             .world()
             .submit(
                 stage -> {
-                  outlet.onClose(() -> gone = true);
-                  look(stage, outlet);
+                  outlet.onClose(() -> disconnected = true);
+                  poll(stage, outlet);
                   return null;
                 }));
   }
 
   /** Sends new lines. Runs on the world's thread. */
-  private void look(WorldStage stage, HttpResponse.BodyWriter outlet) {
-    boolean over = manner.over().test(stage);
+  private void poll(WorldStage stage, HttpResponse.BodyWriter outlet) {
+    boolean over = options.over().test(stage);
     for (Source source : sources.apply(stage)) {
       List<LogLine> lines =
           stage.engine(source.node()).map(e -> e.logs(source.container())).orElse(List.of());
@@ -167,8 +168,8 @@ final class LogStream {
       }
     }
     boolean late = filter.endsBefore(stage.nowNanos());
-    if (manner.follows() && !gone && !over && !late) {
-      Answers.letGo(stage.sleep(manner.lookNanos()).thenRun(() -> look(stage, outlet)));
+    if (options.follows() && !disconnected && !over && !late) {
+      Answers.ignore(stage.sleep(options.pollNanos()).thenRun(() -> poll(stage, outlet)));
     } else {
       outlet.end();
     }
@@ -186,8 +187,8 @@ final class LogStream {
     if (call.request().flag("details") && !source.details().isEmpty()) {
       text.append(source.details()).append(' ');
     }
-    text.append(line.text()).append(manner.framed() ? "\n" : "\r\n");
-    return manner.framed()
+    text.append(line.text()).append(options.framed() ? "\n" : "\r\n");
+    return options.framed()
         ? Frames.of(text.toString(), line.error())
         : text.toString().getBytes(StandardCharsets.UTF_8);
   }

@@ -46,25 +46,25 @@ final class Metrics {
     out.single(
         "swarmsim_virtual_seconds_total",
         "counter",
-        "Virtual time since 2026 began, by which the world's dates go.",
+        "Virtual time since 2026-01-01, the epoch of simulated dates.",
         stage.nowNanos() / NANOS);
     out.single(
         "swarmsim_world_seconds_total",
         "counter",
-        "Virtual time since the world began.",
+        "Virtual time since the simulation started.",
         (stage.nowNanos() - stage.beganNanos()) / NANOS);
     out.single(
         "swarmsim_events_total",
         "counter",
-        "Events that have happened in the world.",
+        "Number of simulation events processed.",
         (double) stage.look().events());
-    out.single("swarmsim_speed", "gauge", "Virtual seconds for each real one.", world.speed());
+    out.single("swarmsim_speed", "gauge", "Virtual seconds per real second.", world.speed());
     out.single(
         "swarmsim_behind_seconds",
         "gauge",
-        "How far virtual time is behind what it should be at this speed.",
+        "Lag of virtual time behind the configured speed.",
         world.behindNanos() / NANOS);
-    out.family("swarmsim_node_up", "gauge", "Whether the machine and its Engine run.");
+    out.family("swarmsim_node_up", "gauge", "Whether the machine and its daemon are running.");
     for (NodeView node : stage.nodes()) {
       out.line("swarmsim_node_up", label("node", node.name()), node.up() ? 1 : 0);
     }
@@ -72,7 +72,7 @@ final class Metrics {
 
   private void checks() {
     String name = "swarmsim_check_breaches_total";
-    out.family(name, "counter", "How often each check was broken.");
+    out.family(name, "counter", "Number of violations of each check.");
     SortedMap<String, Long> counts = world.violations().counts();
     for (String check : Checks.names()) {
       out.line(name, label("check", check), counts.getOrDefault(check, 0L));
@@ -81,17 +81,22 @@ final class Metrics {
 
   private void quorum() {
     QuorumState quorum = QuorumState.of(stage);
-    out.single("swarmsim_quorum_voters", "gauge", "Managers that vote.", quorum.voters().size());
-    out.single("swarmsim_quorum_majority", "gauge", "How many make a majority.", quorum.majority());
+    out.single(
+        "swarmsim_quorum_voters", "gauge", "Number of voting managers.", quorum.voters().size());
+    out.single(
+        "swarmsim_quorum_majority",
+        "gauge",
+        "Number of voters needed for a majority.",
+        quorum.majority());
     out.single(
         "swarmsim_quorum_together",
         "gauge",
-        "The most voting managers that run and reach one another.",
+        "Size of the largest connected group of running voters.",
         quorum.together().size());
     out.single(
         "swarmsim_quorum_writable",
         "gauge",
-        "Whether a majority is together.",
+        "Whether a majority of voters is running and connected.",
         quorum.writable() ? 1 : 0);
   }
 
@@ -107,8 +112,7 @@ final class Metrics {
     for (NodeView node : managers) {
       out.line("swarmsim_raft_term", label("node", node.name()), (double) node.term());
     }
-    out.family(
-        "swarmsim_raft_commit_index", "gauge", "Up to where the manager knows the log committed.");
+    out.family("swarmsim_raft_commit_index", "gauge", "The Raft commit index of the manager.");
     for (NodeView node : managers) {
       out.line("swarmsim_raft_commit_index", label("node", node.name()), (double) node.committed());
     }

@@ -55,7 +55,7 @@ final class NetworkOperations {
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
         .await(engine -> engine.networks().remove(call.argument()))
-        .thenApply(done -> Answers.gone());
+        .thenApply(done -> Answers.noContent());
   }
 
   private static CompletableFuture<HttpResponse> connect(EngineCall call) {

@@ -11,16 +11,16 @@ import java.util.function.Function;
 
 /** Calls the Engine of a node on the world's thread. */
 record NodePort(LiveWorld world, String node) {
-  private static final long LOOK_NANOS = 200_000_000;
+  private static final long POLL_NANOS = 200_000_000;
 
   /** Runs an operation that takes virtual time. */
-  <T> CompletableFuture<T> await(Function<Engine, CompletableFuture<T>> question) {
-    return world.submitAsync(stage -> whenAwake(stage).thenCompose(question));
+  <T> CompletableFuture<T> await(Function<Engine, CompletableFuture<T>> operation) {
+    return world.submitAsync(stage -> whenAwake(stage).thenCompose(operation));
   }
 
   /** Runs an operation that returns immediately. */
-  <T> CompletableFuture<T> ask(Function<Engine, T> question) {
-    return world.submitAsync(stage -> whenAwake(stage).thenApply(question));
+  <T> CompletableFuture<T> ask(Function<Engine, T> operation) {
+    return world.submitAsync(stage -> whenAwake(stage).thenApply(operation));
   }
 
   /** Waits while the Engine is paused: it accepts requests but responds only after it resumes. */
@@ -28,7 +28,7 @@ record NodePort(LiveWorld world, String node) {
     if (stage.engine(node).isPresent() || !stage.runs(node)) {
       return CompletableFuture.completedFuture(engine(stage));
     }
-    return stage.sleep(LOOK_NANOS).thenCompose(slept -> whenAwake(stage));
+    return stage.sleep(POLL_NANOS).thenCompose(slept -> whenAwake(stage));
   }
 
   /**

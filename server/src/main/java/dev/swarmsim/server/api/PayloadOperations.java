@@ -68,6 +68,6 @@ record PayloadOperations<T, S>(
 
   private CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> backend.apply(daemon).remove(call.argument()))
-        .thenApply(done -> Answers.gone());
+        .thenApply(done -> Answers.noContent());
   }
 }

@@ -16,8 +16,8 @@ final class PullProgress {
   }
 
   private static void stream(ImagePull pull, HttpResponse.BodyWriter outlet) {
-    Answers.letGo(
-        pull.follow((id, status) -> tell(outlet, status, id))
+    Answers.ignore(
+        pull.follow((id, status) -> writeStatus(outlet, status, id))
             .whenComplete(
                 (done, failure) -> {
                   if (failure != null) {
@@ -27,7 +27,7 @@ final class PullProgress {
                 }));
   }
 
-  private static void tell(HttpResponse.BodyWriter outlet, String status, String id) {
+  private static void writeStatus(HttpResponse.BodyWriter outlet, String status, String id) {
     var json = new JsonObject().put("status", status);
     if (!id.isEmpty()) {
       json.put("progressDetail", java.util.Map.of()).put("id", id);

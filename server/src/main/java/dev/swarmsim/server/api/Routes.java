@@ -34,7 +34,7 @@ final class Routes {
   }
 
   /** Adds an operation that always responds that it is not simulated. */
-  Routes refuse(String method, String path, RouteHandler refusal) {
+  Routes addUnsimulated(String method, String path, RouteHandler refusal) {
     return add(method, path, refusal, false);
   }
 

@@ -40,7 +40,7 @@ final class ServiceOperations {
   }
 
   /** Parses the service spec. Only the container runtime is supported. */
-  private static ServiceSpec wanted(EngineCall call) {
+  private static ServiceSpec readSpec(EngineCall call) {
     ServiceSpec spec = ServiceJson.readSpec(call.body());
     if (!spec.getTask().hasContainer()) {
       throw new ApiException(BAD_REQUEST, "mismatched Runtime and *Spec fields");
@@ -49,7 +49,7 @@ final class ServiceOperations {
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
-    ServiceSpec spec = wanted(call);
+    ServiceSpec spec = readSpec(call);
     return call.await(
             daemon ->
                 daemon
@@ -63,7 +63,7 @@ final class ServiceOperations {
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
     long version = call.objectVersion("service");
     boolean rollback = call.request().parameter("rollback").filter("previous"::equals).isPresent();
-    ServiceSpec spec = wanted(call);
+    ServiceSpec spec = readSpec(call);
     return call.await(
             daemon -> {
               ServiceBackend services = daemon.services();

@@ -26,14 +26,17 @@ import java.util.concurrent.CompletionException;
  *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
  *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event)
  * </ul>
+ *
+ * <p>Session journals store a hash of each response, so rewording one makes a replay report a
+ * difference.
  */
 public final class SimulationControlApi implements HttpHandler {
   private static final double NANOS = 1e9;
 
   /** Time after which a docker command is interrupted, as if by Ctrl-C. */
-  private static final long PATIENCE_NANOS = 120_000_000_000L;
+  private static final long COMMAND_TIMEOUT_NANOS = 120_000_000_000L;
 
-  private static final long LONGEST_SKIP_NANOS = 86_400_000_000_000L;
+  private static final long MAX_SKIP_NANOS = 86_400_000_000_000L;
 
   private final LiveWorld world;
   private final ClusterPlan cluster;
@@ -50,9 +53,9 @@ public final class SimulationControlApi implements HttpHandler {
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     try {
-      return act(request).exceptionally(SimulationControlApi::refused);
-    } catch (IllegalArgumentException mistake) {
-      return CompletableFuture.completedFuture(text(400, mistake.getMessage()));
+      return act(request).exceptionally(SimulationControlApi::errorResponse);
+    } catch (IllegalArgumentException invalid) {
+      return CompletableFuture.completedFuture(text(400, invalid.getMessage()));
     }
   }
 
@@ -69,14 +72,14 @@ public final class SimulationControlApi implements HttpHandler {
     };
   }
 
-  private static HttpResponse refused(Throwable failure) {
+  private static HttpResponse errorResponse(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
     return cause instanceof IllegalArgumentException
         ? text(400, cause.getMessage())
-        : text(500, "the simulation itself failed: " + cause.getMessage());
+        : text(500, "internal error in swarmsim: " + cause.getMessage());
   }
 
   private String speed() {
@@ -94,8 +97,8 @@ public final class SimulationControlApi implements HttpHandler {
     Optional<String> time = request.parameter("for");
     long nanos =
         time.isPresent() ? duration(time.get()) : (long) (number(request, "seconds") * NANOS);
-    if (nanos < 0 || nanos > LONGEST_SKIP_NANOS) {
-      throw new IllegalArgumentException("at most a day can be skipped at once: 0s to 24h");
+    if (nanos < 0 || nanos > MAX_SKIP_NANOS) {
+      throw new IllegalArgumentException("the time to skip must be between 0s and 24h");
     }
     return world.skip(nanos).thenApply(done -> text(200, Durations.format(nanos) + " on"));
   }
@@ -110,12 +113,14 @@ public final class SimulationControlApi implements HttpHandler {
             Optional<String> wrong =
                 stage
                     .act(step)
-                    .or(() -> stage.faults().missed().map(why -> "that hit nothing: " + why));
+                    .or(
+                        () ->
+                            stage.faults().missed().map(why -> "the fault had no effect: " + why));
             return wrong
                 .map(problem -> text(409, problem))
                 .orElseGet(() -> text(200, step.action().toString()));
-          } catch (ScenarioException mistake) {
-            return text(400, mistake.getMessage().strip());
+          } catch (ScenarioException invalid) {
+            return text(400, invalid.getMessage().strip());
           }
         });
   }
@@ -124,12 +129,12 @@ public final class SimulationControlApi implements HttpHandler {
     String node = request.parameter("on").orElseGet(cluster.names()::getFirst);
     if (!cluster.names().contains(node)) {
       throw new IllegalArgumentException(
-          "there is no node \"%s\"; the first is %s".formatted(node, cluster.names().getFirst()));
+          "unknown node \"%s\"; the first node is %s".formatted(node, cluster.names().getFirst()));
     }
     String line = request.body().strip();
     String command = line.startsWith("docker ") ? line.substring("docker ".length()) : line;
     return world
-        .submitAsync(stage -> stage.type(node, command, PATIENCE_NANOS))
+        .submitAsync(stage -> stage.type(node, command, COMMAND_TIMEOUT_NANOS))
         .thenApply(SimulationControlApi::of);
   }
 
@@ -147,8 +152,8 @@ public final class SimulationControlApi implements HttpHandler {
   private static long duration(String text) {
     try {
       return Durations.parse(text);
-    } catch (TextException mistake) {
-      throw new IllegalArgumentException(mistake.getMessage(), mistake);
+    } catch (TextException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 
@@ -156,9 +161,9 @@ public final class SimulationControlApi implements HttpHandler {
     String text = request.parameter(name).orElse("");
     try {
       return Double.parseDouble(text);
-    } catch (NumberFormatException mistake) {
+    } catch (NumberFormatException invalid) {
       throw new IllegalArgumentException(
-          "\"%s\" wants a number, not \"%s\"".formatted(name, text), mistake);
+          "\"%s\" must be a number, not \"%s\"".formatted(name, text), invalid);
     }
   }
 

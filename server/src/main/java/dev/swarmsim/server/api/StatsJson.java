@@ -58,7 +58,7 @@ final class StatsJson {
   }
 
   private static Map<String, Object> disks() {
-    var figures = new JsonObject();
+    var counters = new JsonObject();
     for (String what :
         List.of(
             "io_service_bytes",
@@ -69,9 +69,9 @@ final class StatsJson {
             "io_merged",
             "io_time",
             "sectors")) {
-      figures.put(what + "_recursive", List.of());
+      counters.put(what + "_recursive", List.of());
     }
-    return figures.build();
+    return counters.build();
   }
 
   private static Map<String, Object> cpu(NodeDescription machine, long nowNanos, boolean runs) {
@@ -95,14 +95,14 @@ final class StatsJson {
   }
 
   private static Map<String, Object> memory(long limitBytes) {
-    var figures = new JsonObject();
+    var counters = new JsonObject();
     for (String scope : List.of("", "total_")) {
-      MEMORY.forEach(what -> figures.put(scope + what, 0));
+      MEMORY.forEach(what -> counters.put(scope + what, 0));
     }
     return new JsonObject()
         .put("usage", 0)
         .put("max_usage", 0)
-        .put("stats", figures.build())
+        .put("stats", counters.build())
         .put("limit", limitBytes)
         .build();
   }
@@ -111,13 +111,13 @@ final class StatsJson {
     var networks = new JsonObject();
     List<?> all = container.task().getNetworksList();
     for (int i = 0; i < all.size(); i++) {
-      var figures = new JsonObject();
+      var counters = new JsonObject();
       for (String way : new String[] {"rx", "tx"}) {
         for (String what : new String[] {"bytes", "packets", "errors", "dropped"}) {
-          figures.put(way + "_" + what, 0);
+          counters.put(way + "_" + what, 0);
         }
       }
-      networks.put("eth" + i, figures.build());
+      networks.put("eth" + i, counters.build());
     }
     return networks.build();
   }

@@ -62,7 +62,7 @@ final class SwarmBodies {
     if (body instanceof Map<?, ?> fields) {
       return fields;
     }
-    throw new ApiException(BAD_REQUEST, "invalid JSON: the body is no object");
+    throw new ApiException(BAD_REQUEST, "invalid JSON: expected an object");
   }
 
   private static String text(Map<?, ?> fields, String name) {
@@ -78,7 +78,7 @@ final class SwarmBodies {
     if (value instanceof Number number) {
       return number.intValue();
     }
-    throw new ApiException(BAD_REQUEST, "invalid JSON: " + name + " is no number");
+    throw new ApiException(BAD_REQUEST, "invalid JSON: " + name + " must be a number");
   }
 
   private static List<String> texts(Object list) {

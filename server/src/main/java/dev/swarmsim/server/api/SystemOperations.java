@@ -37,14 +37,14 @@ final class SystemOperations {
                     PLAIN,
                     Map.of(
                         "Builder-Version", "2",
-                        "Swarm", standing(engine.info()),
+                        "Swarm", swarmHeader(engine.info()),
                         "Cache-Control", "no-cache, no-store, must-revalidate",
                         "Pragma", "no-cache"),
                     "OK"));
   }
 
   /** Returns the value of the Swarm header (API 1.42). */
-  private static String standing(EngineInfo info) {
+  private static String swarmHeader(EngineInfo info) {
     return info.state().equals("active")
         ? info.manager() ? "active/manager" : "active/worker"
         : info.state();

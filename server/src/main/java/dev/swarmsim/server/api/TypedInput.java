@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * closed at a size limit.
  */
 final class TypedInput implements HttpResponse.InputListener {
-  private static final int MOST_CHARACTERS = 1 << 20;
+  private static final int MAX_CHARACTERS = 1 << 20;
 
   private final HttpResponse.BodyWriter outlet;
   private final ExecReader screen;
@@ -34,7 +34,7 @@ final class TypedInput implements HttpResponse.InputListener {
 
   @Override
   public CompletableFuture<?> receive(Optional<String> text) {
-    if (taken <= MOST_CHARACTERS) {
+    if (taken <= MAX_CHARACTERS) {
       text.ifPresentOrElse(this::type, end);
     }
     return CompletableFuture.completedFuture(null);
@@ -42,12 +42,11 @@ final class TypedInput implements HttpResponse.InputListener {
 
   private void type(String text) {
     taken += text.length();
-    if (taken <= MOST_CHARACTERS) {
+    if (taken <= MAX_CHARACTERS) {
       type.accept(text);
       return;
     }
-    screen.printed(
-        "a simulated process reads 1 MiB of standard input at most; this was more\n", true);
+    screen.printed("standard input exceeds the limit of 1 MiB for a simulated process\n", true);
     outlet.end();
   }
 }

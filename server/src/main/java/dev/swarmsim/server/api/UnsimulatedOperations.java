@@ -12,31 +12,31 @@ final class UnsimulatedOperations {
 
   static void addTo(Routes routes) {
     for (String method : new String[] {"GET", "PUT", "HEAD"}) {
-      refuse(routes, method, "/containers/{}/archive", "copy files", NO_FILES);
+      reject(routes, method, "/containers/{}/archive", "copy files", NO_FILES);
     }
-    refuse(routes, "GET", "/containers/{}/export", "export a container", NO_FILES);
-    refuse(routes, "POST", "/commit", "commit a container", NO_FILES);
-    refuse(
+    reject(routes, "GET", "/containers/{}/export", "export a container", NO_FILES);
+    reject(routes, "POST", "/commit", "commit a container", NO_FILES);
+    reject(
         routes,
         "POST",
         "/build",
         "build an image",
         "use any name for an image; the simulated registry has it");
-    refuse(routes, "POST", "/session", "open a build session", "it builds no images");
-    refuse(routes, "POST", "/images/load", "load an image", NO_CONTENT);
-    refuse(routes, "GET", "/images/get", "save images", NO_CONTENT);
-    refuse(routes, "GET", "/images/{}/get", "save an image", NO_CONTENT);
-    refuse(
+    reject(routes, "POST", "/session", "open a build session", "it builds no images");
+    reject(routes, "POST", "/images/load", "load an image", NO_CONTENT);
+    reject(routes, "GET", "/images/get", "save images", NO_CONTENT);
+    reject(routes, "GET", "/images/{}/get", "save an image", NO_CONTENT);
+    reject(
         routes,
         "POST",
         "/images/{}/push",
         "push an image",
-        "the simulated registry has every image that the scenario does not call missing");
-    refuse(
+        "the simulated registry has every image that the scenario does not mark as missing");
+    reject(
         routes, "POST", "/auth", "log in to a registry", "the simulated registry has no accounts");
-    refuse(
+    reject(
         routes, "POST", "/plugins/pull", "install a plugin", "it simulates Docker's own drivers");
-    refuse(
+    reject(
         routes,
         "GET",
         "/containers/{}/attach/ws",
@@ -44,9 +44,9 @@ final class UnsimulatedOperations {
         "use docker attach or docker logs");
   }
 
-  private static void refuse(
+  private static void reject(
       Routes routes, String method, String path, String what, String instead) {
-    routes.refuse(
+    routes.addUnsimulated(
         method,
         path,
         call -> {

@@ -71,7 +71,7 @@ final class VolumeOperations {
         .ask(
             engine -> {
               engine.volumes().remove(call.argument(), call.request().flag("force"));
-              return Answers.gone();
+              return Answers.noContent();
             });
   }
 

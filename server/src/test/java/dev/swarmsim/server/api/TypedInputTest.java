@@ -32,7 +32,7 @@ class TypedInputTest {
         List.of(
             "reads 500000",
             "reads 500000",
-            "a simulated process reads 1 MiB of standard input at most; this was more\n",
+            "standard input exceeds the limit of 1 MiB for a simulated process\n",
             "the connection ends"),
         events);
   }

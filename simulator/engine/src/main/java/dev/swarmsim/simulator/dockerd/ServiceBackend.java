@@ -63,7 +63,9 @@ public final class ServiceBackend {
         .thenApply(
             services -> {
               var named = spec.toBuilder();
-              named.getAnnotationsBuilder().setName(FreeName.choose(services, clock.nowNanos()));
+              named
+                  .getAnnotationsBuilder()
+                  .setName(ServiceNameGenerator.choose(services, clock.nowNanos()));
               return named.build();
             });
   }

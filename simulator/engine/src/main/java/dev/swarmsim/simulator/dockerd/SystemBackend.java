@@ -31,7 +31,7 @@ public final class SystemBackend {
     EngineInfo info = engine.info();
     Map<String, Object> json =
         InfoJson.of(info, engine.hostname(), clock.nowNanos(), info.cluster().flatMap(TlsInfo::of));
-    return EngineFacts.addedTo(json, engine.images().list().size(), engine.listeners());
+    return InfoDefaults.addedTo(json, engine.images().list().size(), engine.listeners());
   }
 
   /**

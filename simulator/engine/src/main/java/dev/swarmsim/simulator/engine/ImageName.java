@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param digest {@code sha256:...}, if given
  */
 public record ImageName(String repository, String tag, Optional<String> digest) {
-  private static final String[] UNSAID = {"docker.io/library/", "docker.io/", "library/"};
+  private static final String[] DEFAULT_PREFIXES = {"docker.io/library/", "docker.io/", "library/"};
 
   /** Parses a reference without validating it. */
   public static ImageName of(String text) {
@@ -20,7 +20,7 @@ public record ImageName(String repository, String tag, Optional<String> digest) 
     int colon = name.lastIndexOf(':');
     boolean tagged = isTagged(name);
     String repository = tagged ? name.substring(0, colon) : name;
-    for (String prefix : UNSAID) {
+    for (String prefix : DEFAULT_PREFIXES) {
       if (repository.startsWith(prefix)) {
         repository = repository.substring(prefix.length());
         break;

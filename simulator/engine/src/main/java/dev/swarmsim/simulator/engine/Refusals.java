@@ -280,10 +280,10 @@ public final class Refusals {
   }
 
   /** The local address pools are exhausted, or the requested subnet overlaps another. */
-  public static EngineException noLocalSubnet(String wanted) {
+  public static EngineException noLocalSubnet(String requested) {
     return new EngineException(
-        wanted.isEmpty() ? NOT_FOUND : FORBIDDEN,
-        wanted.isEmpty()
+        requested.isEmpty() ? NOT_FOUND : FORBIDDEN,
+        requested.isEmpty()
             ? "could not find an available, non-overlapping IPv4 address pool among the defaults to"
                 + " assign to the network"
             : "Pool overlaps with other one on this address space");

@@ -15,45 +15,46 @@ final class ClusterShapes {
       Shape.of(
           "ExternalCA",
           ClusterSpec.ExternalCa.getDefaultInstance(),
-          Special.constant("Protocol", "cfssl"),
+          CustomParts.constant("Protocol", "cfssl"),
           ScalarParts.textAlways("URL", "url"),
-          Nested.map("Options", "options"),
+          NestedParts.map("Options", "options"),
           ScalarParts.textAlways("CACert", "ca_certificate"));
 
   static final Shape SPEC =
       Shape.of(
           "Spec",
           ClusterSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          Nested.group(
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
+          NestedParts.group(
               "Orchestration",
               "OrchestrationConfig",
               ScalarParts.numberIfSet(
                   "TaskHistoryRetentionLimit", "task_history_retention_limit", "int64")),
-          Nested.group(
+          NestedParts.group(
               "Raft",
               "RaftConfig",
               ScalarParts.numberIfSet("SnapshotInterval", "snapshot_interval", "uint64"),
               ScalarParts.numberIfSet("KeepOldSnapshots", "keep_old_snapshots", "uint64"),
               ScalarParts.numberIfSet(
                   "LogEntriesForSlowFollowers", "log_entries_for_slow_followers", "uint64"),
-              Special.constant("ElectionTick", ELECTION_TICK),
-              Special.constant("HeartbeatTick", 1)),
-          Nested.group(
+              CustomParts.constant("ElectionTick", ELECTION_TICK),
+              CustomParts.constant("HeartbeatTick", 1)),
+          NestedParts.group(
               "Dispatcher",
               "DispatcherConfig",
               ScalarParts.number("HeartbeatPeriod", "heartbeat_period", "time.Duration")),
-          Nested.group(
+          NestedParts.group(
               "CAConfig",
               "CAConfig",
               ScalarParts.numberIfSet("NodeCertExpiry", "node_certificate_expiry", "time.Duration"),
-              Nested.objects("ExternalCAs", "external_cas", EXTERNAL_CA),
+              NestedParts.objects("ExternalCAs", "external_cas", EXTERNAL_CA),
               ScalarParts.number("ForceRotate", "force_rotate_ca", "uint64")),
-          Nested.group(
+          NestedParts.group(
               "TaskDefaults",
               "TaskDefaults",
-              Nested.object("LogDriver", "log_driver", CommonShapes.DRIVER)),
-          Nested.group("EncryptionConfig", "EncryptionConfig", flagAlways("AutoLockManagers")));
+              NestedParts.object("LogDriver", "log_driver", CommonShapes.DRIVER)),
+          NestedParts.group(
+              "EncryptionConfig", "EncryptionConfig", flagAlways("AutoLockManagers")));
 
   private ClusterShapes() {}
 

@@ -12,7 +12,7 @@ final class CommonShapes {
       Shape.of(
           "Meta",
           Meta.getDefaultInstance(),
-          Special.index("Version", "version", false),
+          CustomParts.index("Version", "version", false),
           ScalarParts.time("CreatedAt", "created_at"),
           ScalarParts.time("UpdatedAt", "updated_at"));
 
@@ -21,14 +21,14 @@ final class CommonShapes {
           "Annotations",
           Annotations.getDefaultInstance(),
           ScalarParts.text("Name", "name"),
-          Nested.mapAlways("Labels", "labels"));
+          NestedParts.mapAlways("Labels", "labels"));
 
   static final Shape DRIVER =
       Shape.of(
           "Driver",
           Driver.getDefaultInstance(),
           ScalarParts.text("Name", "name"),
-          Nested.map("Options", "options"));
+          NestedParts.map("Options", "options"));
 
   static final Shape PLATFORM =
       Shape.of(
@@ -43,7 +43,7 @@ final class CommonShapes {
           Resources.getDefaultInstance(),
           ScalarParts.number("NanoCPUs", "nano_cpus", "int64"),
           ScalarParts.number("MemoryBytes", "memory_bytes", "int64"),
-          Special.genericResources("generic"));
+          CustomParts.genericResources("generic"));
 
   static final Shape LIMITS =
       Shape.of(

@@ -10,17 +10,17 @@ public final class ConfigJson {
       Shape.of(
           "ConfigSpec",
           ConfigSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
           ScalarParts.bytes("Data", "data"),
-          Nested.object("Templating", "templating", CommonShapes.DRIVER));
+          NestedParts.object("Templating", "templating", CommonShapes.DRIVER));
 
   private static final Shape CONFIG =
       Shape.of(
           "Config",
           Config.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Nested.objectAlways("Spec", "spec", SPEC));
+          NestedParts.flat("meta", CommonShapes.META),
+          NestedParts.objectAlways("Spec", "spec", SPEC));
 
   private ConfigJson() {}
 

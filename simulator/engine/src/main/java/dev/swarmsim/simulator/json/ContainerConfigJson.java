@@ -24,12 +24,12 @@ final class ContainerConfigJson {
     return container.own().map(own -> over(made, own.config())).orElse(made);
   }
 
-  private static Map<String, Object> over(Map<String, Object> made, Map<String, Object> wished) {
+  private static Map<String, Object> over(Map<String, Object> made, Map<String, Object> requested) {
     Map<String, Object> all = new LinkedHashMap<>(made);
-    wished.forEach(
+    requested.forEach(
         (key, value) -> {
-          boolean unsaid = value == null || value.equals("");
-          if (!all.containsKey(key) || !unsaid) {
+          boolean unset = value == null || value.equals("");
+          if (!all.containsKey(key) || !unset) {
             all.put(key, value);
           }
         });

@@ -54,11 +54,12 @@ public final class ContainerCreateJson {
   }
 
   private static ContainerPlan.Restart restart(JsonFields policy) {
-    int most = policy.number("MaximumRetryCount", "int").orElse(0L).intValue();
+    int maxRetries = policy.number("MaximumRetryCount", "int").orElse(0L).intValue();
     String name = policy.text("Name").orElse("");
     return switch (name) {
       case "", "no" -> ContainerPlan.Restart.NO;
-      case "on-failure" -> new ContainerPlan.Restart(ContainerPlan.Restart.When.ON_FAILURE, most);
+      case "on-failure" ->
+          new ContainerPlan.Restart(ContainerPlan.Restart.When.ON_FAILURE, maxRetries);
       case "always" -> new ContainerPlan.Restart(ContainerPlan.Restart.When.ALWAYS, 0);
       case "unless-stopped" ->
           new ContainerPlan.Restart(ContainerPlan.Restart.When.UNLESS_STOPPED, 0);
@@ -70,9 +71,9 @@ public final class ContainerCreateJson {
     return in.object(name, name).orElseGet(() -> JsonFields.root(name, null));
   }
 
-  private static Object value(Map<String, Object> map, String wanted) {
+  private static Object value(Map<String, Object> map, String key) {
     return map.entrySet().stream()
-        .filter(entry -> entry.getKey().equalsIgnoreCase(wanted) && entry.getValue() != null)
+        .filter(entry -> entry.getKey().equalsIgnoreCase(key) && entry.getValue() != null)
         .map(Map.Entry::getValue)
         .findFirst()
         .orElse(Map.of());
@@ -125,12 +126,12 @@ public final class ContainerCreateJson {
         .ifPresent(s -> spec.setStopGracePeriod(TimeUnit.SECONDS.toNanos(s)));
     host.flag("Init").ifPresent(spec::setInit);
     fields.object("Healthcheck", "HealthConfig").ifPresent(h -> spec.setHealthCheck(health(h)));
-    ContainerMountForms.addTo(spec, fields, host);
+    ContainerMountParser.addTo(spec, fields, host);
     task.getSpecBuilder()
         .getLimitsBuilder()
         .setMemoryBytes(host.number("Memory", "int64").orElse(0L))
         .setNanoCpus(host.number("NanoCpus", "int64").orElse(0L));
-    task.getEndpointBuilder().getSpecBuilder().addAllPorts(ContainerPortForms.read(fields, host));
+    task.getEndpointBuilder().getSpecBuilder().addAllPorts(PortBindingParser.read(fields, host));
     return task.build();
   }
 

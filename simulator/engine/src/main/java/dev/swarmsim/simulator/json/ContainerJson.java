@@ -162,8 +162,8 @@ public final class ContainerJson {
         .put("Pid", runs ? pid(container) : 0)
         .put("ExitCode", container.exitCode())
         .put("Error", "")
-        .put("StartedAt", moment(container.startedAtNanos()))
-        .put("FinishedAt", moment(container.endedAtNanos()))
+        .put("StartedAt", timestamp(container.startedAtNanos()))
+        .put("FinishedAt", timestamp(container.endedAtNanos()))
         .putIfAny("Health", healthLog(container))
         .build();
   }
@@ -201,7 +201,7 @@ public final class ContainerJson {
         .build();
   }
 
-  private static String moment(long nanos) {
+  private static String timestamp(long nanos) {
     return nanos == 0 ? "0001-01-01T00:00:00Z" : Rfc3339.text(nanos);
   }
 

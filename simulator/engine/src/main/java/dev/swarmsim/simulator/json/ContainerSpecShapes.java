@@ -26,7 +26,7 @@ final class ContainerSpecShapes {
       Shape.of(
           "SecretReference",
           SecretReference.getDefaultInstance(),
-          Nested.object("File", "file", FILE),
+          NestedParts.object("File", "file", FILE),
           ScalarParts.textAlways("SecretID", "secret_id"),
           ScalarParts.textAlways("SecretName", "secret_name"));
 
@@ -34,7 +34,7 @@ final class ContainerSpecShapes {
       Shape.of(
           "ConfigReference",
           ConfigReference.getDefaultInstance(),
-          Nested.object("File", "file", FILE),
+          NestedParts.object("File", "file", FILE),
           runtimeTarget(),
           ScalarParts.textAlways("ConfigID", "config_id"),
           ScalarParts.textAlways("ConfigName", "config_name"));
@@ -43,7 +43,7 @@ final class ContainerSpecShapes {
       Shape.of(
           "HealthConfig",
           HealthCheck.getDefaultInstance(),
-          Nested.texts("Test", "test"),
+          NestedParts.texts("Test", "test"),
           ScalarParts.number("Interval", "interval", "time.Duration"),
           ScalarParts.number("Timeout", "timeout", "time.Duration"),
           ScalarParts.number("StartPeriod", "start_period", "time.Duration"),
@@ -54,9 +54,9 @@ final class ContainerSpecShapes {
       Shape.of(
           "DNSConfig",
           DnsConfig.getDefaultInstance(),
-          Nested.texts("Nameservers", "nameservers"),
-          Nested.texts("Search", "search"),
-          Nested.texts("Options", "options"));
+          NestedParts.texts("Nameservers", "nameservers"),
+          NestedParts.texts("Search", "search"),
+          NestedParts.texts("Options", "options"));
 
   private static final Shape ULIMIT =
       Shape.of(
@@ -71,32 +71,32 @@ final class ContainerSpecShapes {
           "ContainerSpec",
           ContainerSpec.getDefaultInstance(),
           ScalarParts.text("Image", "image"),
-          Nested.map("Labels", "labels"),
-          Nested.texts("Command", "command"),
-          Nested.texts("Args", "args"),
+          NestedParts.map("Labels", "labels"),
+          NestedParts.texts("Command", "command"),
+          NestedParts.texts("Args", "args"),
           ScalarParts.text("Hostname", "hostname"),
-          Nested.texts("Env", "env"),
+          NestedParts.texts("Env", "env"),
           ScalarParts.text("Dir", "dir"),
           ScalarParts.text("User", "user"),
-          Nested.texts("Groups", "groups"),
-          Nested.object("Privileges", "privileges", PrivilegeShapes.PRIVILEGES),
+          NestedParts.texts("Groups", "groups"),
+          NestedParts.object("Privileges", "privileges", PrivilegeShapes.PRIVILEGES),
           ScalarParts.flagIfSet("Init", "init"),
           ScalarParts.text("StopSignal", "stop_signal"),
           ScalarParts.flag("TTY", "tty"),
           ScalarParts.flag("OpenStdin", "open_stdin"),
           ScalarParts.flag("ReadOnly", "read_only"),
-          Nested.objects("Mounts", "mounts", MountShapes.MOUNT),
+          NestedParts.objects("Mounts", "mounts", MountShapes.MOUNT),
           ScalarParts.numberIfSet("StopGracePeriod", "stop_grace_period", "time.Duration"),
-          Nested.object("Healthcheck", "health_check", HEALTH),
-          Nested.texts("Hosts", "hosts"),
-          Nested.object("DNSConfig", "dns", DNS),
-          Nested.objects("Secrets", "secrets", SECRET),
-          Nested.objects("Configs", "configs", CONFIG),
-          Special.isolation(),
-          Nested.map("Sysctls", "sysctls"),
-          Nested.texts("CapabilityAdd", "capability_add"),
-          Nested.texts("CapabilityDrop", "capability_drop"),
-          Nested.objects("Ulimits", "ulimits", ULIMIT),
+          NestedParts.object("Healthcheck", "health_check", HEALTH),
+          NestedParts.texts("Hosts", "hosts"),
+          NestedParts.object("DNSConfig", "dns", DNS),
+          NestedParts.objects("Secrets", "secrets", SECRET),
+          NestedParts.objects("Configs", "configs", CONFIG),
+          CustomParts.isolation(),
+          NestedParts.map("Sysctls", "sysctls"),
+          NestedParts.texts("CapabilityAdd", "capability_add"),
+          NestedParts.texts("CapabilityDrop", "capability_drop"),
+          NestedParts.objects("Ulimits", "ulimits", ULIMIT),
           ScalarParts.number("OomScoreAdj", "oom_score_adj", "int64"));
 
   private ContainerSpecShapes() {}

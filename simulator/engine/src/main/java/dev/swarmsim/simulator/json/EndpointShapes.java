@@ -16,17 +16,17 @@ final class EndpointShapes {
           "PortConfig",
           PortConfig.getDefaultInstance(),
           ScalarParts.text("Name", "name"),
-          EnumWords.anyWord("Protocol", "protocol"),
+          EnumParts.anyWord("Protocol", "protocol"),
           ScalarParts.number("TargetPort", "target_port", "uint32"),
           ScalarParts.number("PublishedPort", "published_port", "uint32"),
-          EnumWords.anyWord("PublishMode", "publish_mode"));
+          EnumParts.anyWord("PublishMode", "publish_mode"));
 
   static final Shape SPEC =
       Shape.of(
           "EndpointSpec",
           EndpointSpec.getDefaultInstance(),
-          EnumWords.word("Mode", "mode", "invalid resolution mode: \"%s\""),
-          Nested.objects("Ports", "ports", PORT));
+          EnumParts.word("Mode", "mode", "invalid resolution mode: \"%s\""),
+          NestedParts.objects("Ports", "ports", PORT));
 
   private static final Shape VIRTUAL_IP =
       Shape.of(
@@ -39,15 +39,15 @@ final class EndpointShapes {
       Shape.of(
           "Endpoint",
           Endpoint.getDefaultInstance(),
-          Nested.objectOrEmpty("Spec", "spec", SPEC),
-          Nested.objects("Ports", "ports", PORT),
-          Nested.objects("VirtualIPs", "virtual_ips", VIRTUAL_IP));
+          NestedParts.objectOrEmpty("Spec", "spec", SPEC),
+          NestedParts.objects("Ports", "ports", PORT),
+          NestedParts.objects("VirtualIPs", "virtual_ips", VIRTUAL_IP));
 
   private EndpointShapes() {}
 
   /** Where neither ports nor addresses were allocated, Docker shows an empty spec. */
   static Part allocated() {
-    Part filled = Nested.object("Endpoint", "endpoint", ALLOCATED);
+    Part filled = NestedParts.object("Endpoint", "endpoint", ALLOCATED);
     return new Part() {
       @Override
       public void write(Message from, JsonObject to) {

@@ -56,7 +56,7 @@ final class JsonFields {
     switch (fields.get(name)) {
       case null -> {}
       case Map<?, ?> object -> object.forEach((key, value) -> tree.put(key.toString(), value));
-      case Object other -> throw misfit(name, kind(other), "map[string]struct {}");
+      case Object other -> throw typeError(name, kind(other), "map[string]struct {}");
     }
     return tree;
   }
@@ -65,7 +65,7 @@ final class JsonFields {
     return switch (fields.get(name)) {
       case null -> Optional.empty();
       case String text -> Optional.of(text);
-      case Object other -> throw misfit(name, kind(other), "string");
+      case Object other -> throw typeError(name, kind(other), "string");
     };
   }
 
@@ -73,7 +73,7 @@ final class JsonFields {
     return switch (fields.get(name)) {
       case null -> Optional.empty();
       case Boolean flag -> Optional.of(flag);
-      case Object other -> throw misfit(name, kind(other), "bool");
+      case Object other -> throw typeError(name, kind(other), "bool");
     };
   }
 
@@ -86,8 +86,8 @@ final class JsonFields {
     return switch (fields.get(name)) {
       case null -> Optional.empty();
       case Long number when number >= 0 || !type.startsWith("uint") -> Optional.of(number);
-      case Number other -> throw misfit(name, "number " + other, type);
-      case Object other -> throw misfit(name, kind(other), type);
+      case Number other -> throw typeError(name, "number " + other, type);
+      case Object other -> throw typeError(name, kind(other), type);
     };
   }
 
@@ -95,7 +95,7 @@ final class JsonFields {
     return switch (fields.get(name)) {
       case null -> Optional.empty();
       case Number number -> Optional.of(new BigDecimal(number.toString()).floatValue());
-      case Object other -> throw misfit(name, kind(other), "float32");
+      case Object other -> throw typeError(name, kind(other), "float32");
     };
   }
 
@@ -105,7 +105,7 @@ final class JsonFields {
       switch (item) {
         case null -> texts.add("");
         case String text -> texts.add(text);
-        default -> throw misfit(name, kind(item), "string");
+        default -> throw typeError(name, kind(item), "string");
       }
     }
     return texts;
@@ -121,10 +121,10 @@ final class JsonFields {
                 switch (value) {
                   case null -> map.put(key.toString(), "");
                   case String text -> map.put(key.toString(), text);
-                  default -> throw misfit(name, kind(value), "string");
+                  default -> throw typeError(name, kind(value), "string");
                 }
               });
-      case Object other -> throw misfit(name, kind(other), "map[string]string");
+      case Object other -> throw typeError(name, kind(other), "map[string]string");
     }
     return map;
   }
@@ -134,7 +134,7 @@ final class JsonFields {
     return switch (fields.get(name)) {
       case null -> Optional.empty();
       case Map<?, ?> object -> Optional.of(new JsonFields(innerStruct, below(name), object));
-      case Object other -> throw misfit(name, kind(other), "swarm." + innerStruct);
+      case Object other -> throw typeError(name, kind(other), "swarm." + innerStruct);
     };
   }
 
@@ -144,7 +144,7 @@ final class JsonFields {
       switch (item) {
         case null -> objects.add(new JsonFields(innerStruct, below(name), Map.of()));
         case Map<?, ?> object -> objects.add(new JsonFields(innerStruct, below(name), object));
-        default -> throw misfit(name, kind(item), "swarm." + innerStruct);
+        default -> throw typeError(name, kind(item), "swarm." + innerStruct);
       }
     }
     return objects;
@@ -154,7 +154,7 @@ final class JsonFields {
     return switch (fields.get(name)) {
       case null -> List.of();
       case List<?> items -> items;
-      case Object other -> throw misfit(name, kind(other), type);
+      case Object other -> throw typeError(name, kind(other), type);
     };
   }
 
@@ -162,7 +162,7 @@ final class JsonFields {
     return path + name + ".";
   }
 
-  private JsonException misfit(String name, String found, String type) {
+  private JsonException typeError(String name, String found, String type) {
     return new JsonException(
         "json: cannot unmarshal %s into Go struct field %s.%s of type %s"
             .formatted(found, struct, path + name, type));

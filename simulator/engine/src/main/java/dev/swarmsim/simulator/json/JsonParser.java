@@ -211,8 +211,8 @@ final class JsonParser {
     return at < text.length() ? text.charAt(at) : END;
   }
 
-  private void expect(char wanted, String context) {
-    if (peek() != wanted) {
+  private void expect(char expected, String context) {
+    if (peek() != expected) {
       throw unexpected(context);
     }
     at++;

@@ -17,9 +17,9 @@ final class MountShapes {
           "VolumeOptions",
           Mount.VolumeOptions.getDefaultInstance(),
           ScalarParts.flag("NoCopy", "no_copy"),
-          Nested.map("Labels", "labels"),
+          NestedParts.map("Labels", "labels"),
           ScalarParts.text("Subpath", "subpath"),
-          Nested.object("DriverConfig", "driver", CommonShapes.DRIVER));
+          NestedParts.object("DriverConfig", "driver", CommonShapes.DRIVER));
 
   private static final Shape TMPFS =
       Shape.of(
@@ -32,14 +32,14 @@ final class MountShapes {
       Shape.of(
           "Mount",
           Mount.getDefaultInstance(),
-          EnumWords.word("Type", "type", "invalid MountType: \"%s\""),
+          EnumParts.word("Type", "type", "invalid MountType: \"%s\""),
           ScalarParts.text("Source", "source"),
           ScalarParts.text("Target", "target"),
           ScalarParts.flag("ReadOnly", "read_only"),
           ScalarParts.text("Consistency", "consistency"),
-          Nested.object("BindOptions", "bind", BIND),
-          Nested.object("VolumeOptions", "volume", VOLUME),
-          Nested.object("TmpfsOptions", "tmpfs", TMPFS));
+          NestedParts.object("BindOptions", "bind", BIND),
+          NestedParts.object("VolumeOptions", "volume", VOLUME),
+          NestedParts.object("TmpfsOptions", "tmpfs", TMPFS));
 
   private MountShapes() {}
 }

@@ -22,32 +22,32 @@ final class NetworkShapes {
       Shape.of(
           "IPAMOptions",
           IpamOptions.getDefaultInstance(),
-          Nested.objectOrEmpty("Driver", "driver", CommonShapes.DRIVER),
-          Nested.objects("Configs", "configs", CONFIG));
+          NestedParts.objectOrEmpty("Driver", "driver", CommonShapes.DRIVER),
+          NestedParts.objects("Configs", "configs", CONFIG));
 
   private static final Shape SPEC =
       Shape.of(
           "NetworkSpec",
           NetworkSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          Nested.object("DriverConfiguration", "driver", CommonShapes.DRIVER),
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
+          NestedParts.object("DriverConfiguration", "driver", CommonShapes.DRIVER),
           ScalarParts.flag("IPv6Enabled", "ipv6"),
           ScalarParts.flag("Internal", "internal"),
           ScalarParts.flag("Attachable", "attachable"),
           ScalarParts.flag("Ingress", "ingress"),
-          Nested.object("IPAMOptions", "ipam", IPAM),
+          NestedParts.object("IPAMOptions", "ipam", IPAM),
           configFrom(),
-          Special.constant("Scope", "swarm"));
+          CustomParts.constant("Scope", "swarm"));
 
   static final Shape NETWORK =
       Shape.of(
           "Network",
           Network.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Nested.objectAlways("Spec", "spec", SPEC),
-          Nested.object("DriverState", "driver_state", CommonShapes.DRIVER),
-          Nested.object("IPAMOptions", "ipam", IPAM));
+          NestedParts.flat("meta", CommonShapes.META),
+          NestedParts.objectAlways("Spec", "spec", SPEC),
+          NestedParts.object("DriverState", "driver_state", CommonShapes.DRIVER),
+          NestedParts.object("IPAMOptions", "ipam", IPAM));
 
   private NetworkShapes() {}
 

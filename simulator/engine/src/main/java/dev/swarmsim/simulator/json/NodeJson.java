@@ -14,9 +14,9 @@ public final class NodeJson {
       Shape.of(
           "NodeSpec",
           NodeSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          EnumWords.word("Role", "desired_role", "invalid Role: \"%s\""),
-          EnumWords.word("Availability", "availability", "invalid Availability: \"%s\""));
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
+          EnumParts.word("Role", "desired_role", "invalid Role: \"%s\""),
+          EnumParts.word("Availability", "availability", "invalid Availability: \"%s\""));
 
   private static final Shape PLUGIN =
       Shape.of(
@@ -30,20 +30,20 @@ public final class NodeJson {
           "NodeDescription",
           NodeDescription.getDefaultInstance(),
           ScalarParts.text("Hostname", "hostname"),
-          Nested.objectAlways("Platform", "platform", CommonShapes.PLATFORM),
-          Nested.objectAlways("Resources", "resources", CommonShapes.RESOURCES),
-          Nested.group(
+          NestedParts.objectAlways("Platform", "platform", CommonShapes.PLATFORM),
+          NestedParts.objectAlways("Resources", "resources", CommonShapes.RESOURCES),
+          NestedParts.group(
               "Engine",
               "EngineDescription",
               ScalarParts.text("EngineVersion", "engine_version"),
-              Nested.map("Labels", "engine_labels"),
-              Nested.objects("Plugins", "plugins", PLUGIN)));
+              NestedParts.map("Labels", "engine_labels"),
+              NestedParts.objects("Plugins", "plugins", PLUGIN)));
 
   private static final Shape STATUS =
       Shape.of(
           "NodeStatus",
           NodeStatus.getDefaultInstance(),
-          EnumWords.anyWord("State", "state"),
+          EnumParts.anyWord("State", "state"),
           ScalarParts.text("Message", "message"),
           ScalarParts.host("Addr", "address"));
 
@@ -52,7 +52,7 @@ public final class NodeJson {
           "ManagerStatus",
           ManagerStatus.getDefaultInstance(),
           ScalarParts.flag("Leader", "leader"),
-          EnumWords.anyWord("Reachability", "reachability"),
+          EnumParts.anyWord("Reachability", "reachability"),
           ScalarParts.text("Addr", "address"));
 
   private static final Shape NODE =
@@ -60,11 +60,11 @@ public final class NodeJson {
           "Node",
           Node.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Nested.objectAlways("Spec", "spec", SPEC),
-          Nested.objectAlways("Description", "description", DESCRIPTION),
-          Nested.objectAlways("Status", "status", STATUS),
-          Nested.object("ManagerStatus", "manager_status", MANAGER));
+          NestedParts.flat("meta", CommonShapes.META),
+          NestedParts.objectAlways("Spec", "spec", SPEC),
+          NestedParts.objectAlways("Description", "description", DESCRIPTION),
+          NestedParts.objectAlways("Status", "status", STATUS),
+          NestedParts.object("ManagerStatus", "manager_status", MANAGER));
 
   private NodeJson() {}
 

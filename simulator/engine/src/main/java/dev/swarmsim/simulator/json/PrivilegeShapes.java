@@ -48,7 +48,7 @@ final class PrivilegeShapes {
 
   /** An object, written as null if unset. */
   private static Part orNull(String name, String field, Shape shape) {
-    Part filled = Nested.object(name, field, shape);
+    Part filled = NestedParts.object(name, field, shape);
     return new Part() {
       @Override
       public void write(Message from, JsonObject to) {

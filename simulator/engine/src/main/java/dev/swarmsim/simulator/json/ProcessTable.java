@@ -36,7 +36,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
   }
 
   /** A process attribute that {@code ps} can show. */
-  private enum Fact {
+  private enum Attribute {
     USER("USER", "user|uname|euser|ruser"),
     UID("UID", "uid|euid"),
     PID("PID", "pid"),
@@ -68,17 +68,17 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
     /**
      * @param names the format specifiers, separated by {@code |}
      */
-    Fact(String title, String names) {
+    Attribute(String title, String names) {
       this.title = title;
       this.names = names;
     }
 
-    static Optional<Fact> named(String name) {
+    static Optional<Attribute> named(String name) {
       return Arrays.stream(values()).filter(fact -> name.matches(fact.names)).findFirst();
     }
   }
 
-  private record Column(String title, Fact fact) {
+  private record Column(String title, Attribute fact) {
     /**
      * Parses a list such as {@code pid,ppid,wchan:20,args}; {@code uname=WHO} sets a custom
      * heading.
@@ -93,8 +93,8 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
     private static Column one(String name) {
       String[] parts = name.split("=", 2);
       String plain = parts[0].replaceFirst(":[0-9]+$", "");
-      Fact fact =
-          Fact.named(plain)
+      Attribute fact =
+          Attribute.named(plain)
               .orElseThrow(
                   () -> refusal("error: unknown user-defined format specifier \"" + plain + "\""));
       return new Column(parts.length == 2 ? parts[1] : fact.title, fact);
@@ -135,7 +135,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
   }
 
   private static List<Column> columns(List<String> arguments) {
-    var wished = new ArrayList<Column>();
+    var requested = new ArrayList<Column>();
     List<Column> usual = FULL;
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
@@ -144,19 +144,19 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
         usual = BY_USER;
       } else if (format.matches()) {
         boolean next = format.group(1).isEmpty() && i + 1 < arguments.size();
-        wished.addAll(Column.named(next ? arguments.get(++i) : format.group(1)));
+        requested.addAll(Column.named(next ? arguments.get(++i) : format.group(1)));
       } else if (!ALL.matcher(argument).matches()) {
         throw refusal("error: unsupported option " + argument);
       }
     }
-    return wished.isEmpty() ? usual : List.copyOf(wished);
+    return requested.isEmpty() ? usual : List.copyOf(requested);
   }
 
   private static EngineException refusal(String why) {
     return new EngineException(SERVER_ERROR, "ps: " + why);
   }
 
-  private static String value(Fact fact, Container container, int number, String command) {
+  private static String value(Attribute fact, Container container, int number, String command) {
     long own = ContainerJson.pid(container);
     String since = Rfc3339.text(container.startedAtNanos());
     return switch (fact) {

@@ -12,8 +12,8 @@ public final class Rfc3339 {
   private Rfc3339() {}
 
   /** Formats a time given in virtual nanoseconds. */
-  public static String text(long momentNanos) {
-    String date = VirtualClock.EPOCH.plusNanos(momentNanos).toString();
+  public static String text(long timeNanos) {
+    String date = VirtualClock.EPOCH.plusNanos(timeNanos).toString();
     // Java writes decimals in groups of three; Go drops trailing zeros.
     if (date.indexOf('.') < 0) {
       return date;

@@ -10,18 +10,18 @@ public final class SecretJson {
       Shape.of(
           "SecretSpec",
           SecretSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
           ScalarParts.bytes("Data", "data"),
-          Nested.object("Driver", "driver", CommonShapes.DRIVER),
-          Nested.object("Templating", "templating", CommonShapes.DRIVER));
+          NestedParts.object("Driver", "driver", CommonShapes.DRIVER),
+          NestedParts.object("Templating", "templating", CommonShapes.DRIVER));
 
   private static final Shape SECRET =
       Shape.of(
           "Secret",
           Secret.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Nested.objectAlways("Spec", "spec", SPEC));
+          NestedParts.flat("meta", CommonShapes.META),
+          NestedParts.objectAlways("Spec", "spec", SPEC));
 
   private SecretJson() {}
 

@@ -19,18 +19,18 @@ final class ServiceShapes {
       Shape.of(
           "ServiceSpec",
           ServiceSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          Nested.objectAlways("TaskTemplate", "task", TaskSpecShapes.IN_SERVICE),
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
+          NestedParts.objectAlways("TaskTemplate", "task", TaskSpecShapes.IN_SERVICE),
           mode(),
-          Nested.object("UpdateConfig", "update", UPDATE),
-          Nested.object("RollbackConfig", "rollback", ROLLBACK),
-          Nested.object("EndpointSpec", "endpoint", EndpointShapes.SPEC));
+          NestedParts.object("UpdateConfig", "update", UPDATE),
+          NestedParts.object("RollbackConfig", "rollback", ROLLBACK),
+          NestedParts.object("EndpointSpec", "endpoint", EndpointShapes.SPEC));
 
   private static final Shape UPDATE_STATUS =
       Shape.of(
           "UpdateStatus",
           UpdateStatus.getDefaultInstance(),
-          EnumWords.lowLineWord("State", "state"),
+          EnumParts.snakeCaseWord("State", "state"),
           ScalarParts.time("StartedAt", "started_at"),
           ScalarParts.timeIfAny("CompletedAt", "completed_at"),
           ScalarParts.textAlways("Message", "message"));
@@ -39,7 +39,7 @@ final class ServiceShapes {
       Shape.of(
           "JobStatus",
           JobStatus.getDefaultInstance(),
-          Special.index("JobIteration", "iteration", false),
+          CustomParts.index("JobIteration", "iteration", false),
           ScalarParts.timeIfAny("LastExecution", "last_execution"));
 
   static final Shape SERVICE =
@@ -47,12 +47,12 @@ final class ServiceShapes {
           "Service",
           Service.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Nested.objectAlways("Spec", "spec", SPEC),
-          Nested.object("PreviousSpec", "previous_spec", SPEC),
+          NestedParts.flat("meta", CommonShapes.META),
+          NestedParts.objectAlways("Spec", "spec", SPEC),
+          NestedParts.object("PreviousSpec", "previous_spec", SPEC),
           EndpointShapes.allocated(),
-          known(Nested.object("UpdateStatus", "update_status", UPDATE_STATUS)),
-          Nested.object("JobStatus", "job_status", JOB_STATUS));
+          known(NestedParts.object("UpdateStatus", "update_status", UPDATE_STATUS)),
+          NestedParts.object("JobStatus", "job_status", JOB_STATUS));
 
   private ServiceShapes() {}
 
@@ -62,11 +62,11 @@ final class ServiceShapes {
         UpdateConfig.getDefaultInstance(),
         ScalarParts.numberAlways("Parallelism", "parallelism", "uint64"),
         ScalarParts.number("Delay", "delay", "time.Duration"),
-        EnumWords.word(
+        EnumParts.word(
             "FailureAction", "failure_action", "unrecognized " + kind + " failure action %s"),
         ScalarParts.numberIfSet("Monitor", "monitor", "time.Duration"),
         ScalarParts.fractionAlways("MaxFailureRatio", "max_failure_ratio"),
-        EnumWords.word("Order", "order", "unrecognized " + kind + " order %s"));
+        EnumParts.word("Order", "order", "unrecognized " + kind + " order %s"));
   }
 
   /** Omits an update status whose state is unknown. */

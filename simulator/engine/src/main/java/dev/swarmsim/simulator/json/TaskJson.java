@@ -16,36 +16,38 @@ public final class TaskJson {
           "TaskStatus",
           TaskStatus.getDefaultInstance(),
           ScalarParts.time("Timestamp", "timestamp"),
-          EnumWords.anyWord("State", "state"),
+          EnumParts.anyWord("State", "state"),
           ScalarParts.textAlways("Message", "message"),
           ScalarParts.text("Err", "err"),
           container(),
-          Nested.group(
-              "PortStatus", "PortStatus", Nested.objects("Ports", "ports", EndpointShapes.PORT)));
+          NestedParts.group(
+              "PortStatus",
+              "PortStatus",
+              NestedParts.objects("Ports", "ports", EndpointShapes.PORT)));
 
   private static final Shape ATTACHMENT =
       Shape.of(
           "NetworkAttachment",
           NetworkAttachment.getDefaultInstance(),
-          Nested.object("Network", "network", NetworkShapes.NETWORK),
-          Nested.texts("Addresses", "addresses"));
+          NestedParts.object("Network", "network", NetworkShapes.NETWORK),
+          NestedParts.texts("Addresses", "addresses"));
 
   private static final Shape TASK =
       Shape.of(
           "Task",
           Task.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Special.constant("Labels", Map.of()),
-          Nested.objectAlways("Spec", "spec", TaskSpecShapes.IN_TASK),
+          NestedParts.flat("meta", CommonShapes.META),
+          CustomParts.constant("Labels", Map.of()),
+          NestedParts.objectAlways("Spec", "spec", TaskSpecShapes.IN_TASK),
           ScalarParts.text("ServiceID", "service_id"),
           ScalarParts.number("Slot", "slot", "int"),
           ScalarParts.text("NodeID", "node_id"),
-          Nested.objectAlways("Status", "status", STATUS),
-          EnumWords.anyWord("DesiredState", "desired_state"),
-          Nested.objects("NetworksAttachments", "networks", ATTACHMENT),
-          Special.genericResources("assigned_generic"),
-          Special.index("JobIteration", "job_iteration", true));
+          NestedParts.objectAlways("Status", "status", STATUS),
+          EnumParts.anyWord("DesiredState", "desired_state"),
+          NestedParts.objects("NetworksAttachments", "networks", ATTACHMENT),
+          CustomParts.genericResources("assigned_generic"),
+          CustomParts.index("JobIteration", "job_iteration", true));
 
   private TaskJson() {}
 
@@ -67,7 +69,7 @@ public final class TaskJson {
   /** The container status, omitted until a container is created. */
   private static Part container() {
     Part inner =
-        Nested.group(
+        NestedParts.group(
             "ContainerStatus",
             "ContainerStatus",
             ScalarParts.textAlways("ContainerID", "container_id"),
@@ -78,9 +80,9 @@ public final class TaskJson {
       public void write(Message from, JsonObject to) {
         var status = (TaskStatus) from;
         // A failed create leaves an empty status.
-        boolean refused =
+        boolean rejected =
             status.getState() == TaskState.REJECTED && status.getMessage().equals("preparing");
-        if (!status.getContainerId().isEmpty() || status.getExitCode() != 0 || refused) {
+        if (!status.getContainerId().isEmpty() || status.getExitCode() != 0 || rejected) {
           inner.write(from, to);
         }
       }

@@ -14,7 +14,7 @@ final class TaskSpecShapes {
       Shape.of(
           "RestartPolicy",
           RestartPolicy.getDefaultInstance(),
-          EnumWords.wordIfSet("Condition", "condition", "invalid RestartCondition: \"%s\""),
+          EnumParts.wordIfSet("Condition", "condition", "invalid RestartCondition: \"%s\""),
           ScalarParts.numberIfSet("Delay", "delay", "time.Duration"),
           ScalarParts.numberAlways("MaxAttempts", "max_attempts", "uint64"),
           ScalarParts.number("Window", "window", "time.Duration"));
@@ -23,21 +23,21 @@ final class TaskSpecShapes {
       Shape.of(
           "Placement",
           Placement.getDefaultInstance(),
-          Nested.texts("Constraints", "constraints"),
-          Special.preferences(),
+          NestedParts.texts("Constraints", "constraints"),
+          CustomParts.preferences(),
           ScalarParts.number("MaxReplicas", "max_replicas", "uint64"),
-          Nested.objects("Platforms", "platforms", CommonShapes.PLATFORM));
+          NestedParts.objects("Platforms", "platforms", CommonShapes.PLATFORM));
 
   private static final Shape NETWORK =
       Shape.of(
           "NetworkAttachmentConfig",
           NetworkAttachmentConfig.getDefaultInstance(),
           ScalarParts.text("Target", "target"),
-          Nested.texts("Aliases", "aliases"),
-          Nested.map("DriverOpts", "driver_options"));
+          NestedParts.texts("Aliases", "aliases"),
+          NestedParts.map("DriverOpts", "driver_options"));
 
   /** The {@code TaskTemplate} of a service. */
-  static final Shape IN_SERVICE = of(List.of(Special.constant("Runtime", "container")));
+  static final Shape IN_SERVICE = of(List.of(CustomParts.constant("Runtime", "container")));
 
   /** The {@code Spec} of a task. */
   static final Shape IN_TASK = of(List.of());
@@ -48,16 +48,16 @@ final class TaskSpecShapes {
     List<Part> parts =
         new ArrayList<>(
             List.of(
-                Nested.object("ContainerSpec", "container", ContainerSpecShapes.CONTAINER),
-                Nested.group(
+                NestedParts.object("ContainerSpec", "container", ContainerSpecShapes.CONTAINER),
+                NestedParts.group(
                     "Resources",
                     "ResourceRequirements",
-                    Nested.object("Limits", "limits", CommonShapes.LIMITS),
-                    Nested.object("Reservations", "reservations", CommonShapes.RESOURCES)),
-                Nested.object("RestartPolicy", "restart", RESTART),
-                Nested.objectAlways("Placement", "placement", PLACEMENT),
-                Nested.objects("Networks", "networks", NETWORK),
-                Nested.object("LogDriver", "log_driver", CommonShapes.DRIVER),
+                    NestedParts.object("Limits", "limits", CommonShapes.LIMITS),
+                    NestedParts.object("Reservations", "reservations", CommonShapes.RESOURCES)),
+                NestedParts.object("RestartPolicy", "restart", RESTART),
+                NestedParts.objectAlways("Placement", "placement", PLACEMENT),
+                NestedParts.objects("Networks", "networks", NETWORK),
+                NestedParts.object("LogDriver", "log_driver", CommonShapes.DRIVER),
                 ScalarParts.numberAlways("ForceUpdate", "force_update", "uint64")));
     parts.addAll(more);
     return new Shape("TaskSpec", TaskSpec.getDefaultInstance(), List.copyOf(parts));

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.template;
 
 import dev.swarmsim.simulator.template.Functions.Function;
-import dev.swarmsim.simulator.template.Run.Arguments;
+import dev.swarmsim.simulator.template.TemplateExecution.Arguments;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Objects;
@@ -33,23 +33,24 @@ final class Comparisons {
     return false;
   }
 
-  private static boolean compare(Arguments arguments, int other, IntPredicate wanted) {
+  private static boolean compare(Arguments arguments, int other, IntPredicate relation) {
     if (arguments.count() <= other) {
       throw arguments.fail("missing argument for comparison");
     }
     Object left = arguments.get(0);
     Object right = arguments.get(other);
     if (left == null || right == null) {
-      return wanted.test(Objects.equals(left, right) ? 0 : 1);
+      return relation.test(Objects.equals(left, right) ? 0 : 1);
     }
     if (left instanceof String one && right instanceof String two) {
-      return wanted.test(one.compareTo(two));
+      return relation.test(one.compareTo(two));
     }
     if (left instanceof Boolean one && right instanceof Boolean two) {
-      return wanted.test(one.compareTo(two));
+      return relation.test(one.compareTo(two));
     }
     if (left instanceof Number one && right instanceof Number two) {
-      return wanted.test(new BigDecimal(one.toString()).compareTo(new BigDecimal(two.toString())));
+      return relation.test(
+          new BigDecimal(one.toString()).compareTo(new BigDecimal(two.toString())));
     }
     throw arguments.fail("incompatible types for comparison");
   }

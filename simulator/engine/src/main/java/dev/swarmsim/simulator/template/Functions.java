@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.template;
 
 import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.template.Run.Arguments;
+import dev.swarmsim.simulator.template.TemplateExecution.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +26,7 @@ final class Functions {
   static {
     OF_VALUES.put("and", arguments -> firstThat(arguments, false));
     OF_VALUES.put("or", arguments -> firstThat(arguments, true));
-    OF_VALUES.put("not", arguments -> !GoText.holds(only(arguments)));
+    OF_VALUES.put("not", arguments -> !GoText.isTrue(only(arguments)));
     OF_VALUES.put("len", Functions::length);
     OF_VALUES.put("index", Functions::index);
     OF_VALUES.put("slice", Functions::slice);
@@ -97,7 +97,7 @@ final class Functions {
     Object value = null;
     for (int i = 0; i < arguments.count(); i++) {
       value = arguments.get(i);
-      if (GoText.holds(value) == holds) {
+      if (GoText.isTrue(value) == holds) {
         return value;
       }
     }

@@ -9,9 +9,9 @@ import java.util.List;
  * a missing map key prints {@code <no value>}, and selecting a field of it is an error.
  */
 public final class GoTemplate {
-  private final List<Piece> pieces;
+  private final List<TemplateNode> pieces;
 
-  private GoTemplate(List<Piece> pieces) {
+  private GoTemplate(List<TemplateNode> pieces) {
     this.pieces = pieces;
   }
 
@@ -21,7 +21,7 @@ public final class GoTemplate {
    * @throws TemplateException on a syntax error
    */
   public static GoTemplate parse(String source) {
-    return new GoTemplate(Reader.read(source));
+    return new GoTemplate(TemplateParser.read(source));
   }
 
   /**
@@ -30,7 +30,7 @@ public final class GoTemplate {
    * @throws TemplateException if evaluation fails
    */
   public String fill(Object data) {
-    return new Run(data, Functions.OF_VALUES).text(pieces);
+    return new TemplateExecution(data, Functions.OF_VALUES).text(pieces);
   }
 
   /**
@@ -39,6 +39,6 @@ public final class GoTemplate {
    * @param headings the heading of each field
    */
   public String headings(Struct headings) {
-    return new Run(headings, Functions.OF_HEADINGS).text(pieces);
+    return new TemplateExecution(headings, Functions.OF_HEADINGS).text(pieces);
   }
 }

@@ -42,7 +42,7 @@ final class GoText {
   }
 
   /** Returns the truth value: false for nil, false, 0 and empty values. */
-  static boolean holds(Object value) {
+  static boolean isTrue(Object value) {
     return switch (value) {
       case null -> false;
       case Boolean flag -> flag;

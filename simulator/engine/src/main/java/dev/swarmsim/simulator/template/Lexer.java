@@ -31,7 +31,7 @@ final class Lexer {
     int at = from;
     while (at < to) {
       if (!matcher.find() || matcher.start() != at) {
-        throw TemplateException.of(line(source, at) + ": " + complaint(source, at));
+        throw TemplateException.of(line(source, at) + ": " + errorMessage(source, at));
       }
       tokens.add(token(matcher, at));
       at = matcher.end();
@@ -45,7 +45,7 @@ final class Lexer {
     return 1 + (int) source.substring(0, at).chars().filter(next -> next == '\n').count();
   }
 
-  private static String complaint(String source, int at) {
+  private static String errorMessage(String source, int at) {
     char next = source.charAt(at);
     if (Character.isDigit(next)) {
       return "bad number syntax: \"" + source.substring(at).replaceAll("(?s)[^\\w.].*", "") + '"';

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.Piece.Call;
-import dev.swarmsim.simulator.template.Piece.Pipeline;
+import dev.swarmsim.simulator.template.TemplateNode.Call;
+import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
+import dev.swarmsim.simulator.template.TemplateOperand.Place;
 import dev.swarmsim.simulator.template.TemplateToken.Kind;
-import dev.swarmsim.simulator.template.Term.Place;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,7 +73,7 @@ final class TemplateActionParser {
   private List<Call> calls(String where) {
     List<Call> calls = new ArrayList<>();
     while (true) {
-      List<Term> terms = new ArrayList<>();
+      List<TemplateOperand> terms = new ArrayList<>();
       while (token().kind() != Kind.END && !token().is("|") && !token().is(")")) {
         terms.add(term());
         skipBlanks();
@@ -89,9 +89,9 @@ final class TemplateActionParser {
     }
   }
 
-  private Term term() {
+  private TemplateOperand term() {
     int begin = next;
-    Term base = base();
+    TemplateOperand base = base();
     List<String> names = new ArrayList<>();
     int first = next;
     while (token().kind() == Kind.FIELD) {
@@ -102,42 +102,43 @@ final class TemplateActionParser {
       return base;
     }
     // Go reports the position of the second name if there are several.
-    int told = names.size() > 1 && first == begin ? first + 1 : first;
-    return new Term.Path(base, List.copyOf(names), place(begin, tokens.get(told).at()));
+    int reported = names.size() > 1 && first == begin ? first + 1 : first;
+    return new TemplateOperand.Path(
+        base, List.copyOf(names), place(begin, tokens.get(reported).at()));
   }
 
-  private Term base() {
+  private TemplateOperand base() {
     TemplateToken token = token();
     int begin = next;
     if (token.kind() == Kind.FIELD) {
-      return new Term.Dot();
+      return new TemplateOperand.Dot();
     }
     next++;
     return switch (token.kind()) {
-      case DOT -> new Term.Dot();
-      case VARIABLE -> new Term.Variable(token.text());
-      case LITERAL -> new Term.Literal(token.value());
+      case DOT -> new TemplateOperand.Dot();
+      case VARIABLE -> new TemplateOperand.Variable(token.text());
+      case LITERAL -> new TemplateOperand.Literal(token.value());
       case WORD -> named(token, begin);
       case SIGN -> nested(token);
       case FIELD, BLANK, END -> throw fail("unexpected <" + token.text() + "> in operand");
     };
   }
 
-  private Term named(TemplateToken token, int begin) {
+  private TemplateOperand named(TemplateToken token, int begin) {
     return switch (token.text()) {
-      case "true" -> new Term.Literal(true);
-      case "false" -> new Term.Literal(false);
-      case "nil" -> new Term.Literal(null);
+      case "true" -> new TemplateOperand.Literal(true);
+      case "false" -> new TemplateOperand.Literal(false);
+      case "nil" -> new TemplateOperand.Literal(null);
       default -> {
         if (!Functions.has(token.text())) {
           throw fail("function \"" + token.text() + "\" not defined");
         }
-        yield new Term.Named(token.text(), place(begin, token.at()));
+        yield new TemplateOperand.Named(token.text(), place(begin, token.at()));
       }
     };
   }
 
-  private Term nested(TemplateToken token) {
+  private TemplateOperand nested(TemplateToken token) {
     if (!token.is("(")) {
       throw fail("unexpected <" + token.text() + "> in operand");
     }
@@ -147,7 +148,7 @@ final class TemplateActionParser {
       throw fail("unclosed left paren");
     }
     next++;
-    return new Term.Nested(inner);
+    return new TemplateOperand.Nested(inner);
   }
 
   private Place place(int begin, int column) {

@@ -9,7 +9,7 @@ import java.util.Map;
  * Host fields of {@code /info} that some clients require, with the values of a default
  * installation.
  */
-final class EngineFacts {
+final class InfoDefaults {
   private static final String ROOT = "/var/lib/docker";
   private static final List<String> ABILITIES =
       List.of(
@@ -26,7 +26,7 @@ final class EngineFacts {
           "BridgeNfIp6tables");
   private static final String INDEX = "https://index.docker.io/v1/";
 
-  private EngineFacts() {}
+  private InfoDefaults() {}
 
   /** Returns the given fields together with the defaults for all missing ones. */
   static Map<String, Object> addedTo(Map<String, Object> known, int images, int listeners) {

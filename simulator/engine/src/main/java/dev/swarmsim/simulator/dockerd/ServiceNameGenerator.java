@@ -9,8 +9,8 @@ import java.util.TreeSet;
  * Generates a name for a service that has none. Docker picks one at random; here it depends on the
  * creation time, so that a run can be repeated.
  */
-final class FreeName {
-  private static final List<String> MANNERS =
+final class ServiceNameGenerator {
+  private static final List<String> ADJECTIVES =
       List.of(
           "brave", "calm", "clever", "eager", "gentle", "happy", "jolly", "keen", "lucid", "merry",
           "nimble", "quiet", "silly", "sleepy", "vivid", "wise");
@@ -33,7 +33,7 @@ final class FreeName {
           "ritchie",
           "turing");
 
-  private FreeName() {}
+  private ServiceNameGenerator() {}
 
   /**
    * Returns an unused name.
@@ -43,12 +43,13 @@ final class FreeName {
   static String choose(List<Service> services, long nowNanos) {
     SortedSet<String> taken = new TreeSet<>();
     services.forEach(service -> taken.add(service.getSpec().getAnnotations().getName()));
-    int size = MANNERS.size() * PEOPLE.size();
+    int size = ADJECTIVES.size() * PEOPLE.size();
     // Milliseconds, because the simulation's times are often round.
     int first = (int) (nowNanos / 1_000_000 % size);
     for (int i = 0; i < size; i++) {
       int at = (first + i) % size;
-      String name = MANNERS.get(at % MANNERS.size()) + "_" + PEOPLE.get(at / MANNERS.size());
+      String name =
+          ADJECTIVES.get(at % ADJECTIVES.size()) + "_" + PEOPLE.get(at / ADJECTIVES.size());
       if (!taken.contains(name)) {
         return name;
       }

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.template;
 
 import dev.swarmsim.simulator.template.Functions.Function;
-import dev.swarmsim.simulator.template.Piece.Call;
-import dev.swarmsim.simulator.template.Piece.Pipeline;
-import dev.swarmsim.simulator.template.Term.Place;
+import dev.swarmsim.simulator.template.TemplateNode.Call;
+import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
+import dev.swarmsim.simulator.template.TemplateOperand.Place;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One execution of a template. */
-final class Run {
+final class TemplateExecution {
   /** The value of a missing map key. */
   private record Absent(String name) {}
 
   /** Control flow after a piece: proceed, {@code continue} or {@code break}. */
-  private enum Went {
-    ON,
-    NEXT,
-    OUT
+  private enum Flow {
+    PROCEED,
+    CONTINUE,
+    BREAK
   }
 
   private static final class Variable {
@@ -38,61 +38,61 @@ final class Run {
   private final Deque<Variable> variables = new ArrayDeque<>();
   private final Object data;
 
-  Run(Object data, Map<String, Function> functions) {
+  TemplateExecution(Object data, Map<String, Function> functions) {
     this.data = data;
     this.functions = functions;
     variables.push(new Variable("$", data));
   }
 
-  String text(List<Piece> pieces) {
+  String text(List<TemplateNode> pieces) {
     pieces(pieces, data);
     return text.toString();
   }
 
-  private Went pieces(List<Piece> pieces, Object dot) {
+  private Flow pieces(List<TemplateNode> pieces, Object dot) {
     int known = variables.size();
-    Went went = Went.ON;
-    for (Piece piece : pieces) {
-      went = piece(piece, dot);
-      if (went != Went.ON) {
+    Flow flow = Flow.PROCEED;
+    for (TemplateNode piece : pieces) {
+      flow = piece(piece, dot);
+      if (flow != Flow.PROCEED) {
         break;
       }
     }
     forget(known);
-    return went;
+    return flow;
   }
 
-  private Went piece(Piece piece, Object dot) {
+  private Flow piece(TemplateNode piece, Object dot) {
     return switch (piece) {
-      case Piece.Text(String plain) -> {
+      case TemplateNode.Text(String plain) -> {
         text.append(plain);
-        yield Went.ON;
+        yield Flow.PROCEED;
       }
-      case Piece.Output(Pipeline pipeline) -> {
+      case TemplateNode.Output(Pipeline pipeline) -> {
         Object value = value(pipeline, dot);
         if (pipeline.variables().isEmpty()) {
           text.append(GoText.of(value instanceof Absent ? GoText.NO_VALUE : value));
         }
-        yield Went.ON;
+        yield Flow.PROCEED;
       }
-      case Piece.Choice choice -> choice(choice, dot);
-      case Piece.Loop loop -> loop(loop, dot);
-      case Piece.Jump(boolean leaves) -> leaves ? Went.OUT : Went.NEXT;
+      case TemplateNode.Choice choice -> choice(choice, dot);
+      case TemplateNode.Loop loop -> loop(loop, dot);
+      case TemplateNode.Jump(boolean leaves) -> leaves ? Flow.BREAK : Flow.CONTINUE;
     };
   }
 
-  private Went choice(Piece.Choice choice, Object dot) {
+  private Flow choice(TemplateNode.Choice choice, Object dot) {
     int known = variables.size();
     Object value = value(choice.condition(), dot);
-    Went went =
-        GoText.holds(present(value))
+    Flow flow =
+        GoText.isTrue(present(value))
             ? pieces(choice.then(), choice.moves() ? value : dot)
             : pieces(choice.otherwise(), dot);
     forget(known);
-    return went;
+    return flow;
   }
 
-  private Went loop(Piece.Loop loop, Object dot) {
+  private Flow loop(TemplateNode.Loop loop, Object dot) {
     Map<Object, Object> items =
         items(present(value(new Pipeline(List.of(), false, loop.items().calls()), dot)));
     if (items.isEmpty()) {
@@ -107,13 +107,13 @@ final class Run {
       if (!names.isEmpty()) {
         variables.push(new Variable(names.getLast(), item.getValue()));
       }
-      Went went = pieces(loop.body(), item.getValue());
+      Flow flow = pieces(loop.body(), item.getValue());
       forget(known);
-      if (went == Went.OUT) {
+      if (flow == Flow.BREAK) {
         break;
       }
     }
-    return Went.ON;
+    return Flow.PROCEED;
   }
 
   /** Returns the elements of a range, by index or key. */
@@ -164,13 +164,15 @@ final class Run {
    * @param last the result of the previous call, if any
    */
   private Object call(Call call, Object dot, List<Object> last) {
-    Term head = call.terms().getFirst();
-    List<Term> rest = call.terms().subList(1, call.terms().size());
-    if (head instanceof Term.Named(String name, Place place)) {
+    TemplateOperand head = call.terms().getFirst();
+    List<TemplateOperand> rest = call.terms().subList(1, call.terms().size());
+    if (head instanceof TemplateOperand.Named(String name, Place place)) {
       return functions.get(name).call(new Arguments(place, name, rest, last, dot));
     }
     Object value =
-        head instanceof Term.Path path ? path(path, term(path.base(), dot)) : term(head, dot);
+        head instanceof TemplateOperand.Path path
+            ? path(path, term(path.base(), dot))
+            : term(head, dot);
     if (value instanceof Struct.Method method) {
       List<Object> arguments = new ArrayList<>();
       rest.forEach(term -> arguments.add(present(term(term, dot))));
@@ -178,7 +180,8 @@ final class Run {
       return method.call(arguments);
     }
     if (!rest.isEmpty() || !last.isEmpty()) {
-      String written = head instanceof Term.Path path ? path.place().text() : GoText.of(value);
+      String written =
+          head instanceof TemplateOperand.Path path ? path.place().text() : GoText.of(value);
       throw TemplateException.of("1: can't give argument to non-function " + written);
     }
     return value;
@@ -188,12 +191,12 @@ final class Run {
   final class Arguments {
     private final Place place;
     private final String function;
-    private final List<Term> terms;
+    private final List<TemplateOperand> terms;
     private final List<Object> last;
     private final Object dot;
 
     private Arguments(
-        Place place, String function, List<Term> terms, List<Object> last, Object dot) {
+        Place place, String function, List<TemplateOperand> terms, List<Object> last, Object dot) {
       this.place = place;
       this.function = function;
       this.terms = terms;
@@ -225,14 +228,14 @@ final class Run {
     }
   }
 
-  private Object term(Term term, Object dot) {
+  private Object term(TemplateOperand term, Object dot) {
     return switch (term) {
-      case Term.Dot() -> dot;
-      case Term.Variable(String name) -> variable(name).value;
-      case Term.Literal(Object value) -> value;
-      case Term.Named named -> call(new Call(List.of(named)), dot, List.of());
-      case Term.Nested(Pipeline pipeline) -> value(pipeline, dot);
-      case Term.Path path -> called(path(path, term(path.base(), dot)));
+      case TemplateOperand.Dot() -> dot;
+      case TemplateOperand.Variable(String name) -> variable(name).value;
+      case TemplateOperand.Literal(Object value) -> value;
+      case TemplateOperand.Named named -> call(new Call(List.of(named)), dot, List.of());
+      case TemplateOperand.Nested(Pipeline pipeline) -> value(pipeline, dot);
+      case TemplateOperand.Path path -> called(path(path, term(path.base(), dot)));
     };
   }
 
@@ -249,7 +252,7 @@ final class Run {
     throw TemplateException.of("1: undefined variable \"" + name + '"');
   }
 
-  private static Object path(Term.Path path, Object base) {
+  private static Object path(TemplateOperand.Path path, Object base) {
     Object value = base;
     for (String name : path.names()) {
       value = field(path.place(), value, name);

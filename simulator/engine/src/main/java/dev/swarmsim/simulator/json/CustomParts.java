@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Fields of a {@link Shape} that need a custom mapping. */
-final class Special {
-  private Special() {}
+final class CustomParts {
+  private CustomParts() {}
 
   /** A constant, ignored in input. */
   static Part constant(String name, Object value) {

@@ -4,9 +4,9 @@ import dev.swarmsim.simulator.dockerd.Timestamps;
 import java.util.Optional;
 
 /** Parses time parameters: Unix seconds with an optional fraction. */
-final class Moments {
+final class TimeParameters {
 
-  private Moments() {}
+  private TimeParameters() {}
 
   /**
    * Returns a parameter in virtual nanoseconds; empty if it is absent.

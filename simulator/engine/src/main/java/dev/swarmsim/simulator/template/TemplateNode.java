@@ -3,22 +3,24 @@ package dev.swarmsim.simulator.template;
 import java.util.List;
 
 /** A node in the syntax tree of a template. */
-sealed interface Piece {
+sealed interface TemplateNode {
   /** Literal text. */
-  record Text(String text) implements Piece {}
+  record Text(String text) implements TemplateNode {}
 
   /** A pipeline whose result is printed unless it is assigned to a variable. */
-  record Output(Pipeline value) implements Piece {}
+  record Output(Pipeline value) implements TemplateNode {}
 
   /** {@code if}, or {@code with}, which also sets dot to the value of the condition. */
-  record Choice(Pipeline condition, boolean moves, List<Piece> then, List<Piece> otherwise)
-      implements Piece {}
+  record Choice(
+      Pipeline condition, boolean moves, List<TemplateNode> then, List<TemplateNode> otherwise)
+      implements TemplateNode {}
 
   /** {@code range}. */
-  record Loop(Pipeline items, List<Piece> body, List<Piece> otherwise) implements Piece {}
+  record Loop(Pipeline items, List<TemplateNode> body, List<TemplateNode> otherwise)
+      implements TemplateNode {}
 
   /** {@code break} and {@code continue}. */
-  record Jump(boolean leaves) implements Piece {}
+  record Jump(boolean leaves) implements TemplateNode {}
 
   /**
    * A sequence of calls, each of which receives the previous result as its last argument.
@@ -33,5 +35,5 @@ sealed interface Piece {
    *
    * @param terms the function or value, then the arguments; never empty
    */
-  record Call(List<Term> terms) {}
+  record Call(List<TemplateOperand> terms) {}
 }

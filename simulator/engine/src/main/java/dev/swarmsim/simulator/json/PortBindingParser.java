@@ -9,12 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses the port bindings of a container: {@code {"80/tcp": [{"HostPort": "8080"}]}}. */
-final class ContainerPortForms {
+final class PortBindingParser {
   private static final int LAST_PORT = 65_535;
   private static final Pattern PORT = Pattern.compile("([0-9]{1,5})(?:/(tcp|udp|sctp))?");
   private static final Pattern PUBLISHED = Pattern.compile("(?:([0-9]{1,5})(?:-[0-9]{1,5})?)?");
 
-  private ContainerPortForms() {}
+  private PortBindingParser() {}
 
   static List<PortConfig> read(JsonFields config, JsonFields host) {
     var ports = new ArrayList<PortConfig>();
@@ -22,8 +22,8 @@ final class ContainerPortForms {
         .forEach(
             (port, bindings) -> {
               List<?> all = bindings instanceof List<?> given ? given : List.of();
-              List<?> wanted = all.isEmpty() ? List.of(Map.of()) : all;
-              wanted.forEach(binding -> ports.add(port(port, hostPort(binding))));
+              List<?> requested = all.isEmpty() ? List.of(Map.of()) : all;
+              requested.forEach(binding -> ports.add(port(port, hostPort(binding))));
             });
     if (host.flag("PublishAllPorts").orElse(false)) {
       for (String port : config.tree("ExposedPorts").keySet()) {

@@ -3,28 +3,28 @@ package dev.swarmsim.simulator.template;
 import java.util.List;
 
 /** An operand in an action. */
-sealed interface Term {
+sealed interface TemplateOperand {
   /** Dot, the current value. */
-  record Dot() implements Term {}
+  record Dot() implements TemplateOperand {}
 
   /**
    * A variable; {@code $} is the data passed to the template.
    *
    * @param name with its dollar sign
    */
-  record Variable(String name) implements Term {}
+  record Variable(String name) implements TemplateOperand {}
 
   /** A string, a number, a boolean, or null for {@code nil}. */
-  record Literal(Object value) implements Term {}
+  record Literal(Object value) implements TemplateOperand {}
 
   /** A function name. */
-  record Named(String name, Place place) implements Term {}
+  record Named(String name, Place place) implements TemplateOperand {}
 
   /** A pipeline in parentheses. */
-  record Nested(Piece.Pipeline pipeline) implements Term {}
+  record Nested(TemplateNode.Pipeline pipeline) implements TemplateOperand {}
 
   /** A chain of field selections. */
-  record Path(Term base, List<String> names, Place place) implements Term {}
+  record Path(TemplateOperand base, List<String> names, Place place) implements TemplateOperand {}
 
   /**
    * A source position, for error messages.

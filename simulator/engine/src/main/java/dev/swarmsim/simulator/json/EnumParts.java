@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Enum fields of a {@link Shape}. */
-final class EnumWords {
-  private EnumWords() {}
+final class EnumParts {
+  private EnumParts() {}
 
   /** How an unknown value is handled. */
   private enum Unknown {
-    REFUSED,
+    REJECTED,
     IGNORED
   }
 
@@ -23,11 +23,11 @@ final class EnumWords {
    * @param refusal the error message for an unknown value, which replaces {@code %s}
    */
   static Part word(String name, String field, String refusal) {
-    return new Word(name, field, '-', refusal, Unknown.REFUSED, false);
+    return new Word(name, field, '-', refusal, Unknown.REJECTED, false);
   }
 
   /** Like {@link #anyWord}, with underscores: {@code rollback_started}. */
-  static Part lowLineWord(String name, String field) {
+  static Part snakeCaseWord(String name, String field) {
     return new Word(name, field, '_', "", Unknown.IGNORED, false);
   }
 
@@ -38,7 +38,7 @@ final class EnumWords {
 
   /** Like {@link #word}, but omitted if unset. */
   static Part wordIfSet(String name, String field, String refusal) {
-    return new Word(name, field, '-', refusal, Unknown.REFUSED, true);
+    return new Word(name, field, '-', refusal, Unknown.REJECTED, true);
   }
 
   private record Word(
@@ -63,7 +63,7 @@ final class EnumWords {
           known.getEnumType().getValues().stream()
               .filter(candidate -> spelled(candidate).equals(given.get()))
               .findFirst();
-      if (value.isEmpty() && unknown == Unknown.REFUSED) {
+      if (value.isEmpty() && unknown == Unknown.REJECTED) {
         throw new JsonException(refusal.replace("%s", given.get()));
       }
       value.ifPresent(found -> to.setField(known, found));

@@ -1,28 +1,28 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.Piece.Pipeline;
+import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Parses a template into a syntax tree. */
-final class Reader {
+final class TemplateParser {
   private static final String COMMENT = "/*";
 
   /** A block and the {@code end} or {@code else} that closes it; null at the end of the source. */
-  private record Part(List<Piece> pieces, TemplateActionParser closer) {}
+  private record Part(List<TemplateNode> pieces, TemplateActionParser closer) {}
 
   private final String source;
   private int at;
 
-  private Reader(String source) {
+  private TemplateParser(String source) {
     this.source = source;
   }
 
   /**
    * @throws TemplateException on a syntax error
    */
-  static List<Piece> read(String source) {
-    return new Reader(source).pieces(0, false).pieces();
+  static List<TemplateNode> read(String source) {
+    return new TemplateParser(source).pieces(0, false).pieces();
   }
 
   /**
@@ -32,7 +32,7 @@ final class Reader {
    * @param inside whether an {@code end} is required
    */
   private Part pieces(int depth, boolean inside) {
-    List<Piece> pieces = new ArrayList<>();
+    List<TemplateNode> pieces = new ArrayList<>();
     while (true) {
       TemplateActionParser action = textAndAction(pieces);
       if (action == null) {
@@ -57,34 +57,34 @@ final class Reader {
           boolean leaves = action.word().equals("break");
           action.skipWord();
           action.end();
-          pieces.add(new Piece.Jump(leaves));
+          pieces.add(new TemplateNode.Jump(leaves));
         }
-        default -> pieces.add(new Piece.Output(action.pipeline("command")));
+        default -> pieces.add(new TemplateNode.Output(action.pipeline("command")));
       }
     }
   }
 
-  private Piece choice(TemplateActionParser action, int depth) {
+  private TemplateNode choice(TemplateActionParser action, int depth) {
     String word = action.word();
     action.skipWord();
     Pipeline condition = action.pipeline(word);
     Part then = pieces(depth, true);
-    return new Piece.Choice(
+    return new TemplateNode.Choice(
         condition, word.equals("with"), then.pieces(), otherwise(then.closer(), depth));
   }
 
-  private Piece loop(TemplateActionParser action, int depth) {
+  private TemplateNode loop(TemplateActionParser action, int depth) {
     action.skipWord();
     Pipeline items = action.pipeline("range");
     Part body = pieces(depth + 1, true);
-    return new Piece.Loop(items, body.pieces(), otherwise(body.closer(), depth));
+    return new TemplateNode.Loop(items, body.pieces(), otherwise(body.closer(), depth));
   }
 
   /**
    * Parses the {@code else} branch. {@code else if} is a nested {@code if} that shares the same
    * {@code end}.
    */
-  private List<Piece> otherwise(TemplateActionParser closer, int depth) {
+  private List<TemplateNode> otherwise(TemplateActionParser closer, int depth) {
     boolean more = closer.word().equals("else");
     closer.skipWord();
     if (!more) {
@@ -105,7 +105,7 @@ final class Reader {
   }
 
   /** Adds the literal text before the next action and returns that action; null at the end. */
-  private TemplateActionParser textAndAction(List<Piece> pieces) {
+  private TemplateActionParser textAndAction(List<TemplateNode> pieces) {
     while (true) {
       int open = source.indexOf("{{", at);
       String text = source.substring(at, open < 0 ? source.length() : open);
@@ -133,9 +133,9 @@ final class Reader {
     }
   }
 
-  private static void addText(List<Piece> pieces, String text) {
+  private static void addText(List<TemplateNode> pieces, String text) {
     if (!text.isEmpty()) {
-      pieces.add(new Piece.Text(text));
+      pieces.add(new TemplateNode.Text(text));
     }
   }
 

@@ -8,8 +8,8 @@ import java.util.Locale;
  * Parses the mounts of a container from {@code Binds} ({@code name:/data:ro}), {@code Mounts} and
  * anonymous {@code Volumes}.
  */
-final class ContainerMountForms {
-  private ContainerMountForms() {}
+final class ContainerMountParser {
+  private ContainerMountParser() {}
 
   static void addTo(ContainerSpec.Builder spec, JsonFields config, JsonFields host) {
     for (String bind : host.texts("Binds")) {

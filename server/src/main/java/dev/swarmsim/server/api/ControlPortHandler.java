@@ -15,49 +15,49 @@ import java.util.function.Supplier;
  * <p>Protects against other sites' pages in a local browser: the Host header must name this
  * machine, and a write must not come from another origin.
  */
-public final class ControlDoor implements HttpHandler {
+public final class ControlPortHandler implements HttpHandler {
   private static final int FORBIDDEN = 403;
-  private static final Map<String, String> CAREFUL =
+  private static final Map<String, String> SECURITY_HEADERS =
       Map.of("X-Content-Type-Options", "nosniff", "Cache-Control", "no-store");
 
-  private final HttpHandler looking;
-  private final HttpHandler acting;
+  private final HttpHandler reads;
+  private final HttpHandler writes;
 
   /**
-   * @param acting handles requests that change the world
+   * @param writes handles requests that change the world
    * @param recording supplies the status of the session's recording
    * @param command the command that starts swarmsim on this machine
    */
-  public ControlDoor(
-      LiveWorld world, HttpHandler acting, Supplier<String> recording, String command) {
-    this.looking = new ControlViews(world, recording, command);
-    this.acting = acting;
+  public ControlPortHandler(
+      LiveWorld world, HttpHandler writes, Supplier<String> recording, String command) {
+    this.reads = new ControlViews(world, recording, command);
+    this.writes = writes;
   }
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    Optional<String> refusal = refusal(request);
-    if (refusal.isPresent()) {
+    Optional<String> rejection = rejection(request);
+    if (rejection.isPresent()) {
       return CompletableFuture.completedFuture(
-          HttpResponse.text(FORBIDDEN, refusal.get() + "\n").with(CAREFUL));
+          HttpResponse.text(FORBIDDEN, rejection.get() + "\n").with(SECURITY_HEADERS));
     }
-    return (isLook(request) ? looking : acting)
+    return (isRead(request) ? reads : writes)
         .handle(request)
-        .thenApply(answer -> answer.with(CAREFUL));
+        .thenApply(response -> response.with(SECURITY_HEADERS));
   }
 
-  private static boolean isLook(HttpRequest request) {
+  private static boolean isRead(HttpRequest request) {
     return request.method().equals("GET") || request.method().equals("HEAD");
   }
 
-  private static Optional<String> refusal(HttpRequest request) {
+  private static Optional<String> rejection(HttpRequest request) {
     String host = request.header("host").orElse("");
     if (!host.isEmpty() && !isThisMachine(host)) {
       return Optional.of(
-          "the control port is for this machine: ask for 127.0.0.1 or localhost, not \"%s\""
+          "the control port accepts local requests only: use 127.0.0.1 or localhost, not \"%s\""
               .formatted(host));
     }
-    if (isLook(request)) {
+    if (isRead(request)) {
       return Optional.empty();
     }
     Optional<String> origin = request.header("origin");
@@ -65,7 +65,8 @@ public final class ControlDoor implements HttpHandler {
         origin.filter(from -> !from.equals("http://" + host)).isPresent()
             || request.header("sec-fetch-site").filter("cross-site"::equals).isPresent();
     return foreign
-        ? Optional.of("a page of \"%s\" may not act on this swarm".formatted(origin.orElse("?")))
+        ? Optional.of(
+            "cross-origin request from \"%s\" is not allowed".formatted(origin.orElse("?")))
         : Optional.empty();
   }
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** List, map and object fields of a {@link Shape}. */
-final class Nested {
-  private Nested() {}
+final class NestedParts {
+  private NestedParts() {}
 
   /** A string list, omitted if empty. */
   static Part texts(String name, String field) {

@@ -15,18 +15,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /** Lifecycle operations under {@code /containers}, from create to remove. */
-final class ContainerLifeOperations {
+final class ContainerLifecycleOperations {
   private static final int BAD_REQUEST = 400;
   private static final int NOT_MODIFIED = 304;
 
-  private ContainerLifeOperations() {}
+  private ContainerLifecycleOperations() {}
 
   static void addTo(Routes routes) {
     routes
-        .add("POST", "/containers/create", ContainerLifeOperations::create)
-        .add("POST", "/containers/prune", ContainerLifeOperations::prune)
-        .add("POST", "/containers/{}/start", ContainerLifeOperations::start)
-        .add("POST", "/containers/{}/stop", ContainerLifeOperations::stop)
+        .add("POST", "/containers/create", ContainerLifecycleOperations::create)
+        .add("POST", "/containers/prune", ContainerLifecycleOperations::prune)
+        .add("POST", "/containers/{}/start", ContainerLifecycleOperations::start)
+        .add("POST", "/containers/{}/stop", ContainerLifecycleOperations::stop)
         .add(
             "POST",
             "/containers/{}/restart",
@@ -47,9 +47,9 @@ final class ContainerLifeOperations {
             "POST",
             "/containers/{}/unpause",
             done((call, engine) -> engine.life().pause(call.argument(), false)))
-        .add("POST", "/containers/{}/rename", ContainerLifeOperations::rename)
-        .add("POST", "/containers/{}/update", ContainerLifeOperations::update)
-        .add("POST", "/containers/{}/wait", ContainerLifeOperations::await)
+        .add("POST", "/containers/{}/rename", ContainerLifecycleOperations::rename)
+        .add("POST", "/containers/{}/update", ContainerLifecycleOperations::update)
+        .add("POST", "/containers/{}/wait", ContainerLifecycleOperations::await)
         .add(
             "DELETE",
             "/containers/{}",
@@ -66,7 +66,9 @@ final class ContainerLifeOperations {
   /** Wraps an operation that responds with 204 on completion. */
   private static RouteHandler done(BiFunction<EngineCall, Engine, CompletableFuture<Void>> what) {
     return call ->
-        call.node().await(engine -> what.apply(call, engine)).thenApply(done -> Answers.gone());
+        call.node()
+            .await(engine -> what.apply(call, engine))
+            .thenApply(done -> Answers.noContent());
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
@@ -84,18 +86,18 @@ final class ContainerLifeOperations {
   private static CompletableFuture<HttpResponse> start(EngineCall call) {
     return call.node()
         .await(engine -> engine.life().start(call.argument()))
-        .thenApply(ContainerLifeOperations::changed);
+        .thenApply(ContainerLifecycleOperations::changed);
   }
 
   private static CompletableFuture<HttpResponse> stop(EngineCall call) {
     return call.node()
         .await(engine -> engine.life().stop(call.argument(), grace(call)))
-        .thenApply(ContainerLifeOperations::changed);
+        .thenApply(ContainerLifecycleOperations::changed);
   }
 
   /** Returns 304 if the container was already in the requested state. */
   private static HttpResponse changed(boolean changed) {
-    return changed ? Answers.gone() : HttpResponse.empty(NOT_MODIFIED);
+    return changed ? Answers.noContent() : HttpResponse.empty(NOT_MODIFIED);
   }
 
   /** Parses the stop timeout, given in seconds; -1 waits indefinitely. */
@@ -115,12 +117,12 @@ final class ContainerLifeOperations {
   private static CompletableFuture<HttpResponse> rename(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     return call.await(daemon -> daemon.containers().rename(call.argument(), name))
-        .thenApply(done -> Answers.gone());
+        .thenApply(done -> Answers.noContent());
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
     if (!(call.body() instanceof Map<?, ?> body)) {
-      throw new ApiException(BAD_REQUEST, "invalid JSON: an object is wanted");
+      throw new ApiException(BAD_REQUEST, "invalid JSON: expected an object");
     }
     return call.await(daemon -> daemon.containers().update(call.argument(), body))
         .thenApply(done -> Answers.ok(new JsonObject().put("Warnings", null).build()));
@@ -161,7 +163,7 @@ final class ContainerLifeOperations {
         200,
         "application/json",
         outlet ->
-            Answers.letGo(
+            Answers.ignore(
                 end.whenComplete(
                     (code, lost) -> {
                       var json =
