@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What shows single containers at work: processes, figures, changes, what they print. */
+/**
+ * Container operations {@code top}, {@code stats}, {@code changes}, {@code attach} and {@code
+ * resize}.
+ */
 final class ContainerViewOperations {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -73,7 +76,7 @@ final class ContainerViewOperations {
             });
   }
 
-  // ---- Figures
+  // ---- Statistics
 
   private static CompletableFuture<HttpResponse> stats(EngineCall call) {
     boolean once = call.request().parameter("stream").isPresent() && !call.request().flag("stream");
@@ -90,12 +93,12 @@ final class ContainerViewOperations {
                   200,
                   "application/json",
                   outlet ->
-                      Answers.letGo(
+                      Answers.ignore(
                           call.node()
                               .world()
                               .submit(
                                   world -> {
-                                    new Figures(call, container.id(), outlet).begin(world);
+                                    new StatsStream(call, container.id(), outlet).begin(world);
                                     return null;
                                   })));
             });
@@ -110,19 +113,19 @@ final class ContainerViewOperations {
         stage.nowNanos());
   }
 
-  /** One client that is told figures each virtual second. */
-  private record Figures(
+  /** Sends statistics to one client every virtual second. */
+  private record StatsStream(
       EngineCall call, String id, HttpResponse.BodyWriter outlet, AtomicBoolean gone) {
-    Figures(EngineCall call, String id, HttpResponse.BodyWriter outlet) {
+    StatsStream(EngineCall call, String id, HttpResponse.BodyWriter outlet) {
       this(call, id, outlet, new AtomicBoolean());
     }
 
     void begin(WorldStage stage) {
       outlet.onClose(() -> gone.set(true));
-      tell(stage);
+      send(stage);
     }
 
-    private void tell(WorldStage stage) {
+    private void send(WorldStage stage) {
       var engine = stage.engine(call.node().node());
       var container =
           engine.flatMap(
@@ -133,20 +136,20 @@ final class ContainerViewOperations {
       }
       Map<String, Object> figures = statsJson(call, stage, container.get());
       outlet.write((Json.escaped(figures) + "\n").getBytes(StandardCharsets.UTF_8));
-      Answers.letGo(stage.sleep(SECOND_NANOS).thenRun(() -> tell(stage)));
+      Answers.ignore(stage.sleep(SECOND_NANOS).thenRun(() -> send(stage)));
     }
   }
 
   // ---- Input and output
 
-  /** The same for a process that reads what the client sends. */
+  /** Attaches to the output and the standard input of a container. */
   private static HttpResponse typed(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     return LogStream.hijacked(
         call,
         terminal,
         outlet ->
-            Answers.letGo(
+            Answers.ignore(
                 call.node()
                     .ask(
                         engine -> {
@@ -162,7 +165,7 @@ final class ContainerViewOperations {
                         })));
   }
 
-  /** What it prints from now on, over a connection that is no longer HTTP. */
+  /** Streams the output of a container over a hijacked connection. */
   private static CompletableFuture<HttpResponse> attach(EngineCall call) {
     return call.node()
         .ask(

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The API of one node: finds the operation, and words refusals as the Engine does. */
+/** The Engine API of one node: routes requests and converts errors to Docker's responses. */
 public final class EngineApi implements HttpHandler {
   private static final Pattern VERSIONED = Pattern.compile("/v([0-9][0-9.]*)(/.*)");
   private static final Routes ROUTES = routes();
@@ -26,17 +26,17 @@ public final class EngineApi implements HttpHandler {
     this.node = node;
   }
 
-  /** The API of a node of that world. */
+  /** Creates the API of a node. */
   public static EngineApi of(LiveWorld world, String node) {
     return new EngineApi(new NodePort(world, node));
   }
 
-  /** What is served: {@code GET /nodes/{}} and the like, without the prefix of a version. */
+  /** Returns the supported operations, such as {@code GET /nodes/{}}, without a version prefix. */
   public static List<String> operations() {
     return ROUTES.templates(true);
   }
 
-  /** What is refused with 501 and words that say what to do instead, in the same form. */
+  /** Returns the operations that respond with 501 and suggest an alternative. */
   public static List<String> refusedOperations() {
     return ROUTES.templates(false);
   }
@@ -53,7 +53,7 @@ public final class EngineApi implements HttpHandler {
     PayloadOperations.addTo(routes);
     EventOperations.addTo(routes);
     ContainerOperations.addTo(routes);
-    ContainerLifeOperations.addTo(routes);
+    ContainerLifecycleOperations.addTo(routes);
     ContainerViewOperations.addTo(routes);
     ExecOperations.addTo(routes);
     ImageOperations.addTo(routes);
@@ -65,22 +65,22 @@ public final class EngineApi implements HttpHandler {
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    return answered(request)
-        .thenApply(answer -> answer.with(EngineHeaders.given(node.world().nowNanos())));
+    return respond(request)
+        .thenApply(response -> response.with(EngineHeaders.date(node.world().nowNanos())));
   }
 
-  private CompletableFuture<HttpResponse> answered(HttpRequest request) {
+  private CompletableFuture<HttpResponse> respond(HttpRequest request) {
     try {
       return call(request)
-          .exceptionally(EngineApi::refusal)
-          .thenApply(answer -> answer.with(EngineHeaders.SERVED));
+          .exceptionally(EngineApi::errorResponse)
+          .thenApply(response -> response.with(EngineHeaders.SERVED));
     } catch (UnservedVersionException unserved) {
       return CompletableFuture.completedFuture(
-          refusal(unserved).with(EngineHeaders.UNSERVED_VERSION));
+          errorResponse(unserved).with(EngineHeaders.UNSERVED_VERSION));
     } catch (UnknownPageException unknown) {
-      return CompletableFuture.completedFuture(refusal(unknown));
-    } catch (RuntimeException | StackOverflowError refused) {
-      return CompletableFuture.completedFuture(refusal(refused).with(EngineHeaders.SERVED));
+      return CompletableFuture.completedFuture(errorResponse(unknown));
+    } catch (RuntimeException | StackOverflowError error) {
+      return CompletableFuture.completedFuture(errorResponse(error).with(EngineHeaders.SERVED));
     }
   }
 
@@ -104,7 +104,7 @@ public final class EngineApi implements HttpHandler {
         .call(new EngineCall(request, version, match.get().argument(), node, renderings));
   }
 
-  /** Refuses versions that are not served, in the Engine's words. */
+  /** Parses a version, and rejects an unsupported one with Docker's message. */
   private static ApiVersion version(String text) {
     ApiVersion version = ApiVersion.parse(text).orElseThrow(UnknownPageException::new);
     if (version.compareTo(ApiVersion.NEWEST) > 0) {
@@ -121,18 +121,18 @@ public final class EngineApi implements HttpHandler {
     return version;
   }
 
-  private static HttpResponse refusal(Throwable failure) {
+  private static HttpResponse errorResponse(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
     return switch (cause) {
-      case ApiException refused -> Answers.refusal(refused.status(), refused.getMessage());
-      case EngineException refused -> Answers.refusal(refused.status(), refused.getMessage());
-      case JsonException malformed -> Answers.refusal(400, malformed.getMessage());
+      case ApiException error -> Answers.error(error.status(), error.getMessage());
+      case EngineException error -> Answers.error(error.status(), error.getMessage());
+      case JsonException malformed -> Answers.error(400, malformed.getMessage());
       case EngineLostException lost -> HttpResponse.hangUp();
-      case StackOverflowError deep -> Answers.refusal(400, "the request is nested too deeply");
-      default -> Answers.refusal(500, "the simulation itself failed: " + cause);
+      case StackOverflowError deep -> Answers.error(400, "the request is nested too deeply");
+      default -> Answers.error(500, "internal error in swarmsim: " + cause);
     };
   }
 }

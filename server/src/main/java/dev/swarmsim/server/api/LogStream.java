@@ -16,88 +16,87 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * One client that reads what containers print; remembers how far it has come with each. Lines come
- * in Docker's frames of eight bytes and a line; those of a container with a terminal come as they
- * are. New ones are looked for some times a virtual second.
+ * Streams container output to one client, tracking the position in each log. Output is framed
+ * unless the container has a TTY. Polls for new lines several times per virtual second.
  */
 final class LogStream {
   private static final String MULTIPLEXED = "application/vnd.docker.multiplexed-stream";
   private static final String RAW = "application/vnd.docker.raw-stream";
-  private static final long LOOK_NANOS = 500_000_000;
-  private static final long ONE_LOOK_NANOS = 50_000_000;
+  private static final long SERVICE_POLL_NANOS = 500_000_000;
+  private static final long CONTAINER_POLL_NANOS = 50_000_000;
 
   private final EngineCall call;
   private final Function<WorldStage, List<Source>> sources;
-  private final Manner manner;
+  private final Options options;
   private final TreeMap<String, Integer> read = new TreeMap<>();
   private final LogFilter filter;
-  private volatile boolean gone;
+  private volatile boolean disconnected;
 
   /**
-   * Where lines come from.
+   * A container whose log is streamed.
    *
-   * @param container its id
-   * @param details what is told of it with each line
+   * @param container the container id
+   * @param details the attributes that {@code details=1} adds to each line
    */
   record Source(String node, String container, String details) {}
 
   /**
-   * How lines are read.
+   * Settings of a stream.
    *
-   * @param framed whether each has a head
-   * @param follows whether to wait for more
-   * @param lookNanos how often to look for more
-   * @param over whether no more will come
+   * @param framed whether each line has a frame header
+   * @param follows whether to wait for new lines
+   * @param pollNanos the polling interval
+   * @param over tests whether the output has ended
    */
-  private record Manner(
-      boolean framed, boolean follows, long lookNanos, Predicate<WorldStage> over) {}
+  private record Options(
+      boolean framed, boolean follows, long pollNanos, Predicate<WorldStage> over) {}
 
-  private LogStream(EngineCall call, Function<WorldStage, List<Source>> sources, Manner manner) {
+  private LogStream(EngineCall call, Function<WorldStage, List<Source>> sources, Options options) {
     this.call = call;
     this.sources = sources;
-    this.manner = manner;
+    this.options = options;
     this.filter =
         new LogFilter(
             call.request().parameter("tail").orElse(""),
-            Moments.parameter(call, "since").filter(nanos -> nanos > 0),
-            Moments.parameter(call, "until").filter(nanos -> nanos > 0));
+            TimeParameters.parameter(call, "since").filter(nanos -> nanos > 0),
+            TimeParameters.parameter(call, "until").filter(nanos -> nanos > 0));
   }
 
-  /** The logs of many containers; with {@code follow} until the client goes away. */
+  /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
   static HttpResponse of(EngineCall call, Function<WorldStage, List<Source>> sources) {
     boolean follows = call.request().flag("follow");
     var stream =
-        new LogStream(call, sources, new Manner(true, follows, LOOK_NANOS, stage -> false));
+        new LogStream(
+            call, sources, new Options(true, follows, SERVICE_POLL_NANOS, stage -> false));
     return new HttpResponse.Streamed(200, MULTIPLEXED, stream::begin);
   }
 
-  /** The logs of one container; with {@code follow} until it ends. */
+  /** Streams the log of one container; with {@code follow}, until it exits. */
   static HttpResponse of(EngineCall call, Container container) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
-    var manner =
-        new Manner(
+    var options =
+        new Options(
             !terminal,
             call.request().flag("follow"),
-            ONE_LOOK_NANOS,
+            CONTAINER_POLL_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
-    var stream = new LogStream(call, stage -> List.of(source(call, container)), manner);
+    var stream = new LogStream(call, stage -> List.of(source(call, container)), options);
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
   /**
-   * What a container prints from now on, or has printed too if {@code logs} are asked for, until it
-   * ends; over a connection that is no longer HTTP if the client wants it so.
+   * Streams new output of a container until it exits; with {@code logs}, earlier output too.
    *
-   * @param printed how many lines it has printed so far
+   * @param printed the number of lines already in its log
    */
   static HttpResponse attached(EngineCall call, Container container, int printed) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
-    var manner =
-        new Manner(
+    var options =
+        new Options(
             !terminal,
             call.request().flag("stream"),
-            ONE_LOOK_NANOS,
-            // It may not have started yet, or not again.
+            CONTAINER_POLL_NANOS,
+            // The container may still be waiting for its first or next start.
             stage ->
                 now(stage, call, container)
                     .map(
@@ -105,7 +104,7 @@ final class LogStream {
                             now.state() == Container.State.EXITED
                                 && now.endedAtNanos() != container.endedAtNanos())
                     .orElse(true));
-    var stream = new LogStream(call, stage -> List.of(source(call, container)), manner);
+    var stream = new LogStream(call, stage -> List.of(source(call, container)), options);
     if (!call.request().flag("logs")) {
       stream.read.put(container.id(), printed);
     }
@@ -113,9 +112,9 @@ final class LogStream {
   }
 
   /**
-   * A stream over a connection that is no longer HTTP, if the client wants it so.
+   * Returns a streamed response that hijacks the connection if the client requests an upgrade.
    *
-   * @param terminal whether it comes as it is, not in frames
+   * @param terminal whether the output is raw instead of framed
    */
   static HttpResponse hijacked(
       EngineCall call, boolean terminal, Consumer<HttpResponse.BodyWriter> source) {
@@ -142,20 +141,20 @@ final class LogStream {
   }
 
   private void begin(HttpResponse.BodyWriter outlet) {
-    Answers.letGo(
+    Answers.ignore(
         call.node()
             .world()
             .submit(
                 stage -> {
-                  outlet.onClose(() -> gone = true);
-                  look(stage, outlet);
+                  outlet.onClose(() -> disconnected = true);
+                  poll(stage, outlet);
                   return null;
                 }));
   }
 
-  /** On the world's thread. */
-  private void look(WorldStage stage, HttpResponse.BodyWriter outlet) {
-    boolean over = manner.over().test(stage);
+  /** Sends new lines. Runs on the world's thread. */
+  private void poll(WorldStage stage, HttpResponse.BodyWriter outlet) {
+    boolean over = options.over().test(stage);
     for (Source source : sources.apply(stage)) {
       List<LogLine> lines =
           stage.engine(source.node()).map(e -> e.logs(source.container())).orElse(List.of());
@@ -169,8 +168,8 @@ final class LogStream {
       }
     }
     boolean late = filter.endsBefore(stage.nowNanos());
-    if (manner.follows() && !gone && !over && !late) {
-      Answers.letGo(stage.sleep(manner.lookNanos()).thenRun(() -> look(stage, outlet)));
+    if (options.follows() && !disconnected && !over && !late) {
+      Answers.ignore(stage.sleep(options.pollNanos()).thenRun(() -> poll(stage, outlet)));
     } else {
       outlet.end();
     }
@@ -188,8 +187,8 @@ final class LogStream {
     if (call.request().flag("details") && !source.details().isEmpty()) {
       text.append(source.details()).append(' ');
     }
-    text.append(line.text()).append(manner.framed() ? "\n" : "\r\n");
-    return manner.framed()
+    text.append(line.text()).append(options.framed() ? "\n" : "\r\n");
+    return options.framed()
         ? Frames.of(text.toString(), line.error())
         : text.toString().getBytes(StandardCharsets.UTF_8);
   }

@@ -39,8 +39,8 @@ final class ServiceOperations {
         : ServiceJson.of(listed.service());
   }
 
-  /** What is to run; services can run containers only. */
-  private static ServiceSpec wanted(EngineCall call) {
+  /** Parses the service spec. Only the container runtime is supported. */
+  private static ServiceSpec readSpec(EngineCall call) {
     ServiceSpec spec = ServiceJson.readSpec(call.body());
     if (!spec.getTask().hasContainer()) {
       throw new ApiException(BAD_REQUEST, "mismatched Runtime and *Spec fields");
@@ -49,7 +49,7 @@ final class ServiceOperations {
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
-    ServiceSpec spec = wanted(call);
+    ServiceSpec spec = readSpec(call);
     return call.await(
             daemon ->
                 daemon
@@ -63,7 +63,7 @@ final class ServiceOperations {
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
     long version = call.objectVersion("service");
     boolean rollback = call.request().parameter("rollback").filter("previous"::equals).isPresent();
-    ServiceSpec spec = wanted(call);
+    ServiceSpec spec = readSpec(call);
     return call.await(
             daemon -> {
               ServiceBackend services = daemon.services();
@@ -77,7 +77,7 @@ final class ServiceOperations {
         .thenApply(done -> Answers.ok(Collections.singletonMap("Warnings", null)));
   }
 
-  /** A service, and what is to become of it. */
+  /** A service and its new spec. */
   private record Update(Service service, ServiceSpec spec) {}
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {

@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What a client sends to a process in a container. A simulated process keeps all that it has read,
- * so there is a limit, at which the connection ends.
+ * Forwards client input to a process. A simulated process keeps all its input, so the connection is
+ * closed at a size limit.
  */
 final class TypedInput implements HttpResponse.InputListener {
-  private static final int MOST_CHARACTERS = 1 << 20;
+  private static final int MAX_CHARACTERS = 1 << 20;
 
   private final HttpResponse.BodyWriter outlet;
   private final ExecReader screen;
@@ -20,9 +20,9 @@ final class TypedInput implements HttpResponse.InputListener {
   private long taken;
 
   /**
-   * @param screen shows the client why no more is taken
+   * @param screen receives the error message when the limit is exceeded
    * @param type sends text to the process
-   * @param end tells it that no more comes
+   * @param end closes its standard input
    */
   TypedInput(
       HttpResponse.BodyWriter outlet, ExecReader screen, Consumer<String> type, Runnable end) {
@@ -34,7 +34,7 @@ final class TypedInput implements HttpResponse.InputListener {
 
   @Override
   public CompletableFuture<?> receive(Optional<String> text) {
-    if (taken <= MOST_CHARACTERS) {
+    if (taken <= MAX_CHARACTERS) {
       text.ifPresentOrElse(this::type, end);
     }
     return CompletableFuture.completedFuture(null);
@@ -42,12 +42,11 @@ final class TypedInput implements HttpResponse.InputListener {
 
   private void type(String text) {
     taken += text.length();
-    if (taken <= MOST_CHARACTERS) {
+    if (taken <= MAX_CHARACTERS) {
       type.accept(text);
       return;
     }
-    screen.printed(
-        "a simulated process reads 1 MiB of standard input at most; this was more\n", true);
+    screen.printed("standard input exceeds the limit of 1 MiB for a simulated process\n", true);
     outlet.end();
   }
 }

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Map;
 
-/** What a whole swarm is specified by. */
+/** JSON mapping of the swarm spec. */
 final class ClusterShapes {
   private static final long SECOND = 1_000_000_000L;
   private static final long CERTIFICATE_EXPIRY = 90L * 24 * 3600 * SECOND;
@@ -15,49 +15,50 @@ final class ClusterShapes {
       Shape.of(
           "ExternalCA",
           ClusterSpec.ExternalCa.getDefaultInstance(),
-          Special.constant("Protocol", "cfssl"),
+          CustomParts.constant("Protocol", "cfssl"),
           ScalarParts.textAlways("URL", "url"),
-          Nested.map("Options", "options"),
+          NestedParts.map("Options", "options"),
           ScalarParts.textAlways("CACert", "ca_certificate"));
 
   static final Shape SPEC =
       Shape.of(
           "Spec",
           ClusterSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          Nested.group(
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
+          NestedParts.group(
               "Orchestration",
               "OrchestrationConfig",
               ScalarParts.numberIfSet(
                   "TaskHistoryRetentionLimit", "task_history_retention_limit", "int64")),
-          Nested.group(
+          NestedParts.group(
               "Raft",
               "RaftConfig",
               ScalarParts.numberIfSet("SnapshotInterval", "snapshot_interval", "uint64"),
               ScalarParts.numberIfSet("KeepOldSnapshots", "keep_old_snapshots", "uint64"),
               ScalarParts.numberIfSet(
                   "LogEntriesForSlowFollowers", "log_entries_for_slow_followers", "uint64"),
-              Special.constant("ElectionTick", ELECTION_TICK),
-              Special.constant("HeartbeatTick", 1)),
-          Nested.group(
+              CustomParts.constant("ElectionTick", ELECTION_TICK),
+              CustomParts.constant("HeartbeatTick", 1)),
+          NestedParts.group(
               "Dispatcher",
               "DispatcherConfig",
               ScalarParts.number("HeartbeatPeriod", "heartbeat_period", "time.Duration")),
-          Nested.group(
+          NestedParts.group(
               "CAConfig",
               "CAConfig",
               ScalarParts.numberIfSet("NodeCertExpiry", "node_certificate_expiry", "time.Duration"),
-              Nested.objects("ExternalCAs", "external_cas", EXTERNAL_CA),
+              NestedParts.objects("ExternalCAs", "external_cas", EXTERNAL_CA),
               ScalarParts.number("ForceRotate", "force_rotate_ca", "uint64")),
-          Nested.group(
+          NestedParts.group(
               "TaskDefaults",
               "TaskDefaults",
-              Nested.object("LogDriver", "log_driver", CommonShapes.DRIVER)),
-          Nested.group("EncryptionConfig", "EncryptionConfig", flagAlways("AutoLockManagers")));
+              NestedParts.object("LogDriver", "log_driver", CommonShapes.DRIVER)),
+          NestedParts.group(
+              "EncryptionConfig", "EncryptionConfig", flagAlways("AutoLockManagers")));
 
   private ClusterShapes() {}
 
-  /** The spec with SwarmKit's defaults for what is unset, and the name that all swarms have. */
+  /** Fills unset fields with SwarmKit's defaults, including the name. */
   static ClusterSpec withDefaults(ClusterSpec spec) {
     var filled = spec.toBuilder();
     if (spec.getAnnotations().getName().isEmpty()) {
@@ -84,7 +85,7 @@ final class ClusterShapes {
     return filled.build();
   }
 
-  /** A spec of which nothing is known, in Go's zero values. */
+  /** Returns a spec of Go's zero values. */
   static Map<String, Object> unknown() {
     return new JsonObject()
         .put("Labels", null)

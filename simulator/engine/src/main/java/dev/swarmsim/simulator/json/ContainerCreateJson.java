@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads {@code POST /containers/create}. What matters to a simulated container goes into its task
- * and policy; all of it is kept as it was said, to be shown again.
+ * Parses {@code POST /containers/create}. Simulated settings go into the task and the restart
+ * policy; the whole request is also kept for inspect.
  */
 public final class ContainerCreateJson {
   private static final String STRUCT = "ContainerConfigWrapper";
@@ -21,10 +21,10 @@ public final class ContainerCreateJson {
   private ContainerCreateJson() {}
 
   /**
-   * The container that a body wishes for.
+   * Parses a request body.
    *
-   * @param name its name without a slash; empty to have one chosen
-   * @throws JsonException if the body is none of that kind
+   * @param name without a leading slash; empty to generate one
+   * @throws JsonException if the body is invalid
    */
   public static ContainerPlan read(Object body, String name) {
     JsonFields fields = JsonFields.root(STRUCT, body);
@@ -54,11 +54,12 @@ public final class ContainerCreateJson {
   }
 
   private static ContainerPlan.Restart restart(JsonFields policy) {
-    int most = policy.number("MaximumRetryCount", "int").orElse(0L).intValue();
+    int maxRetries = policy.number("MaximumRetryCount", "int").orElse(0L).intValue();
     String name = policy.text("Name").orElse("");
     return switch (name) {
       case "", "no" -> ContainerPlan.Restart.NO;
-      case "on-failure" -> new ContainerPlan.Restart(ContainerPlan.Restart.When.ON_FAILURE, most);
+      case "on-failure" ->
+          new ContainerPlan.Restart(ContainerPlan.Restart.When.ON_FAILURE, maxRetries);
       case "always" -> new ContainerPlan.Restart(ContainerPlan.Restart.When.ALWAYS, 0);
       case "unless-stopped" ->
           new ContainerPlan.Restart(ContainerPlan.Restart.When.UNLESS_STOPPED, 0);
@@ -70,9 +71,9 @@ public final class ContainerCreateJson {
     return in.object(name, name).orElseGet(() -> JsonFields.root(name, null));
   }
 
-  private static Object value(Map<String, Object> map, String wanted) {
+  private static Object value(Map<String, Object> map, String key) {
     return map.entrySet().stream()
-        .filter(entry -> entry.getKey().equalsIgnoreCase(wanted) && entry.getValue() != null)
+        .filter(entry -> entry.getKey().equalsIgnoreCase(key) && entry.getValue() != null)
         .map(Map.Entry::getValue)
         .findFirst()
         .orElse(Map.of());
@@ -86,7 +87,7 @@ public final class ContainerCreateJson {
     return map;
   }
 
-  /** The mode of the host's configuration, then what the networking says besides. */
+  /** Returns the network of {@code NetworkMode}, followed by those of {@code EndpointsConfig}. */
   private static Map<String, Object> networks(
       Map<String, Object> host, Map<String, Object> networking) {
     String mode = String.valueOf(host.getOrDefault("NetworkMode", "default"));
@@ -125,16 +126,16 @@ public final class ContainerCreateJson {
         .ifPresent(s -> spec.setStopGracePeriod(TimeUnit.SECONDS.toNanos(s)));
     host.flag("Init").ifPresent(spec::setInit);
     fields.object("Healthcheck", "HealthConfig").ifPresent(h -> spec.setHealthCheck(health(h)));
-    ContainerMountForms.addTo(spec, fields, host);
+    ContainerMountParser.addTo(spec, fields, host);
     task.getSpecBuilder()
         .getLimitsBuilder()
         .setMemoryBytes(host.number("Memory", "int64").orElse(0L))
         .setNanoCpus(host.number("NanoCpus", "int64").orElse(0L));
-    task.getEndpointBuilder().getSpecBuilder().addAllPorts(ContainerPortForms.read(fields, host));
+    task.getEndpointBuilder().getSpecBuilder().addAllPorts(PortBindingParser.read(fields, host));
     return task.build();
   }
 
-  /** A command may be one text, which then is its only word. */
+  /** Parses a command, given as an array or as a single string. */
   private static List<String> words(JsonFields fields, String name) {
     return fields.isText(name) ? List.of(fields.text(name).orElseThrow()) : fields.texts(name);
   }
@@ -149,7 +150,7 @@ public final class ContainerCreateJson {
         .build();
   }
 
-  /** The policy's name as clients write it. */
+  /** Returns the API's name for a restart policy. */
   static String name(ContainerPlan.Restart.When when) {
     return switch (when) {
       case NO -> "no";

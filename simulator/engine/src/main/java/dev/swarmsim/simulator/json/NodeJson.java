@@ -8,15 +8,15 @@ import dev.swarmsim.scheduler.model.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Nodes as {@code GET /nodes} and its like answer them, and as clients send them. */
+/** Converts nodes to and from JSON. */
 public final class NodeJson {
   private static final Shape SPEC =
       Shape.of(
           "NodeSpec",
           NodeSpec.getDefaultInstance(),
-          Nested.flat("annotations", CommonShapes.ANNOTATIONS),
-          EnumWords.word("Role", "desired_role", "invalid Role: \"%s\""),
-          EnumWords.word("Availability", "availability", "invalid Availability: \"%s\""));
+          NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
+          EnumParts.word("Role", "desired_role", "invalid Role: \"%s\""),
+          EnumParts.word("Availability", "availability", "invalid Availability: \"%s\""));
 
   private static final Shape PLUGIN =
       Shape.of(
@@ -30,20 +30,20 @@ public final class NodeJson {
           "NodeDescription",
           NodeDescription.getDefaultInstance(),
           ScalarParts.text("Hostname", "hostname"),
-          Nested.objectAlways("Platform", "platform", CommonShapes.PLATFORM),
-          Nested.objectAlways("Resources", "resources", CommonShapes.RESOURCES),
-          Nested.group(
+          NestedParts.objectAlways("Platform", "platform", CommonShapes.PLATFORM),
+          NestedParts.objectAlways("Resources", "resources", CommonShapes.RESOURCES),
+          NestedParts.group(
               "Engine",
               "EngineDescription",
               ScalarParts.text("EngineVersion", "engine_version"),
-              Nested.map("Labels", "engine_labels"),
-              Nested.objects("Plugins", "plugins", PLUGIN)));
+              NestedParts.map("Labels", "engine_labels"),
+              NestedParts.objects("Plugins", "plugins", PLUGIN)));
 
   private static final Shape STATUS =
       Shape.of(
           "NodeStatus",
           NodeStatus.getDefaultInstance(),
-          EnumWords.anyWord("State", "state"),
+          EnumParts.anyWord("State", "state"),
           ScalarParts.text("Message", "message"),
           ScalarParts.host("Addr", "address"));
 
@@ -52,7 +52,7 @@ public final class NodeJson {
           "ManagerStatus",
           ManagerStatus.getDefaultInstance(),
           ScalarParts.flag("Leader", "leader"),
-          EnumWords.anyWord("Reachability", "reachability"),
+          EnumParts.anyWord("Reachability", "reachability"),
           ScalarParts.text("Addr", "address"));
 
   private static final Shape NODE =
@@ -60,20 +60,20 @@ public final class NodeJson {
           "Node",
           Node.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Nested.objectAlways("Spec", "spec", SPEC),
-          Nested.objectAlways("Description", "description", DESCRIPTION),
-          Nested.objectAlways("Status", "status", STATUS),
-          Nested.object("ManagerStatus", "manager_status", MANAGER));
+          NestedParts.flat("meta", CommonShapes.META),
+          NestedParts.objectAlways("Spec", "spec", SPEC),
+          NestedParts.objectAlways("Description", "description", DESCRIPTION),
+          NestedParts.objectAlways("Status", "status", STATUS),
+          NestedParts.object("ManagerStatus", "manager_status", MANAGER));
 
   private NodeJson() {}
 
-  /** A node, without what it trusts. */
+  /** Returns a node without {@code TLSInfo}. */
   public static Map<String, Object> of(Node node) {
     return NODE.write(node);
   }
 
-  /** A node that has certificates: {@code Description.TLSInfo} is there. */
+  /** Returns a node with {@code Description.TLSInfo}. */
   public static Map<String, Object> of(Node node, TlsInfo trusted) {
     Map<String, Object> json = of(node);
     Map<String, Object> description = new LinkedHashMap<>(DESCRIPTION.write(node.getDescription()));
@@ -83,19 +83,18 @@ public final class NodeJson {
   }
 
   /**
-   * Reads what {@link #of(Node)} wrote. The role that was brought about and the addresses on
-   * networks are not in it.
+   * Parses the output of {@link #of(Node)}, which lacks the current role and the network addresses.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Node read(Object json) {
     return (Node) NODE.readRoot(json);
   }
 
   /**
-   * Reads the body of {@code POST /nodes/{id}/update}.
+   * Parses the body of {@code POST /nodes/{id}/update}.
    *
-   * @throws JsonException if something does not fit; a spec without role or availability too
+   * @throws JsonException if a field is invalid, or role or availability is missing
    */
   public static NodeSpec readSpec(Object body) {
     var fields = JsonFields.root("NodeSpec", body);
@@ -107,7 +106,7 @@ public final class NodeJson {
     return (NodeSpec) SPEC.readRoot(body);
   }
 
-  /** The spec alone, as clients send it. */
+  /** Returns the spec as clients send it. */
   public static Map<String, Object> spec(NodeSpec spec) {
     return SPEC.write(spec);
   }

@@ -9,65 +9,67 @@ import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.Locale;
 import java.util.Map;
 
-/** Tasks as {@code GET /tasks} and its like answer them. */
+/** Converts tasks to and from JSON. */
 public final class TaskJson {
   private static final Shape STATUS =
       Shape.of(
           "TaskStatus",
           TaskStatus.getDefaultInstance(),
           ScalarParts.time("Timestamp", "timestamp"),
-          EnumWords.anyWord("State", "state"),
+          EnumParts.anyWord("State", "state"),
           ScalarParts.textAlways("Message", "message"),
           ScalarParts.text("Err", "err"),
           container(),
-          Nested.group(
-              "PortStatus", "PortStatus", Nested.objects("Ports", "ports", EndpointShapes.PORT)));
+          NestedParts.group(
+              "PortStatus",
+              "PortStatus",
+              NestedParts.objects("Ports", "ports", EndpointShapes.PORT)));
 
   private static final Shape ATTACHMENT =
       Shape.of(
           "NetworkAttachment",
           NetworkAttachment.getDefaultInstance(),
-          Nested.object("Network", "network", NetworkShapes.NETWORK),
-          Nested.texts("Addresses", "addresses"));
+          NestedParts.object("Network", "network", NetworkShapes.NETWORK),
+          NestedParts.texts("Addresses", "addresses"));
 
   private static final Shape TASK =
       Shape.of(
           "Task",
           Task.getDefaultInstance(),
           ScalarParts.textAlways("ID", "id"),
-          Nested.flat("meta", CommonShapes.META),
-          Special.constant("Labels", Map.of()),
-          Nested.objectAlways("Spec", "spec", TaskSpecShapes.IN_TASK),
+          NestedParts.flat("meta", CommonShapes.META),
+          CustomParts.constant("Labels", Map.of()),
+          NestedParts.objectAlways("Spec", "spec", TaskSpecShapes.IN_TASK),
           ScalarParts.text("ServiceID", "service_id"),
           ScalarParts.number("Slot", "slot", "int"),
           ScalarParts.text("NodeID", "node_id"),
-          Nested.objectAlways("Status", "status", STATUS),
-          EnumWords.anyWord("DesiredState", "desired_state"),
-          Nested.objects("NetworksAttachments", "networks", ATTACHMENT),
-          Special.genericResources("assigned_generic"),
-          Special.index("JobIteration", "job_iteration", true));
+          NestedParts.objectAlways("Status", "status", STATUS),
+          EnumParts.anyWord("DesiredState", "desired_state"),
+          NestedParts.objects("NetworksAttachments", "networks", ATTACHMENT),
+          CustomParts.genericResources("assigned_generic"),
+          CustomParts.index("JobIteration", "job_iteration", true));
 
   private TaskJson() {}
 
-  /** A task. */
+  /** Returns the JSON tree of a task. */
   public static Map<String, Object> of(Task task) {
     return TASK.write(task);
   }
 
   /**
-   * Reads what {@link #of} wrote. Not in it are the spec version, the service's annotations and
-   * endpoint, the log driver and who applied the status when.
+   * Parses the output of {@link #of}, which lacks the spec version, the service's annotations and
+   * endpoint, the log driver, and which manager applied the status when.
    *
-   * @throws JsonException if something does not fit
+   * @throws JsonException if a field is invalid
    */
   public static Task read(Object json) {
     return (Task) TASK.readRoot(json);
   }
 
-  /** What the runtime says; there is nothing of it before a container is made. */
+  /** The container status, omitted until a container is created. */
   private static Part container() {
     Part inner =
-        Nested.group(
+        NestedParts.group(
             "ContainerStatus",
             "ContainerStatus",
             ScalarParts.textAlways("ContainerID", "container_id"),
@@ -77,10 +79,10 @@ public final class TaskJson {
       @Override
       public void write(Message from, JsonObject to) {
         var status = (TaskStatus) from;
-        // A container that could not be made leaves an empty status.
-        boolean refused =
+        // A failed create leaves an empty status.
+        boolean rejected =
             status.getState() == TaskState.REJECTED && status.getMessage().equals("preparing");
-        if (!status.getContainerId().isEmpty() || status.getExitCode() != 0 || refused) {
+        if (!status.getContainerId().isEmpty() || status.getExitCode() != 0 || rejected) {
           inner.write(from, to);
         }
       }

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.Piece.Call;
-import dev.swarmsim.simulator.template.Piece.Pipeline;
+import dev.swarmsim.simulator.template.TemplateNode.Call;
+import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
+import dev.swarmsim.simulator.template.TemplateOperand.Place;
 import dev.swarmsim.simulator.template.TemplateToken.Kind;
-import dev.swarmsim.simulator.template.Term.Place;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what stands in one pair of braces. */
+/** Parses one action, the text between a pair of double braces. */
 final class TemplateActionParser {
   private final String source;
   private final List<TemplateToken> tokens;
@@ -19,7 +19,7 @@ final class TemplateActionParser {
     skipBlanks();
   }
 
-  /** The word that stands next; empty if something else does. */
+  /** Returns the next token if it is an identifier, otherwise an empty string. */
   String word() {
     return token().kind() == Kind.WORD ? token().text() : "";
   }
@@ -40,9 +40,9 @@ final class TemplateActionParser {
   }
 
   /**
-   * Reads a pipeline up to the end of the action.
+   * Parses a pipeline up to the end of the action.
    *
-   * @param where what it stands in, for complaints
+   * @param where the enclosing construct, for error messages
    */
   Pipeline pipeline(String where) {
     Pipeline pipeline = variablesAndCalls(where);
@@ -73,7 +73,7 @@ final class TemplateActionParser {
   private List<Call> calls(String where) {
     List<Call> calls = new ArrayList<>();
     while (true) {
-      List<Term> terms = new ArrayList<>();
+      List<TemplateOperand> terms = new ArrayList<>();
       while (token().kind() != Kind.END && !token().is("|") && !token().is(")")) {
         terms.add(term());
         skipBlanks();
@@ -89,9 +89,9 @@ final class TemplateActionParser {
     }
   }
 
-  private Term term() {
+  private TemplateOperand term() {
     int begin = next;
-    Term base = base();
+    TemplateOperand base = base();
     List<String> names = new ArrayList<>();
     int first = next;
     while (token().kind() == Kind.FIELD) {
@@ -101,43 +101,44 @@ final class TemplateActionParser {
     if (names.isEmpty()) {
       return base;
     }
-    // Go tells the place of the second name if there are several.
-    int told = names.size() > 1 && first == begin ? first + 1 : first;
-    return new Term.Path(base, List.copyOf(names), place(begin, tokens.get(told).at()));
+    // Go reports the position of the second name if there are several.
+    int reported = names.size() > 1 && first == begin ? first + 1 : first;
+    return new TemplateOperand.Path(
+        base, List.copyOf(names), place(begin, tokens.get(reported).at()));
   }
 
-  private Term base() {
+  private TemplateOperand base() {
     TemplateToken token = token();
     int begin = next;
     if (token.kind() == Kind.FIELD) {
-      return new Term.Dot();
+      return new TemplateOperand.Dot();
     }
     next++;
     return switch (token.kind()) {
-      case DOT -> new Term.Dot();
-      case VARIABLE -> new Term.Variable(token.text());
-      case LITERAL -> new Term.Literal(token.value());
+      case DOT -> new TemplateOperand.Dot();
+      case VARIABLE -> new TemplateOperand.Variable(token.text());
+      case LITERAL -> new TemplateOperand.Literal(token.value());
       case WORD -> named(token, begin);
       case SIGN -> nested(token);
       case FIELD, BLANK, END -> throw fail("unexpected <" + token.text() + "> in operand");
     };
   }
 
-  private Term named(TemplateToken token, int begin) {
+  private TemplateOperand named(TemplateToken token, int begin) {
     return switch (token.text()) {
-      case "true" -> new Term.Literal(true);
-      case "false" -> new Term.Literal(false);
-      case "nil" -> new Term.Literal(null);
+      case "true" -> new TemplateOperand.Literal(true);
+      case "false" -> new TemplateOperand.Literal(false);
+      case "nil" -> new TemplateOperand.Literal(null);
       default -> {
         if (!Functions.has(token.text())) {
           throw fail("function \"" + token.text() + "\" not defined");
         }
-        yield new Term.Named(token.text(), place(begin, token.at()));
+        yield new TemplateOperand.Named(token.text(), place(begin, token.at()));
       }
     };
   }
 
-  private Term nested(TemplateToken token) {
+  private TemplateOperand nested(TemplateToken token) {
     if (!token.is("(")) {
       throw fail("unexpected <" + token.text() + "> in operand");
     }
@@ -147,7 +148,7 @@ final class TemplateActionParser {
       throw fail("unclosed left paren");
     }
     next++;
-    return new Term.Nested(inner);
+    return new TemplateOperand.Nested(inner);
   }
 
   private Place place(int begin, int column) {

@@ -5,11 +5,11 @@ import dev.swarmsim.scheduler.model.Mount;
 import java.util.Locale;
 
 /**
- * What a container asks to have mounted, in Docker's three forms: {@code Binds} ({@code
- * name:/data:ro}), {@code Mounts}, and {@code Volumes} without a name.
+ * Parses the mounts of a container from {@code Binds} ({@code name:/data:ro}), {@code Mounts} and
+ * anonymous {@code Volumes}.
  */
-final class ContainerMountForms {
-  private ContainerMountForms() {}
+final class ContainerMountParser {
+  private ContainerMountParser() {}
 
   static void addTo(ContainerSpec.Builder spec, JsonFields config, JsonFields host) {
     for (String bind : host.texts("Binds")) {
@@ -58,7 +58,7 @@ final class ContainerMountForms {
               .formatted(text));
     }
     if (path) {
-      // The old form makes what is not there.
+      // Unlike Mounts, Binds creates a missing source directory.
       mount.getBindBuilder().setCreateMountpoint(true);
     }
     return mount.build();
