@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -20,26 +21,41 @@ abstract class CliCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand root;
 
+  private Paint usedPaint = Paint.PLAIN;
+
   /** Adjusts parser settings that annotations cannot express; does nothing by default. */
   void configure(CommandLine parser) {}
 
-  /** Prints a line to standard output. */
+  /** Prints a line to standard output, as {@link InertText}. */
   final void print(String line) {
-    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().println(InertText.of(line, usedPaint));
   }
 
-  /** Prints text to standard output without adding a line break. */
+  /**
+   * Prints text that a file or another program must get exactly; it is only escaped for display.
+   */
+  final void printData(String text, CliContext context) {
+    printText(context.outputIsDisplayed() ? InertText.of(text) : text);
+  }
+
+  /** Prints a command for a build server. The caller must have escaped its arguments. */
+  final void printAnnotation(String line, boolean toError) {
+    (toError ? spec.commandLine().getErr() : spec.commandLine().getOut()).println(line);
+  }
+
+  /** Prints text to standard output without escaping it or adding a line break. */
   final void printText(String text) {
     spec.commandLine().getOut().print(text);
     spec.commandLine().getOut().flush();
   }
 
-  /** Prints progress or a problem to standard error. */
+  /** Prints progress or a problem to standard error, as {@link InertText}. */
   final void printError(String line) {
-    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().println(InertText.of(line, usedPaint));
   }
 
   final Paint paint(CliContext context) {
-    return context.colours(root.colour()) ? Paint.COLOURED : Paint.PLAIN;
+    usedPaint = context.colours(root.colour()) ? Paint.COLOURED : Paint.PLAIN;
+    return usedPaint;
   }
 }

@@ -4,6 +4,7 @@ import java.io.Reader;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Process context of a command: environment, terminal, standard input and interruption.
@@ -45,6 +46,13 @@ public record CliContext(
               && (has("CLICOLOR_FORCE")
                   || (outputIsTerminal && !"dumb".equals(environment.get("TERM"))));
     };
+  }
+
+  /** Returns whether standard output goes to a terminal or may go to the log of a build server. */
+  boolean outputIsDisplayed() {
+    return outputIsTerminal
+        || Stream.of("CI", "GITHUB_ACTIONS", "TF_BUILD", "TEAMCITY_VERSION", "JENKINS_URL")
+            .anyMatch(this::has);
   }
 
   private boolean has(String variable) {

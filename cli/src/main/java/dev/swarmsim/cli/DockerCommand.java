@@ -1,6 +1,7 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.scenario.FileLimit;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -67,7 +68,7 @@ final class DockerCommand extends CliCommand {
   public Integer call() throws InterruptedException {
     String on = node.map(name -> "?on=" + ControlPortClient.urlEncode(name)).orElse("");
     Map<?, ?> printed = (Map<?, ?>) Json.parse(control.post("/docker" + on, line()));
-    printText(printed.get("out").toString());
+    printData(printed.get("out").toString(), context);
     String err = printed.get("err").toString();
     err.lines().forEach(this::printError);
     words.stream()
@@ -98,7 +99,13 @@ final class DockerCommand extends CliCommand {
   private String input() {
     var text = new StringWriter();
     try (Reader input = context.input()) {
-      input.transferTo(text);
+      char[] buffer = new char[8192];
+      for (int read = input.read(buffer); read >= 0; read = input.read(buffer)) {
+        text.write(buffer, 0, read);
+        if (text.getBuffer().length() > FileLimit.COMMAND_INPUT.maxBytes()) {
+          throw FileLimit.COMMAND_INPUT.exceeded();
+        }
+      }
     } catch (IOException unreadable) {
       throw new UserErrorException(
           ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());

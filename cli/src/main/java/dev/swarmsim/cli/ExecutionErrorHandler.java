@@ -1,5 +1,7 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.text.InertText;
+import dev.swarmsim.simulator.run.SwarmFormationException;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,12 +17,16 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
   public int handleExecutionException(Exception failure, CommandLine line, ParseResult parsed) {
     PrintWriter err = line.getErr();
     if (failure instanceof UserErrorException error) {
-      err.println("error: " + error.getMessage());
+      err.println(InertText.of("error: " + error.getMessage()));
       return error.exitCode();
     }
     if (failure instanceof ScenarioException invalid) {
-      err.println(invalid.getMessage().stripTrailing());
+      err.println(InertText.of(invalid.getMessage().stripTrailing()));
       return ExitCode.INVALID_SCENARIO;
+    }
+    if (failure instanceof SwarmFormationException unformed) {
+      err.println("error: " + unformed.getMessage());
+      return ExitCode.CHECK_FAILED;
     }
     return internalError(failure, err, parsed.expandedArgs());
   }
@@ -34,13 +40,14 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
     }
     var trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));
-    trace.toString().lines().forEach(err::println);
+    trace.toString().lines().map(InertText::of).forEach(err::println);
     err.println("");
     err.println("error: internal error in swarmsim");
     err.println("please report it with the stack trace above and these details:");
     err.println(
         arguments.stream()
             .map(ShellQuoting::quote)
+            .map(InertText::of)
             .collect(Collectors.joining(" ", "  command: swarmsim ", "")));
     for (String about : new Version().getVersion()) {
       err.println("  " + about);

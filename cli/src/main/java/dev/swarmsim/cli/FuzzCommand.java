@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -134,9 +133,8 @@ final class FuzzCommand extends CliCommand {
     outcome.problems().forEach(this::printError);
     if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
       // GitHub reads both streams, and JSON or XML must be alone on standard output.
-      Consumer<String> annotated =
-          reporting.format() == ReportFormat.TEXT ? this::print : this::printError;
-      outcome.report().annotations().forEach(annotated);
+      boolean toError = reporting.format() != ReportFormat.TEXT;
+      outcome.report().annotations().forEach(line -> printAnnotation(line, toError));
     }
     if (outcome.writeError().isPresent()) {
       throw outcome.writeError().get();

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
 import java.io.BufferedReader;
@@ -60,7 +61,7 @@ record RecordedRun(
       throw ScenarioLoader.missing(named);
     }
     try {
-      byte[] bytes = Files.readAllBytes(file);
+      byte[] bytes = FileLimit.SCENARIO.read(file);
       Optional<LockHeader> header = LockHeader.of(bytes);
       boolean changed = LockHeader.seal(bytes) == Checksum.Seal.BROKEN;
       return new RecordedRun(file, header, header.flatMap(known -> trace(file)), changed);

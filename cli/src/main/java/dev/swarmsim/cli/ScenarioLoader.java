@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.record.LockHeader;
+import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -81,7 +82,7 @@ final class ScenarioLoader {
       return reader.read(file.toString(), DefaultCampaign.text());
     }
     try {
-      byte[] bytes = Files.readAllBytes(file);
+      byte[] bytes = FileLimit.SCENARIO.read(file);
       Checksum.Seal seal = LockHeader.seal(bytes);
       if (seal == Checksum.Seal.BROKEN) {
         warnings.accept(

@@ -92,6 +92,10 @@ final class ShrinkCommand extends CliCommand {
 
   /** Writes the scenario, falling back to standard output so that the result is not lost. */
   private void write(String scenario) {
+    if (output.isEmpty()) {
+      printData(scenario + "\n", context);
+      return;
+    }
     try (var sink = ReportSink.open(output, this)) {
       sink.line(scenario);
     } catch (UserErrorException unwritable) {

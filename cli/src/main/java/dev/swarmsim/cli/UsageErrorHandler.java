@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.simulator.scenario.text.Suggestions;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -28,11 +29,12 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
     Optional<String> unmatched = unmatched(error);
     Optional<InvalidChoice> choice = InvalidChoice.of(error);
     err.println(
-        "error: "
-            + unmatched
-                .map(word -> message(line, word))
-                .or(() -> choice.map(InvalidChoice::message))
-                .orElseGet(() -> message(error)));
+        InertText.of(
+            "error: "
+                + unmatched
+                    .map(word -> message(line, word))
+                    .or(() -> choice.map(InvalidChoice::message))
+                    .orElseGet(() -> message(error))));
     unmatched
         .flatMap(word -> Suggestions.nearest(word, candidates(line, word)))
         .or(() -> choice.flatMap(InvalidChoice::suggestion))

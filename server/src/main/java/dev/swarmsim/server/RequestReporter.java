@@ -17,8 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds client requests to the report of a session: all writes, and the reads that failed or got no
- * response. Request bodies are omitted, because they may contain secrets.
+ * Adds client requests to the report of a session: the commands of {@code swarmsim docker}, all
+ * writes, and the reads that failed or got no response. Request bodies are omitted, because they
+ * may contain secrets.
  */
 public final class RequestReporter implements Journal {
   private static final int FIRST_ERROR = 400;
@@ -30,6 +31,7 @@ public final class RequestReporter implements Journal {
 
   private final TimelineRecorder camera;
   private final Map<Long, Pending> open = new TreeMap<>();
+  private final Map<Long, TypedCommand> running = new TreeMap<>();
   private long calls;
 
   /**
@@ -47,6 +49,17 @@ public final class RequestReporter implements Journal {
   public void end() {
     open.values().forEach(pending -> camera.addRequest(pending.request()));
     open.clear();
+    for (TypedCommand command : running.values()) {
+      camera.addRequest(
+          new RunTimeline.Request(
+              command.startNanos(),
+              OptionalLong.empty(),
+              command.node(),
+              "docker " + command.line(),
+              0,
+              ""));
+    }
+    running.clear();
   }
 
   @Override
@@ -57,6 +70,7 @@ public final class RequestReporter implements Journal {
   @Override
   public long called(WorldStage stage, String endpoint, HttpRequest request) {
     calls++;
+    TypedCommand.of(stage, endpoint, request).ifPresent(this::started);
     Optional<String> node = EndpointName.node(endpoint);
     if (node.isPresent()) {
       long now = stage.nowNanos();
@@ -69,6 +83,13 @@ public final class RequestReporter implements Journal {
       }
     }
     return calls;
+  }
+
+  private void started(TypedCommand command) {
+    running.put(calls, command);
+    camera.told(
+        new StoryLine(
+            command.startNanos(), StoryLine.Kind.COMMAND, command.node(), command.line()));
   }
 
   /** Formats method and path, plus the published port and the name of a new object, if any. */
@@ -103,6 +124,10 @@ public final class RequestReporter implements Journal {
 
   @Override
   public void responded(long number, WorldStage stage, HttpResponse response) {
+    TypedCommand command = running.remove(number);
+    if (command != null) {
+      camera.dockerEnded(command.ended(stage.nowNanos(), response));
+    }
     Pending pending = open.remove(number);
     if (pending == null) {
       return;

@@ -71,6 +71,21 @@ class RequestReporterTest {
   }
 
   @Test
+  void typedCommandsAreShownWithoutTheirInput() {
+    ask("control", "POST", "/docker", "secret create pin - <<< 'four two'");
+    ask("control", "POST", "/docker", "service rm ghost");
+    ask("control", "POST", "/docker", "events");
+    reel.end();
+
+    assertEquals(
+        List.of("m1 secret create pin - <<< ... 0", "m1 service rm ghost 1"),
+        camera.timeline().commands().stream()
+            .map(end -> end.node() + " " + end.line() + " " + end.exitCode())
+            .toList());
+    assertEquals(List.of("m1 docker events, open"), shown());
+  }
+
+  @Test
   void whatIsChangedIsCalledByItsName() {
     ask("engine m1", "POST", "/v1.41/services/412kv5ldkbdrablyvj7mfq201/update", WEB);
 

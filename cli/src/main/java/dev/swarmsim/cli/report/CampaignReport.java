@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
@@ -170,7 +171,7 @@ public record CampaignReport(
   }
 
   private static String data(String text) {
-    return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
+    return InertText.of(text).replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
   }
 
   private static String property(String text) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.text.VirtualTimes;
@@ -29,13 +30,14 @@ public final class LogPrinter {
 
   /** Prints one line. */
   public void print(StoryLine line) {
+    String text = InertText.of(line.text());
     lines.accept(
         switch (line.kind()) {
-          case FAULT -> full(line, paint.warning("! " + line.text()));
-          case COMMAND, LATE -> full(line, paint.typed("$ " + typed(line)));
-          case OUTPUT -> " ".repeat(TIME_WIDTH + nodeWidth + 8) + line.text();
-          case CHECK -> full(line, paint.strong("* " + line.text()));
-          case RAFT, NODE, TASK -> full(line, "  " + line.text());
+          case FAULT -> full(line, paint.warning("! " + text));
+          case COMMAND, LATE -> full(line, paint.typed("$ " + InertText.of(typed(line))));
+          case OUTPUT -> " ".repeat(TIME_WIDTH + nodeWidth + 8) + text;
+          case CHECK -> full(line, paint.strong("* " + text));
+          case RAFT, NODE, TASK -> full(line, "  " + text);
         });
   }
 

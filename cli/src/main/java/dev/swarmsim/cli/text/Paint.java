@@ -7,6 +7,9 @@ public enum Paint {
   /** Uses the sixteen colours that every terminal has. */
   COLOURED;
 
+  /** A regular expression for the escape sequences that this class writes. */
+  static final String SEQUENCE = "\\e\\[(?:[012]|1;31|3[236])m";
+
   /** Green, for success. */
   public String good(String text) {
     return in("32", text);

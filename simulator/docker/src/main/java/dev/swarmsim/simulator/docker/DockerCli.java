@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.time.VirtualClock;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -128,6 +129,10 @@ public final class DockerCli {
       case DockerException rejected -> {
         context.printError(rejected.getMessage());
         result.complete(resultOf(context, rejected.exitCode()));
+      }
+      case UncheckedIOException unreadable -> {
+        context.printError(unreadable.getMessage());
+        result.complete(resultOf(context, 1));
       }
       case EngineException rejected -> {
         context.printError(DockerException.DAEMON + rejected.getMessage());

@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
@@ -14,8 +15,10 @@ import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +32,8 @@ final class InitialSwarm {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long JOIN_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LABEL_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private static final String ADVICE = "use fewer nodes or a faster disk and network";
 
   private final SimWorld world;
   private final Settings settings;
@@ -48,23 +53,58 @@ final class InitialSwarm {
     return nodes.stream().filter(node -> node.part() == part).toList();
   }
 
-  /** Completes when every node has joined. */
+  /** Completes when every node has joined, or fails with a {@link SwarmFormationException}. */
   CompletableFuture<Void> form() {
     return first
         .swarmInit(SwarmInit.DEFAULT)
         .thenCompose(nodeId -> tune())
         .thenCompose(done -> cluster())
         .thenCompose(cluster -> joinAll(cluster))
-        .thenCompose(done -> labelAll());
+        .thenCompose(done -> labelAll())
+        .exceptionallyCompose(InitialSwarm::explained);
+  }
+
+  /** Explains an error of an Engine; any other failure is a bug and keeps its stack trace. */
+  private static <T> CompletableFuture<T> explained(Throwable failure) {
+    Throwable cause = cause(failure);
+    return CompletableFuture.failedFuture(
+        cause instanceof EngineException || cause instanceof EngineLostException
+            ? new SwarmFormationException(
+                "a request to the first manager failed ("
+                    + cause.getMessage()
+                    + "); start faults later, or "
+                    + ADVICE)
+            : failure);
+  }
+
+  /** Returns the error for a swarm that is not ready after the given virtual time. */
+  SwarmFormationException timedOut(long nanos) {
+    long ready =
+        world.objects(managers.getFirst().name()).stream()
+            .flatMap(store -> store.all(ObjectKind.NODE).stream())
+            .filter(InitialSwarm::isReady)
+            .count();
+    return new SwarmFormationException(
+        String.format(
+            Locale.ROOT,
+            "%,d of %,d nodes were ready after %s of virtual time; %s",
+            ready,
+            managers.size() + workers.size(),
+            Durations.format(nanos),
+            ADVICE));
+  }
+
+  private static boolean isReady(Node node) {
+    return node.getStatus().getState() == NodeStatus.State.READY;
   }
 
   /** Completes when every node is ready for tasks: it has joined, and its agent has a session. */
   CompletableFuture<Void> ready() {
     return nodes()
+        .exceptionallyCompose(InitialSwarm::explained)
         .thenCompose(
             nodes ->
-                nodes.stream()
-                        .allMatch(node -> node.getStatus().getState() == NodeStatus.State.READY)
+                nodes.stream().allMatch(InitialSwarm::isReady)
                     ? CompletableFuture.completedFuture(null)
                     : world.sleep(POLL_NANOS).thenCompose(done -> ready()));
   }
@@ -176,7 +216,7 @@ final class InitialSwarm {
 
   /** Adds labels like {@code docker node update --label-add}; retries on a version conflict. */
   private CompletableFuture<Void> label(NodePlan plan) {
-    String nodeId = world.engine(plan.name()).orElseThrow().info().nodeId();
+    String nodeId = world.engine(plan.name()).map(engine -> engine.info().nodeId()).orElse("");
     return nodes()
         .thenCompose(
             nodes -> {
@@ -184,7 +224,11 @@ final class InitialSwarm {
                   nodes.stream()
                       .filter(known -> known.getId().equals(nodeId))
                       .findFirst()
-                      .orElseThrow();
+                      .orElseThrow(
+                          () ->
+                              new SwarmFormationException(
+                                  plan.name()
+                                      + " was lost before it got its labels; start faults later"));
               NodeSpec.Builder spec = node.getSpec().toBuilder();
               spec.getAnnotationsBuilder().putAllLabels(plan.labels());
               return first.control(

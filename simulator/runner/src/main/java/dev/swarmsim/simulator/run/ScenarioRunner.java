@@ -37,6 +37,7 @@ public final class ScenarioRunner {
   private final WorldStage stage;
   private final SimWorld world;
   private final long seed;
+  private final EventBudget budget;
   private final long endsNanos;
   private final Optional<Reroll> reroll;
   private final HistoryWatch history;
@@ -49,6 +50,7 @@ public final class ScenarioRunner {
   private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> log) {
     this.scenario = Draw.concrete(given, options.seed().orElse(given.seed()));
     this.seed = scenario.seed();
+    this.budget = new EventBudget(scenario.limits());
     for (Expectations.NamedCheck check : scenario.expect().checks()) {
       enter(check.name(), check.line());
     }
@@ -133,7 +135,10 @@ public final class ScenarioRunner {
         formed.whenComplete(
             (done, failure) -> {
               marks.formed();
-              if (failure != null) {
+              if (failure != null
+                  && failure.getCause() instanceof SwarmFormationException unformed) {
+                giveUp("cluster", unformed.getMessage());
+              } else if (failure != null) {
                 world.fail(failure);
               }
             });
@@ -160,7 +165,7 @@ public final class ScenarioRunner {
   }
 
   private Optional<String> file(String path) {
-    Optional<String> text = scenario.files().read(path);
+    Optional<String> text = scenario.files().open(path);
     text.ifPresent(read -> stage.observers().fileRead(path, read));
     return text;
   }
@@ -213,8 +218,9 @@ public final class ScenarioRunner {
     if (world.queue().nextNanos() > world.nowNanos()) {
       expectations.evaluate();
     }
-    if (world.queue().executed() > scenario.limits().events()) {
-      giveUp();
+    if (budget.isExceeded(world.nowNanos(), world.queue().executed())) {
+      giveUp(
+          "limits", String.format(Locale.ROOT, "more than %d events", scenario.limits().events()));
     }
     return true;
   }
@@ -236,14 +242,10 @@ public final class ScenarioRunner {
         marks.counts());
   }
 
-  /** Fails a run that exceeds its event limit, which indicates an endless event storm. */
-  private void giveUp() {
+  /** Fails and ends a run that cannot continue. */
+  private void giveUp(String check, String reason) {
     broken = true;
-    ledger.decide(
-        ledger.enter("limits", 0),
-        Outcome.BROKEN,
-        world.nowNanos(),
-        String.format(Locale.ROOT, "more than %d events", scenario.limits().events()));
+    ledger.decide(ledger.enter(check, 0), Outcome.BROKEN, world.nowNanos(), reason);
   }
 
   /** Ends the run on a violated invariant, since later events would prove nothing. */

@@ -98,7 +98,7 @@ public final class WorldStage implements Stage {
     }
     options.observers().forEach(observers::add);
     this.facts = new WorldFacts(world);
-    this.files = scenario.files()::read;
+    this.files = scenario.files()::open;
     this.launcher = new DockerLauncher(world, files);
   }
 
@@ -140,7 +140,11 @@ public final class WorldStage implements Stage {
     var formation = new InitialSwarm(stage.world, scenario.settings(), scenario.cluster().nodes());
     CompletableFuture<Void> formed = formation.form().thenCompose(done -> formation.ready());
     if (!stage.await(formed, FORMATION_NANOS)) {
-      throw new IllegalStateException("the swarm was not formed within 60 s of virtual time");
+      throw formation.timedOut(FORMATION_NANOS);
+    }
+    if (formed.isCompletedExceptionally()
+        && formed.exceptionNow() instanceof SwarmFormationException unformed) {
+      throw unformed;
     }
     formed.join();
     return stage;

@@ -6,6 +6,6 @@ package dev.swarmsim.simulator.scenario;
  * @param events the maximum number of events
  */
 public record Limits(long events) {
-  /** Fifty million events, many hours of a large swarm. */
+  /** Fifty million events; unlike other limits, this one applies to each virtual day. */
   public static final Limits STANDARD = new Limits(50_000_000);
 }

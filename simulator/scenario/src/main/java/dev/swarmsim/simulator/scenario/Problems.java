@@ -15,6 +15,8 @@ final class Problems {
   /** The maximum number of problems reported. */
   static final int MAX_PROBLEMS = 50;
 
+  private static final int MAX_MESSAGE_LENGTH = 2000;
+
   private final String file;
   private final List<String> lines;
   private final List<Problem> found = new ArrayList<>();
@@ -57,8 +59,23 @@ final class Problems {
   void add(int line, int column, int length, String message, Optional<String> suggestion) {
     if (found.size() < MAX_PROBLEMS) {
       found.add(
-          new Problem(file, line, column, Math.max(1, length), line(line), message, suggestion));
+          new Problem(
+              file,
+              line,
+              column,
+              Math.max(1, length),
+              line(line),
+              shortened(message),
+              suggestion.map(Problems::shortened)));
     }
+  }
+
+  /** Cuts the middle out of a message that quotes a huge value. */
+  private static String shortened(String message) {
+    int kept = MAX_MESSAGE_LENGTH / 20;
+    return message.length() <= MAX_MESSAGE_LENGTH
+        ? message
+        : message.substring(0, kept) + "..." + message.substring(message.length() - kept);
   }
 
   /** Returns a line of the file, from 1; empty beyond its end. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -20,8 +21,6 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
   /** No files at all. */
   public static final ScenarioFiles NONE = new ScenarioFiles(new TreeMap<>(), Optional.empty());
 
-  private static final long MAX_BYTES = 4L << 20;
-
   public ScenarioFiles {
     inline = Collections.unmodifiableSortedMap(new TreeMap<>(inline));
   }
@@ -33,6 +32,19 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
    * @return empty if there is no such file, or it cannot be read
    */
   public Optional<String> read(String path) {
+    try {
+      return open(path);
+    } catch (UncheckedIOException tooLarge) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Like {@link #read}, but distinguishes a file that is too large from a missing one.
+   *
+   * @throws UncheckedIOException if the file exceeds {@link FileLimit#COMMAND_INPUT}
+   */
+  public Optional<String> open(String path) {
     String plain = path.startsWith("./") ? path.substring(2) : path;
     String brought = inline.get(plain);
     if (brought != null || directory.isEmpty()) {
@@ -40,9 +52,14 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
     }
     try {
       Path file = directory.get().resolve(plain);
-      return Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES
-          ? Optional.of(Files.readString(file, StandardCharsets.UTF_8))
-          : Optional.empty();
+      if (!Files.isRegularFile(file)) {
+        return Optional.empty();
+      }
+      if (Files.size(file) > FileLimit.COMMAND_INPUT.maxBytes()) {
+        IOException cause = FileLimit.COMMAND_INPUT.exceeded();
+        throw new UncheckedIOException("read " + path + ": " + cause.getMessage(), cause);
+      }
+      return Optional.of(Files.readString(file, StandardCharsets.UTF_8));
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
     }

@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +88,7 @@ public final class ScenarioReader {
   public Scenario read(Path file) throws IOException, ScenarioException {
     return read(
         file.toString(),
-        decoded(Files.readAllBytes(file)),
+        decoded(FileLimit.SCENARIO.read(file)),
         Optional.of(file.toAbsolutePath().getParent()));
   }
 

@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 final class YamlTree {
   /** The maximum file length in characters; large because lock files inline the files they read. */
-  static final int MAX_LENGTH = 1 << 24;
+  static final int MAX_LENGTH = FileLimit.SCENARIO.maxBytes();
 
   /** The maximum number of keys and values in a file. */
   static final int MAX_VALUES = 1 << 17;
@@ -42,7 +42,14 @@ final class YamlTree {
       return Optional.empty();
     }
     LoadSettings settings =
-        LoadSettings.builder().setLabel(file).setUseMarks(true).setAllowNonScalarKeys(true).build();
+        LoadSettings.builder()
+            .setLabel(file)
+            .setUseMarks(true)
+            .setAllowNonScalarKeys(true)
+            .setCodePointLimit(MAX_LENGTH)
+            // Each refill copies the unfinished token, so a small buffer takes quadratic time.
+            .setBufferSize(text.length() + 1)
+            .build();
     try {
       if (!withinLimits(settings, text, problems)) {
         return Optional.empty();

@@ -1,0 +1,47 @@
+package dev.swarmsim.server;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.run.DockerEnd;
+import dev.swarmsim.simulator.run.WorldStage;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A command of {@code swarmsim docker}, as the report of a session shows it. Standard input and
+ * standard output are omitted, because they may contain secrets.
+ *
+ * @param line the command without the word {@code docker}
+ */
+record TypedCommand(long startNanos, String node, String line) {
+  private static final int OK = 200;
+
+  /** Returns the command that a request runs on a node, if any. */
+  static Optional<TypedCommand> of(WorldStage stage, String endpoint, HttpRequest request) {
+    if (!endpoint.equals(EndpointName.CONTROL)
+        || !request.method().equals("POST")
+        || !request.path().equals("/docker")) {
+      return Optional.empty();
+    }
+    String line =
+        request.body().strip().replaceFirst("^docker ", "").replaceFirst("(?s)<<<.*", "<<< ...");
+    return request
+        .parameter("on")
+        .or(() -> stage.names().stream().findFirst())
+        .filter(stage.names()::contains)
+        .map(node -> new TypedCommand(stage.nowNanos(), node, line));
+  }
+
+  /** Returns its result, given the response of the control port. */
+  DockerEnd ended(long endNanos, HttpResponse response) {
+    if (response instanceof HttpResponse.Complete whole
+        && whole.status() == OK
+        && Json.parse(whole.body()) instanceof Map<?, ?> fields
+        && fields.get("exit") instanceof Long exit
+        && fields.get("err") instanceof String err) {
+      return new DockerEnd(startNanos, endNanos, node, line, exit.intValue(), err);
+    }
+    return new DockerEnd(startNanos, endNanos, node, line, 1, "the command could not be run");
+  }
+}

@@ -1,0 +1,48 @@
+package dev.swarmsim.simulator.scenario;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Size limits of the files that users supply. */
+public enum FileLimit {
+  /** Large, because lock files inline the files that their commands read. */
+  SCENARIO(16, "a scenario"),
+  /** Stack files, environment files, secrets, configs and standard input. */
+  COMMAND_INPUT(4, "the input of a docker command");
+
+  private final int mebibytes;
+  private final String subject;
+
+  FileLimit(int mebibytes, String subject) {
+    this.mebibytes = mebibytes;
+    this.subject = subject;
+  }
+
+  /** Returns the largest accepted size. */
+  public int maxBytes() {
+    return mebibytes << 20;
+  }
+
+  /**
+   * Reads a file. Stops at the limit, because a pipe or device has no size to check first.
+   *
+   * @throws IOException if it is unreadable or too large
+   */
+  public byte[] read(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(maxBytes() + 1);
+      if (bytes.length > maxBytes()) {
+        throw exceeded();
+      }
+      return bytes;
+    }
+  }
+
+  /** Returns the error for input that is too large. */
+  public IOException exceeded() {
+    return new IOException(
+        "it is larger than " + mebibytes + " MiB, swarmsim's limit for " + subject);
+  }
+}
