@@ -42,7 +42,7 @@ class ExplainCommandTest {
     var said = shell.type("explain", STORIES + "worker-lost.yaml", "wbe");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("did you mean \"web\"?"), said.err());
+    assertTrue(said.err().contains("did you mean \"web\"? Name a service"), said.err());
   }
 
   @Test

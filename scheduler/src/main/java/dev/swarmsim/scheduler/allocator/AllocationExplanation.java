@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 public final class AllocationExplanation {
   /** Description, for users, of when a failed allocation is retried. */
   public static final String RETRY =
-      "tried again when a service, task, node or network gives something back, at the latest 5"
-          + " minutes after the last try";
+      "retried when a service, task, node or network releases an address or port, at most 5"
+          + " minutes after the last attempt";
 
   private final StoreView view;
   private final AllocationUsage usage;

@@ -66,7 +66,7 @@ public sealed interface AllocationReason {
   record AddressTaken(String network, String address) implements AllocationReason {
     @Override
     public String toString() {
-      return "address %s of network %s is taken or not in its subnet".formatted(address, network);
+      return "address %s of network %s is in use or outside its subnet".formatted(address, network);
     }
   }
 
@@ -87,7 +87,8 @@ public sealed interface AllocationReason {
   record NoSuchPort(int port) implements AllocationReason {
     @Override
     public String toString() {
-      return "there is no port %s; the last is 65535".formatted(Integer.toUnsignedString(port));
+      return "port %s is out of range; the maximum is 65535"
+          .formatted(Integer.toUnsignedString(port));
     }
   }
 
@@ -112,7 +113,8 @@ public sealed interface AllocationReason {
 
     @Override
     public String toString() {
-      return "service %s waits: %s".formatted(service, AllocationExplanation.join(reasons));
+      return "service %s is not allocated yet: %s"
+          .formatted(service, AllocationExplanation.join(reasons));
     }
   }
 
@@ -120,7 +122,7 @@ public sealed interface AllocationReason {
   record NotYet() implements AllocationReason {
     @Override
     public String toString() {
-      return "nothing is in its way; it is given what it needs as soon as a leader comes to it";
+      return "nothing blocks the allocation; it is waiting for a leader to process it";
     }
   }
 }

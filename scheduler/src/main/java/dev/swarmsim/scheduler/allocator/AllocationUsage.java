@@ -106,13 +106,13 @@ final class AllocationUsage {
       }
     }
     if (addresses.allocate(waiting).isPresent()) {
-      return "nothing is in its way; a leader has not come to it yet";
+      return "no leader has processed the network yet";
     }
     List<String> pools =
         view.cluster().map(Cluster::getDefaultAddressPoolList).stream()
             .flatMap(List::stream)
             .toList();
-    return "no subnet is left in the pools %s, or its number is taken"
+    return "no subnet is left in the pools %s, or its VXLAN ID is in use"
         .formatted(String.join(", ", pools.isEmpty() ? SubnetPools.DEFAULT_POOLS : pools));
   }
 }

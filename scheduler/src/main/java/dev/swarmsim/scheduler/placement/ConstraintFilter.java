@@ -26,7 +26,7 @@ final class ConstraintFilter implements Filter {
   public String detail(Task task, NodeUsage info) {
     return Constraint.parseOrNone(task.getSpec().getPlacement()).stream()
         .filter(constraint -> !constraint.matches(info.node()))
-        .map(constraint -> constraint + " does not hold")
+        .map(constraint -> constraint + " is not satisfied by this node")
         .collect(Collectors.joining("; "));
   }
 

@@ -26,7 +26,7 @@ final class HostPortFilter implements Filter {
   public String detail(Task task, NodeUsage info) {
     return HostModePort.of(task).stream()
         .filter(info::usesHostPort)
-        .map(port -> "host port " + port + " is taken")
+        .map(port -> "host port " + port + " is used by another task")
         .collect(Collectors.joining("; "));
   }
 

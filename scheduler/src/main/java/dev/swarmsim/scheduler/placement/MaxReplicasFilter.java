@@ -22,11 +22,11 @@ final class MaxReplicasFilter implements Filter {
 
   @Override
   public String detail(Task task, NodeUsage info) {
-    return "has "
+    return "tasks of the service on this node: "
         + info.activeTasksOf(task.getServiceId())
-        + " tasks of the service, "
+        + " (limit "
         + task.getSpec().getPlacement().getMaxReplicas()
-        + " allowed";
+        + ")";
   }
 
   /** Returns Docker's message verbatim, including its typo. It has no node count. */

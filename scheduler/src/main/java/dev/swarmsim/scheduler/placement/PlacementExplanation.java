@@ -61,13 +61,19 @@ public record PlacementExplanation(
                         .map(
                             other ->
                                 why.winner().reasonOver(other) + " than node " + other.nodeId())
-                        .orElse("the only node that can take it"))
+                        .orElse("the only suitable node"))
         .orElse("");
   }
 
-  private static String branchText(Placed.Why why) {
+  /**
+   * Describes the branch that the spread preferences selected, as the start of a sentence; empty
+   * without preferences.
+   */
+  public static String branchText(Placed.Why why) {
     return why.branch().isEmpty()
         ? ""
-        : "branch «" + String.join("», «", why.branch()) + "» is due; there: ";
+        : "the spread preference selects the nodes with the label values %s; among them, "
+            .formatted(
+                why.branch().stream().map(value -> value.isEmpty() ? "<unset>" : value).toList());
   }
 }

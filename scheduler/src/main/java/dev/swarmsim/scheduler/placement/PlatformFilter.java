@@ -31,7 +31,7 @@ final class PlatformFilter implements Filter {
   @Override
   public String detail(Task task, NodeUsage info) {
     if (!info.node().getDescription().hasPlatform()) {
-      return "the node has not said its platform";
+      return "the node has not reported its platform";
     }
     Platform own = info.node().getDescription().getPlatform();
     return "the node is " + own.getOs() + "/" + own.getArchitecture();

@@ -27,15 +27,15 @@ public record Rank(int failures, int serviceTasks, int totalTasks, String nodeId
   /** Describes why this rank beats a worse one, such as "fewer tasks of the service". */
   public String reasonOver(Rank other) {
     if (failures != other.failures) {
-      return "fewer recent failures (" + failures + " against " + other.failures + ")";
+      return "fewer recent failures (" + failures + " vs. " + other.failures + ")";
     }
     if (serviceTasks != other.serviceTasks) {
-      return "fewer tasks of the service (" + serviceTasks + " against " + other.serviceTasks + ")";
+      return "fewer tasks of the service (" + serviceTasks + " vs. " + other.serviceTasks + ")";
     }
     if (totalTasks != other.totalTasks) {
-      return "fewer tasks in all (" + totalTasks + " against " + other.totalTasks + ")";
+      return "fewer tasks in total (" + totalTasks + " vs. " + other.totalTasks + ")";
     }
-    return "equal in everything, lower id";
+    return "the same load but a lower node ID";
   }
 
   /** Returns the failure count used for ranking: 0 below the threshold. */

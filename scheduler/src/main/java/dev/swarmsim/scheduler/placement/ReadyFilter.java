@@ -21,7 +21,7 @@ final class ReadyFilter implements Filter {
   public String detail(Task task, NodeUsage info) {
     return "the node is "
         + info.node().getStatus().getState().name().toLowerCase(Locale.ROOT)
-        + ", its availability "
+        + " and its availability is "
         + info.node().getSpec().getAvailability().name().toLowerCase(Locale.ROOT);
   }
 

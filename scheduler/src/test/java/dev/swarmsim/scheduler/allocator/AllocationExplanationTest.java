@@ -56,8 +56,8 @@ class AllocationExplanationTest {
     desk.create(publishing("a", 70_000));
     desk.create(publishing("b", -1));
 
-    assertEquals("there is no port 70000; the last is 65535", explained("a"));
-    assertEquals("there is no port 4294967295; the last is 65535", explained("b"));
+    assertEquals("port 70000 is out of range; the maximum is 65535", explained("a"));
+    assertEquals("port 4294967295 is out of range; the maximum is 65535", explained("b"));
   }
 
   @Test
@@ -68,7 +68,8 @@ class AllocationExplanationTest {
     desk.create(desk.taskOf("b", "b1"));
 
     assertEquals("port 8080/tcp is published by service a", explained("b"));
-    assertEquals("service b waits: port 8080/tcp is published by service a", task("b1"));
+    assertEquals(
+        "service b is not allocated yet: port 8080/tcp is published by service a", task("b1"));
     assertEquals("", explained("a"));
   }
 
@@ -117,7 +118,7 @@ class AllocationExplanationTest {
     desk.create(desk.taskOf("a", "a2"));
 
     assertEquals(List.of("front-id 10.0.0.9/24"), desk.addresses("a1"));
-    assertEquals("address 10.0.0.9 of network front is taken or not in its subnet", task("a2"));
+    assertEquals("address 10.0.0.9 of network front is in use or outside its subnet", task("a2"));
   }
 
   @Test

@@ -52,7 +52,7 @@ final class ExplainControlTest {
     TaskExplanation why = host.ask(explain("t2")).getTaskExplanation();
 
     assertEquals("n2", why.getWinner());
-    assertEquals("fewer tasks of the service (0 against 1) than node n1", why.getWhyWinner());
+    assertEquals("fewer tasks of the service (0 vs. 1) than node n1", why.getWhyWinner());
     assertEquals(2, why.getRankingCount());
     assertEquals(1, why.getRanking(1).getServiceTasks());
   }

@@ -38,14 +38,15 @@ final class PlacementExplainerTest {
     assertEquals(swarm.errOf("web.1"), why.refusal());
     assertEquals(Optional.empty(), why.winner());
     assertEquals(
-        List.of(new NodeVerdict.Refusal("ready", "the node is ready, its availability drain")),
+        List.of(
+            new NodeVerdict.Refusal("ready", "the node is ready and its availability is drain")),
         why.nodes().get(0).refusals());
     NodeVerdict b = why.nodes().get(1);
     assertEquals(
         List.of(
             new NodeVerdict.Refusal("resources", "needs 3 CPUs, 1 left"),
-            new NodeVerdict.Refusal("constraints", "node.id!=b does not hold"),
-            new NodeVerdict.Refusal("host ports", "host port 80/tcp is taken")),
+            new NodeVerdict.Refusal("constraints", "node.id!=b is not satisfied by this node"),
+            new NodeVerdict.Refusal("host ports", "host port 80/tcp is used by another task")),
         b.refusals());
     assertEquals("db.1", b.portHolders().get(0).taskId());
     assertEquals(TestSwarm.CPU, b.nanoCpus());
@@ -83,7 +84,7 @@ final class PlacementExplainerTest {
     PlacementExplanation why = explain("web.1");
 
     assertEquals(Optional.of("b"), why.winner());
-    assertEquals("fewer tasks in all (0 against 1) than node a", why.whyWinner());
+    assertEquals("fewer tasks in total (0 vs. 1) than node a", why.whyWinner());
     assertEquals(List.of(new Rank(0, 0, 0, "b"), new Rank(0, 0, 1, "a")), why.ranking());
     assertEquals("", why.refusal());
   }
@@ -93,11 +94,11 @@ final class PlacementExplainerTest {
     swarm.addNode("a");
     swarm.addTask("web", 1);
     swarm.settle();
-    assertEquals("the only node that can take it", explain("web.1").whyWinner());
+    assertEquals("the only suitable node", explain("web.1").whyWinner());
 
     swarm.addNode("b");
 
-    assertEquals("equal in everything, lower id than node b", explain("web.1").whyWinner());
+    assertEquals("the same load but a lower node ID than node b", explain("web.1").whyWinner());
   }
 
   @Test
@@ -120,7 +121,10 @@ final class PlacementExplainerTest {
             new BranchShare(List.of("west"), 1, 1, 1, 1)),
         why.branches());
     assertEquals(Optional.of("c"), why.winner());
-    assertEquals("branch «west» is due; there: the only node that can take it", why.whyWinner());
+    assertEquals(
+        "the spread preference selects the nodes with the label values [west]; among them, the only"
+            + " suitable node",
+        why.whyWinner());
   }
 
   @Test
@@ -159,7 +163,7 @@ final class PlacementExplainerTest {
     PlacementExplanation why = explain("web.6");
 
     assertEquals(5, why.nodes().get(0).failures());
-    assertEquals("fewer recent failures (0 against 5) than node a", why.whyWinner());
+    assertEquals("fewer recent failures (0 vs. 5) than node a", why.whyWinner());
     swarm
         .host()
         .write(

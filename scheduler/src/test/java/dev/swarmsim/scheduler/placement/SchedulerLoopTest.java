@@ -348,7 +348,7 @@ final class SchedulerLoopTest {
     assertEquals(new Rank(0, 0, 1, "a"), first.runnerUp().orElseThrow());
     assertEquals(2, first.nodesPassed());
     assertEquals(
-        "fewer tasks in all (0 against 1)",
+        "fewer tasks in total (0 vs. 1)",
         first.winner().reasonOver(first.runnerUp().orElseThrow()));
     assertEquals(List.of("b", "a"), swarm.told().stream().map(Placed::nodeId).toList());
   }

@@ -34,10 +34,7 @@ final class Placements {
     if (why == null) {
       return "";
     }
-    String branch =
-        why.branch().isEmpty()
-            ? ""
-            : "the spread preference selects %s; within it, ".formatted(why.branch());
+    String branch = PlacementExplanation.branchText(why);
     if (why.runnerUp().isPresent()) {
       Rank next = why.runnerUp().get();
       return "%s%s than %s"

@@ -63,9 +63,10 @@ final class ServiceHistories {
 
   private static String scale(ServiceSpec spec) {
     return switch (spec.getModeCase()) {
-      case REPLICATED -> spec.getReplicated().getReplicas() + " replicas";
+      case REPLICATED -> Quantities.count(spec.getReplicated().getReplicas(), "replica");
       case GLOBAL -> "one task for each node";
-      case REPLICATED_JOB -> spec.getReplicatedJob().getTotalCompletions() + " completions";
+      case REPLICATED_JOB ->
+          Quantities.count(spec.getReplicatedJob().getTotalCompletions(), "completion");
       case GLOBAL_JOB -> "one completion for each node";
       case MODE_NOT_SET -> "";
     };

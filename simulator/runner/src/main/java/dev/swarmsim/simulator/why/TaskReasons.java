@@ -142,10 +142,7 @@ final class TaskReasons {
     if (task.getDesiredState() == TaskState.REMOVE) {
       return Optional.of(
           service.getSpec().hasReplicated()
-              ? String.format(
-                  Locale.ROOT,
-                  "the service specifies %d replicas",
-                  service.getSpec().getReplicated().getReplicas())
+              ? ofReplicas(service)
               : "a newer iteration of the job has begun");
     }
     if (task.getSpecVersion() != service.getSpecVersion()) {
@@ -159,13 +156,14 @@ final class TaskReasons {
     return Optional.empty();
   }
 
+  private static String ofReplicas(Service service) {
+    return "the service specifies "
+        + Quantities.count(service.getSpec().getReplicated().getReplicas(), "replica");
+  }
+
   private static String ofMode(Service service, Task task) {
     return switch (service.getSpec().getModeCase()) {
-      case REPLICATED ->
-          String.format(
-              Locale.ROOT,
-              "the service specifies %d replicas",
-              service.getSpec().getReplicated().getReplicas());
+      case REPLICATED -> ofReplicas(service);
       case GLOBAL -> "the service runs on every eligible node";
       case REPLICATED_JOB, GLOBAL_JOB ->
           String.format(Locale.ROOT, "iteration %d of the job", task.getJobIteration());

@@ -11,8 +11,9 @@ public final class UnknownSubjectException extends RuntimeException {
    */
   UnknownSubjectException(String subject, Optional<String> nearest) {
     super(
-        "unknown service or task \"%s\"%s; name a service, a task such as web.3, or elections"
+        "unknown service or task \"%s\"%s a service, a task such as web.3, or elections"
             .formatted(
-                subject, nearest.map(word -> "; did you mean \"" + word + "\"?").orElse("")));
+                subject,
+                nearest.map(word -> "; did you mean \"" + word + "\"? Name").orElse("; name")));
   }
 }

@@ -167,7 +167,8 @@ class ChronicleTest {
 
     TaskLife removed = chronicle.tasks("web.2").getFirst();
     assertTrue(
-        says(removed, "is marked for removal", "the service specifies 1 replicas"), removed + "");
+        says(removed, "is marked for removal", "the service specifies a single replica"),
+        removed + "");
     assertTrue(removed.forgotten());
   }
 
