@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.engine.EngineContainers.Until;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -74,13 +73,17 @@ final class ContainerLifecycleOperations {
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     Object body = call.body();
-    return call.await(daemon -> daemon.containers().create(name, body))
-        .thenApply(
-            id ->
-                HttpResponse.json(
-                    201,
-                    Json.escaped(
-                        new JsonObject().put("Id", id).put("Warnings", List.of()).build())));
+    return call.await(
+            daemon ->
+                daemon
+                    .containers()
+                    .create(name, body)
+                    .thenApply(
+                        id ->
+                            new JsonObject()
+                                .put("Id", id)
+                                .put("Warnings", daemon.containers().warnings(id))))
+        .thenApply(created -> HttpResponse.json(201, Json.escaped(created.build())));
   }
 
   private static CompletableFuture<HttpResponse> start(EngineCall call) {

@@ -69,6 +69,11 @@ public final class ContainerBackend {
     return engine.life().create(plan);
   }
 
+  /** Returns the warnings for a container that was just created. */
+  public List<String> warnings(String id) {
+    return engine.life().warnings(id);
+  }
+
   public CompletableFuture<Void> rename(String reference, String name) {
     return engine.life().rename(reference, withoutSlash(name));
   }

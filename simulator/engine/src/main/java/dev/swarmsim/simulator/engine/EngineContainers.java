@@ -116,4 +116,9 @@ public interface EngineContainers {
 
   /** Disconnects a container from a network. */
   CompletableFuture<Void> disconnect(String network, String reference, boolean force);
+
+  /** Returns the warnings for a container that was just created. */
+  default List<String> warnings(String reference) {
+    return List.of();
+  }
 }

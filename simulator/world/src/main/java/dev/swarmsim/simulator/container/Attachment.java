@@ -35,7 +35,8 @@ final class Attachment implements ProcessStdin {
 
   /** Forwards new output to the client and schedules the next read. */
   void step() {
-    Optional<Shell> shell = over ? Optional.empty() : processes.evaluate();
+    Optional<Shell> shell =
+        over || reader.equals(ExecReader.NOBODY) ? Optional.empty() : processes.evaluate();
     if (shell.isEmpty()) {
       return;
     }

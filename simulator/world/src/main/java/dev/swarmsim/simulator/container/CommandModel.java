@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.container.shell.FileChange;
+import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.Script;
@@ -56,13 +56,12 @@ public final class CommandModel {
 
   /** Models an argument list in an empty context. */
   public static CommandModel of(List<String> words) {
-    return of(words, Map.of());
+    return of(words, new ProcessContext("", Map.of(), Map.of(), 0));
   }
 
-  /** Models an argument list that can read the given files. */
-  static CommandModel of(List<String> words, Map<String, String> files) {
-    return new CommandModel(
-        script(words), new ProcessContext("", Map.of(), files, 0), false, FOREVER);
+  /** Models an argument list in the given context. */
+  static CommandModel of(List<String> words, ProcessContext context) {
+    return new CommandModel(script(words), context, false, FOREVER);
   }
 
   /** Returns a container's command and arguments; empty if it uses the image's default. */
@@ -90,7 +89,8 @@ public final class CommandModel {
             && words.stream().skip(1).allMatch(word -> word.matches("-[il]"));
   }
 
-  private static Optional<Script> script(List<String> words) {
+  /** Parses an argument list; empty if it is empty or has unsupported syntax. */
+  static Optional<Script> script(List<String> words) {
     if (words.isEmpty()) {
       return Optional.empty();
     }
@@ -163,7 +163,7 @@ public final class CommandModel {
 
   /** Returns the file changes up to a time since the start, oldest first. */
   List<FileChange> changes(long untilNanos) {
-    return evaluate(untilNanos).map(Shell::changes).orElse(List.of());
+    return evaluate(untilNanos).map(shell -> shell.changesAfter(0)).orElse(List.of());
   }
 
   /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */

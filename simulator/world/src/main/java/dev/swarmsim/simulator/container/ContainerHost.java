@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -56,6 +57,9 @@ public interface ContainerHost {
 
   /** Returns the machine's local images. */
   ImageStore images();
+
+  /** Returns the machine's volumes and bind sources. */
+  HostFiles files();
 
   /** Returns the machine's settings from the scenario. */
   NodePlan plan();

@@ -91,7 +91,11 @@ public final class ContainerLifecycle {
     this.exitTimer = new ExitTimer(host, timer, end -> exited(end.code(), "", end.outOfMemory()));
     this.processes =
         new Processes(
-            host, this::container, this::rescheduleExit, () -> stopByUser(Long.MAX_VALUE));
+            host,
+            behaviour,
+            this::container,
+            this::rescheduleExit,
+            () -> stopByUser(Long.MAX_VALUE));
   }
 
   /** Returns the container; empty until it is created. */
@@ -176,12 +180,7 @@ public final class ContainerLifecycle {
   private Optional<PlannedExit> planExit() {
     long start = container.orElseThrow().startedAtNanos();
     return PlannedExit.of(
-        behaviour,
-        task.getSpec(),
-        processes.commandModel(),
-        start,
-        host.plan(),
-        random.apply("exit"));
+        behaviour, task.getSpec(), processes::exit, start, host.plan(), random.apply("exit"));
   }
 
   /**
@@ -216,7 +215,9 @@ public final class ContainerLifecycle {
     public HealthLog.Result runCheck(HealthCheck check) {
       return behaviour.health().isPresent()
           ? HealthChecks.PASSED
-          : HealthChecks.run(check, processes.files());
+          : HealthChecks.run(
+              check,
+              ProcessContexts.ofHealthCheck(task.getSpec().getContainer(), processes.files()));
     }
 
     @Override
@@ -358,6 +359,7 @@ public final class ContainerLifecycle {
   private void close(int code, boolean outOfMemory) {
     cancel();
     if (runs()) {
+      stopping = true;
       processes.end(code);
       container = container.map(known -> known.ended(host.nowNanos(), code, outOfMemory));
     }
@@ -387,6 +389,11 @@ public final class ContainerLifecycle {
   /** Returns the command lines of the running processes, the main process first. */
   public List<String> commands() {
     return runs() ? processes.commands() : List.of();
+  }
+
+  /** Returns a warning if the container's command cannot be simulated. */
+  public Optional<String> warning() {
+    return processes.warning();
   }
 
   /** Returns the files changed since the container was created. */

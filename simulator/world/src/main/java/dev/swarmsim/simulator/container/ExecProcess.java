@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.simulator.container.shell.FileChange;
+import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
@@ -8,9 +8,11 @@ import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * A process started by {@code docker exec}. Its script is evaluated again from the start whenever
@@ -26,12 +28,23 @@ public final class ExecProcess implements ProcessStdin {
   private final long startedAtNanos;
   private final Map<String, String> initialFiles;
   private final List<StandardInput.Piece> input = new ArrayList<>();
-  private List<FileChange> changes = List.of();
+  private final int pid;
+
+  /** Number of the main process's changes that {@link #initialFiles} includes. */
+  private final int initialMainChanges;
+
+  /** Changes by other exec processes and other containers. */
+  private final List<FileChange> received = new ArrayList<>();
+
+  private long steppedAtNanos;
+  private int written;
   private long printed;
   private OptionalInt exitCode = OptionalInt.empty();
 
   /** Creates a process whose start time is now. The first {@link #step} runs it. */
-  ExecProcess(Processes processes, ContainerHost host, ExecPlan plan, ExecReader reader) {
+  ExecProcess(Processes processes, ContainerHost host, ExecPlan plan, ExecReader reader, int pid) {
+    this.pid = pid;
+    this.initialMainChanges = processes.mainChanges().size();
     this.processes = processes;
     this.host = host;
     this.plan = plan;
@@ -50,9 +63,18 @@ public final class ExecProcess implements ProcessStdin {
     return exitCode;
   }
 
-  /** Returns the file changes that this process has made, oldest first. */
-  List<FileChange> changes() {
-    return changes;
+  /** Records a change by another exec process or another container. */
+  void fileChanged(FileChange change) {
+    if (!exited()) {
+      received.add(change.atNanos() == steppedAtNanos ? change.justAfter() : change);
+    }
+  }
+
+  private List<FileChange> foreignChanges() {
+    return Stream.concat(
+            processes.mainChanges().stream().skip(initialMainChanges), received.stream())
+        .sorted(Comparator.comparingLong(FileChange::atNanos))
+        .toList();
   }
 
   @Override
@@ -92,28 +114,30 @@ public final class ExecProcess implements ProcessStdin {
     if (exitCode.isPresent() || !processes.running()) {
       return;
     }
+    steppedAtNanos = host.nowNanos();
     var context =
         ProcessContexts.ofExec(
             processes.container(),
             plan.environment(),
             initialFiles,
             startedAtNanos,
-            processes.changesBesides(this, startedAtNanos),
-            new StandardInput(plan.terminal(), input));
+            foreignChanges(),
+            new StandardInput(plan.terminal(), input),
+            pid);
     var shell = Shell.evaluate(script, context, ageNanos(), Long.MAX_VALUE);
     for (Printed piece : shell.printedAfter(printed)) {
       reader.printed(piece.text(), piece.error());
     }
     printed = shell.printedCount();
-    boolean changed = shell.changes().size() > changes.size();
-    changes = shell.changes();
+    List<FileChange> changes = shell.changesAfter(written);
+    written += changes.size();
+    if (!changes.isEmpty()) {
+      processes.filesChanged(this, changes);
+    }
     if (shell.ended()) {
       end(shell.status());
     } else {
       wakeAt(shell.wakesNanos());
-    }
-    if (changed) {
-      processes.filesChanged();
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.ChangedFile.Kind;
 import java.util.List;
@@ -10,8 +12,12 @@ import java.util.TreeMap;
 final class FileDiff {
   private FileDiff() {}
 
-  /** Returns the changes sorted by path. Their parent directories count as modified. */
-  static List<ChangedFile> between(Map<String, String> before, Map<String, String> now) {
+  /**
+   * Returns the changes sorted by path. Their parent directories count as modified. The content of
+   * mounts is left out.
+   */
+  static List<ChangedFile> between(
+      Map<String, String> before, Map<String, String> now, MountTable mounts) {
     var kinds = new TreeMap<String, Kind>();
     now.forEach(
         (path, text) -> {
@@ -24,7 +30,11 @@ final class FileDiff {
     before.keySet().stream()
         .filter(path -> !now.containsKey(path))
         .forEach(path -> kinds.put(path, Kind.DELETED));
+    kinds.keySet().removeIf(path -> mounts.isMounted(path) && !mounts.isMountPoint(path));
     for (String path : List.copyOf(kinds.keySet())) {
+      if (path.endsWith("/")) {
+        kinds.put(UnixPaths.resolve("/", path), kinds.remove(path));
+      }
       for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
         kinds.putIfAbsent(path.substring(0, end), Kind.MODIFIED);
       }

@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.simulator.container.shell.Printed;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -37,9 +37,9 @@ final class HealthChecks {
   /**
    * Runs a check's command in the simulated shell. Unsupported commands succeed.
    *
-   * @param files the container's file contents by path
+   * @param context the container's files and working directory
    */
-  static HealthLog.Result run(HealthCheck check, Map<String, String> files) {
+  static HealthLog.Result run(HealthCheck check, ProcessContext context) {
     List<String> words = check.getTestList();
     if (words.size() < 2) {
       return PASSED;
@@ -48,7 +48,7 @@ final class HealthChecks {
         words.getFirst().equals("CMD-SHELL")
             ? List.of("sh", "-c", words.get(1))
             : words.subList(1, words.size());
-    return CommandModel.of(command, files)
+    return CommandModel.of(command, context)
         .ended()
         .map(shell -> new HealthLog.Result(shell.status(), printed(shell)))
         .orElse(PASSED);

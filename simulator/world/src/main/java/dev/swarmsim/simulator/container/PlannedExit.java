@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,13 +24,13 @@ record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
   static Optional<PlannedExit> of(
       Behaviour behaviour,
       TaskSpec spec,
-      CommandModel commandModel,
+      Supplier<Optional<CommandModel.End>> commandExit,
       long nowNanos,
       NodePlan node,
       RandomGenerator random) {
     Optional<PlannedExit> exit =
         behaviour.exits().isEmpty()
-            ? commandModel.end().map(end -> new PlannedExit(end.afterNanos(), end.code(), false))
+            ? commandExit.get().map(end -> new PlannedExit(end.afterNanos(), end.code(), false))
             : drawExit(behaviour, nowNanos, random);
     Optional<PlannedExit> killed =
         behaviour.memory().flatMap(memory -> outOfMemory(memory, limit(spec, node), random));

@@ -1,8 +1,11 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
-import dev.swarmsim.simulator.container.shell.FileChange;
+import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
@@ -13,6 +16,9 @@ import java.util.TreeMap;
 
 /** Builds the host name, environment variables and files that a container's processes see. */
 final class ProcessContexts {
+  /** Typical ID of the second process in a container; the threads of runc use those before it. */
+  static final int FIRST_CHILD_PID = 7;
+
   private static final int SHORT_ID = 12;
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -24,7 +30,7 @@ final class ProcessContexts {
    * @param files files in addition to the standard ones
    * @param changes file changes by other processes
    * @param input its standard input
-   * @param fullySimulated whether it is an interactive shell, in which unsupported commands fail
+   * @param fullySimulated whether unsupported commands fail
    */
   static ProcessContext of(
       Container container,
@@ -40,7 +46,10 @@ final class ProcessContexts {
         container.startedAtNanos(),
         changes,
         input,
-        fullySimulated);
+        fullySimulated,
+        mounts(container),
+        UnixPaths.resolve("/", spec.getDir()),
+        spec.getInit() ? FIRST_CHILD_PID : 1);
   }
 
   /** Returns the standard files of a container merged with {@code more}. */
@@ -57,11 +66,55 @@ final class ProcessContexts {
       Map<String, String> files,
       long startedAtNanos,
       List<FileChange> changes,
-      StandardInput input) {
-    var all = new ArrayList<>(container.task().getSpec().getContainer().getEnvList());
+      StandardInput input,
+      int pid) {
+    ContainerSpec spec = container.task().getSpec().getContainer();
+    var all = new ArrayList<>(spec.getEnvList());
     all.addAll(environment);
     return new ProcessContext(
-        host(container), variables(container, all), files, startedAtNanos, changes, input, true);
+        host(container),
+        variables(container, all),
+        files,
+        startedAtNanos,
+        changes,
+        input,
+        true,
+        mounts(container),
+        UnixPaths.resolve("/", spec.getDir()),
+        pid);
+  }
+
+  /** Returns the context of a health check, in which only files are modelled. */
+  static ProcessContext ofHealthCheck(ContainerSpec spec, Map<String, String> files) {
+    return new ProcessContext(
+        "",
+        Map.of(),
+        files,
+        0,
+        List.of(),
+        StandardInput.NONE,
+        false,
+        MountTable.NONE,
+        UnixPaths.resolve("/", spec.getDir()),
+        FIRST_CHILD_PID);
+  }
+
+  /**
+   * Returns a container's mounts, including those of {@code --tmpfs}, which are not in its spec.
+   */
+  static MountTable mounts(Container container) {
+    ContainerSpec spec = container.task().getSpec().getContainer();
+    if (container.own().map(plan -> plan.host().get("Tmpfs")).orElse(null)
+        instanceof Map<?, ?> tmpfs) {
+      ContainerSpec.Builder all = spec.toBuilder();
+      tmpfs
+          .keySet()
+          .forEach(
+              target ->
+                  all.addMountsBuilder().setType(Mount.Type.TMPFS).setTarget(target.toString()));
+      return MountTable.of(all.build());
+    }
+    return MountTable.of(spec);
   }
 
   private static String host(Container container) {

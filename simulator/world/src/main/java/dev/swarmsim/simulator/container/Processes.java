@@ -1,15 +1,16 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.container.shell.FileChange;
+import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,12 +24,21 @@ import java.util.function.Supplier;
 final class Processes {
   private final ContainerHost host;
   private final Supplier<Optional<Container>> container;
+  private final Behaviour behaviour;
   private final Runnable onInputChanged;
   private final Runnable interrupted;
   private final List<ExecProcess> execs = new ArrayList<>();
   private final List<Attachment> attached = new ArrayList<>();
   private final List<StandardInput.Piece> sent = new ArrayList<>();
   private final TreeMap<String, String> files = new TreeMap<>();
+
+  /** Changes by exec processes and other containers since the start, oldest first. */
+  private final List<FileChange> foreignChanges = new ArrayList<>();
+
+  /** Present while a container with volumes or binds runs. */
+  private Optional<SharedFiles> shared = Optional.empty();
+
+  private int execCount;
 
   /** Files added when the container was created. */
   private final TreeMap<String, String> initialFiles = new TreeMap<>();
@@ -49,10 +59,12 @@ final class Processes {
    */
   Processes(
       ContainerHost host,
+      Behaviour behaviour,
       Supplier<Optional<Container>> container,
       Runnable onInputChanged,
       Runnable interrupted) {
     this.host = host;
+    this.behaviour = behaviour;
     this.container = container;
     this.onInputChanged = onInputChanged;
     this.interrupted = interrupted;
@@ -69,27 +81,51 @@ final class Processes {
     Container now = container();
     return now.startedAtNanos() == 0
         ? List.of()
-        : FileDiff.between(ProcessContexts.files(now, initialFiles), files());
+        : FileDiff.between(ProcessContexts.files(now, initialFiles), files(), mounts());
+  }
+
+  private MountTable mounts() {
+    return ProcessContexts.mounts(container());
+  }
+
+  /** Returns the exit of the main process, as far as it is known. */
+  Optional<CommandModel.End> exit() {
+    return shared.isPresent() ? shared.get().exit() : commandModel().end();
+  }
+
+  /** Returns a warning if the command of the new container cannot be simulated. */
+  Optional<String> warning() {
+    return UnsupportedCommands.warning(
+        container(),
+        behaviour,
+        ProcessContexts.of(
+            container(),
+            mounts().mountOver(files, host.files()),
+            List.of(),
+            StandardInput.NONE,
+            false));
   }
 
   /** Returns the model of the main process, given the input and file changes so far. */
   CommandModel commandModel() {
     Container now = container();
-    ContainerSpec spec = now.task().getSpec().getContainer();
+    ContainerSpec spec = UnsupportedCommands.spec(now, behaviour);
     // With a terminal, reads block even if standard input is not open.
     StandardInput input =
         spec.getOpenStdin() || spec.getTty()
             ? new StandardInput(spec.getTty(), sent).since(now.startedAtNanos())
             : StandardInput.NONE;
-    boolean fullySimulated = CommandModel.isInteractive(spec);
+    boolean fullySimulated =
+        CommandModel.isInteractive(spec) || UnsupportedCommands.fail(now, behaviour);
     return CommandModel.of(
-            spec, ProcessContexts.of(now, files, changesOfExecs(null), input, fullySimulated))
+            spec, ProcessContexts.of(now, files, foreignChanges, input, fullySimulated))
         .withSigterm(sigtermNanos);
   }
 
   /** Sends SIGTERM to the main process. */
   void sendSigterm() {
     sigtermNanos = ageNanos();
+    shared.ifPresent(SharedFiles::reevaluate);
   }
 
   Container container() {
@@ -124,21 +160,19 @@ final class Processes {
     return commandModel().files(ageNanos());
   }
 
-  private List<FileChange> changesOfExecs(ExecProcess besides) {
-    return execs.stream()
-        .filter(process -> process != besides)
-        .flatMap(process -> process.changes().stream())
-        .sorted(Comparator.comparingLong(FileChange::atNanos))
-        .toList();
+  /** Returns the file changes of the main process, oldest first. */
+  List<FileChange> mainChanges() {
+    return commandModel().changes(ageNanos());
   }
 
-  /** Returns the file changes of all other processes since the given time. */
-  List<FileChange> changesBesides(ExecProcess process, long sinceNanos) {
-    var changes = new ArrayList<>(commandModel().changes(ageNanos()));
-    changes.addAll(changesOfExecs(process));
-    changes.removeIf(change -> change.atNanos() < sinceNanos);
-    changes.sort(Comparator.comparingLong(FileChange::atNanos));
-    return changes;
+  /** Passes a change by another container to all processes. */
+  void receive(FileChange change) {
+    deliver(change, execs);
+  }
+
+  private void deliver(FileChange change, List<ExecProcess> readers) {
+    foreignChanges.add(shared.isPresent() ? shared.get().deliver(change) : change);
+    readers.forEach(process -> process.fileChanged(change));
   }
 
   /** Returns whether the container is running and not paused. */
@@ -148,14 +182,23 @@ final class Processes {
 
   /** Starts an exec process. */
   ExecProcess exec(ExecPlan plan, ExecReader reader) {
-    execs.removeIf(process -> process.exitCode().isPresent() && process.changes().isEmpty());
-    var process = new ExecProcess(this, host, plan, reader);
+    execs.removeIf(ExecProcess::exited);
+    shared.ifPresent(SharedFiles::step);
+    execCount++;
+    var process =
+        new ExecProcess(this, host, plan, reader, ProcessContexts.FIRST_CHILD_PID + execCount);
     execs.add(process);
     process.step();
     return process;
   }
 
-  void filesChanged() {
+  /** Passes the new changes of an exec process to the other processes and the machine. */
+  void filesChanged(ExecProcess author, List<FileChange> changes) {
+    List<ExecProcess> readers = execs.stream().filter(process -> process != author).toList();
+    for (FileChange change : changes) {
+      deliver(change, readers);
+      shared.ifPresent(mounted -> mounted.write(change));
+    }
     onInputChanged.run();
   }
 
@@ -180,6 +223,7 @@ final class Processes {
     boolean over = !sent.isEmpty() && sent.getLast() instanceof StandardInput.End;
     if (!over) {
       sent.addAll(pieces);
+      shared.ifPresent(SharedFiles::reevaluate);
       List.copyOf(attached).forEach(Attachment::step);
       onInputChanged.run();
     }
@@ -187,6 +231,7 @@ final class Processes {
 
   /** Resumes all processes after a pause. */
   void resume() {
+    shared.ifPresent(SharedFiles::reevaluate);
     List.copyOf(attached).forEach(Attachment::step);
     List.copyOf(execs).forEach(ExecProcess::step);
   }
@@ -194,6 +239,7 @@ final class Processes {
   /** Starts the main process, with the files of its previous run if this is a restart. */
   void begin() {
     execs.clear();
+    foreignChanges.clear();
     sigtermNanos = Long.MAX_VALUE;
     filesAtExit.ifPresent(
         last -> {
@@ -202,7 +248,21 @@ final class Processes {
           files.putAll(last);
         });
     filesAtExit = Optional.empty();
+    mount();
     List.copyOf(attached).forEach(Attachment::begin);
+  }
+
+  private void mount() {
+    MountTable mounts = mounts();
+    Map<String, String> mounted = mounts.mountOver(files, host.files());
+    files.clear();
+    files.putAll(mounted);
+    // Secrets and configs are mounted last.
+    files.putAll(initialFiles);
+    if (mounts.sharesFiles()) {
+      shared = Optional.of(new SharedFiles(this, host, mounts, onInputChanged));
+      shared.get().step();
+    }
   }
 
   /**
@@ -211,6 +271,8 @@ final class Processes {
    * @param code exit code of the main process
    */
   void end(int code) {
+    shared.ifPresent(SharedFiles::close);
+    shared = Optional.empty();
     if (container().isOwn()) {
       // Only standalone containers can restart.
       filesAtExit = Optional.of(files());

@@ -29,7 +29,7 @@ public final class ContainerRuntime {
 
   public ContainerRuntime(MachinePlatform platform) {
     this.platform = platform;
-    this.volumes = new Volumes(platform.randomStream("volumes"));
+    this.volumes = new Volumes(platform.randomStream("volumes"), platform.files());
     this.tasks = new TaskContainers(platform, volumes, this::active);
     this.standalone = new StandaloneContainers(platform);
   }
@@ -125,5 +125,6 @@ public final class ContainerRuntime {
     images().clear();
     standalone.wipe();
     volumes.wipe();
+    platform.files().removeAll("/");
   }
 }

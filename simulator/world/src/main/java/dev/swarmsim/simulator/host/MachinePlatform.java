@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -24,6 +25,7 @@ public final class MachinePlatform implements ContainerPlatform {
   private final TaskBehaviours workload;
   private final RandomStreams streams;
   private final ImageStore images = new ImageStore();
+  private final HostFiles files = new HostFiles();
   private BiConsumer<Container, String> listener = (container, action) -> {};
   private NodePlan plan;
   private double slowness = 1;
@@ -41,6 +43,10 @@ public final class MachinePlatform implements ContainerPlatform {
 
   ImageStore images() {
     return images;
+  }
+
+  HostFiles files() {
+    return files;
   }
 
   long nowNanos() {
@@ -191,6 +197,11 @@ public final class MachinePlatform implements ContainerPlatform {
     @Override
     public ImageStore images() {
       return images;
+    }
+
+    @Override
+    public HostFiles files() {
+      return files;
     }
 
     @Override

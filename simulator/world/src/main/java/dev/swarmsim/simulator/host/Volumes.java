@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +12,15 @@ import java.util.random.RandomGenerator;
 public final class Volumes {
   private final TreeMap<String, VolumeInfo> byName = new TreeMap<>();
   private final RandomGenerator names;
+  private final HostFiles files;
 
   /**
    * Creates an empty set of volumes.
    *
    * @param names random stream for the names of anonymous volumes
    */
-  public Volumes(RandomGenerator names) {
+  public Volumes(RandomGenerator names, HostFiles files) {
+    this.files = files;
     this.names = names;
   }
 
@@ -57,9 +60,10 @@ public final class Volumes {
                 0));
   }
 
-  /** Removes a volume. */
+  /** Removes a volume and its files. */
   public void remove(String name) {
     byName.remove(name);
+    files.removeAll(HostFiles.volumePath(name));
   }
 
   /** Removes all volumes when the machine is replaced. */

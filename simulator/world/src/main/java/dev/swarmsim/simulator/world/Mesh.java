@@ -67,11 +67,15 @@ public final class Mesh {
   private static Optional<Container> standalone(
       Machine machine, PortConfig.Protocol protocol, int port) {
     return standalone(machine)
-        .filter(
-            container ->
-                RoutingMesh.publishes(
-                    container.task(), protocol, port, PortConfig.PublishMode.HOST))
+        .filter(container -> hostPorts(container, protocol).contains(port))
         .findFirst();
+  }
+
+  private static List<Integer> hostPorts(Container container, PortConfig.Protocol protocol) {
+    return container.hostPorts().stream()
+        .filter(port -> port.getProtocol() == protocol)
+        .map(PortConfig::getPublishedPort)
+        .toList();
   }
 
   private static Optional<Task> onHost(Machine entry, PortConfig.Protocol protocol, int port) {
@@ -143,7 +147,7 @@ public final class Mesh {
   public SortedSet<Integer> standalonePorts(String node) {
     var ports = new TreeSet<Integer>();
     standalone(machines.named(node))
-        .forEach(container -> add(container.task(), PortConfig.PublishMode.HOST, ports));
+        .forEach(container -> ports.addAll(hostPorts(container, PortConfig.Protocol.TCP)));
     return ports;
   }
 

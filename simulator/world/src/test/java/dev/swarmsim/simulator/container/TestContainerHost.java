@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
@@ -15,6 +16,7 @@ final class TestContainerHost implements ContainerHost {
   private final EventQueue queue = new EventQueue();
   private final RandomStreams streams = new RandomStreams(7);
   private final ImageStore images = new ImageStore();
+  private final HostFiles files = new HostFiles();
   private final List<ContainerEvent> told = new ArrayList<>();
   private final List<Long> toldAt = new ArrayList<>();
 
@@ -77,6 +79,11 @@ final class TestContainerHost implements ContainerHost {
   @Override
   public ImageStore images() {
     return images;
+  }
+
+  @Override
+  public HostFiles files() {
+    return files;
   }
 
   @Override

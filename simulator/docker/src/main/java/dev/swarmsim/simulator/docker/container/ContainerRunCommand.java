@@ -80,8 +80,8 @@ final class ContainerRunCommand extends Subcommand {
                 context.engine().life().end(id, EngineContainers.Until.REMOVED),
                 (code, gone) -> code)
             : end;
+    Typing typing = context.engine().life().attach(id, ExecReader.NOBODY);
     if (reads) {
-      Typing typing = context.engine().life().attach(id, ExecReader.NOBODY);
       typing.type(context.stdin().orElse(""));
       typing.end();
     }

@@ -49,7 +49,7 @@ final class Builtins {
           "[");
 
   private static final Set<String> SHELL_BUILTINS =
-      Set.of(":", "break", "continue", "exec", "exit", "export", "read", "set");
+      Set.of(":", "break", "continue", "exec", "exit", "export", "read", "set", "trap");
 
   private final Shell shell;
   private final FileCommands files;
@@ -77,7 +77,7 @@ final class Builtins {
   ControlFlow run(List<String> words, OutputTarget output) {
     List<String> rest = words.subList(1, words.size());
     return switch (DIRECTORY.matcher(words.getFirst()).replaceFirst("")) {
-      case "true", ":" -> shell.ended(0);
+      case "true", ":" -> print("", output);
       case "false" -> shell.ended(1);
       case "break" -> ControlFlow.BREAK;
       case "continue" -> ControlFlow.CONTINUE;
@@ -90,8 +90,9 @@ final class Builtins {
       case "export" -> export(rest);
       case "hostname" -> print(shell.context().host() + "\n", output);
       case "ls" -> files.ls(rest, output);
-      case "mkdir", "touch" -> files.make(rest);
-      case "pwd" -> print("/\n", output);
+      case "mkdir" -> files.mkdir(rest);
+      case "touch" -> files.touch(rest);
+      case "pwd" -> print(shell.context().directory() + "\n", output);
       case "read" -> read(rest);
       case "rm" -> files.remove(rest);
       case "set" -> set(rest);
@@ -152,8 +153,8 @@ final class Builtins {
     if (rest.isEmpty()) {
       return shell.ended(0);
     }
-    ControlFlow flow = run(rest, output);
-    return flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow;
+    return shell.then(
+        run(rest, output), flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
   }
 
   private ControlFlow exit(List<String> rest) {
@@ -195,8 +196,7 @@ final class Builtins {
     if (rest.size() < 2 || !rest.getFirst().matches("-[eux]*c")) {
       return ControlFlow.UNKNOWN;
     }
-    ControlFlow flow = shell.run(ShellReader.read(rest.get(1)));
-    return flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow;
+    return shell.runSubshell(ShellReader.read(rest.get(1)));
   }
 
   private ControlFlow sleep(List<String> rest) {
@@ -239,7 +239,7 @@ final class Builtins {
   }
 
   private boolean holds(List<String> words) {
-    return ConditionalExpression.holds(words, shell.tree()::exists);
+    return ConditionalExpression.holds(words, shell.tree());
   }
 
   private ControlFlow bracket(List<String> rest) {

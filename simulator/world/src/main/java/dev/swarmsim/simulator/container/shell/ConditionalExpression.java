@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Evaluates {@code test} and {@code [ … ]}. */
 final class ConditionalExpression {
@@ -11,29 +10,33 @@ final class ConditionalExpression {
   /**
    * Returns whether the expression is true.
    *
-   * @param exists tests whether a path exists
+   * @param files the files of the process
    * @throws IllegalArgumentException if the expression is unsupported
    */
-  static boolean holds(List<String> words, Predicate<String> exists) {
+  static boolean holds(List<String> words, FileTree files) {
     if (words.isEmpty()) {
       return false;
     }
     if (words.size() > 1 && words.getFirst().equals("!")) {
-      return !holds(words.subList(1, words.size()), exists);
+      return !holds(words.subList(1, words.size()), files);
     }
     return switch (words.size()) {
       case 1 -> !words.getFirst().isEmpty();
-      case 2 -> one(words.get(0), words.get(1), exists);
+      case 2 -> one(words.get(0), words.get(1), files);
       case 3 -> two(words.get(0), words.get(1), words.get(2));
       default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(words));
     };
   }
 
-  private static boolean one(String operator, String operand, Predicate<String> exists) {
+  private static boolean one(String operator, String operand, FileTree files) {
     return switch (operator) {
       case "-n" -> !operand.isEmpty();
       case "-z" -> operand.isEmpty();
-      case "-e", "-f", "-r", "-s" -> exists.test(operand);
+      case "-e", "-r" -> files.exists(operand);
+      case "-f" -> files.isFile(operand);
+      case "-s" -> files.text(operand).map(text -> !text.isEmpty()).orElse(files.exists(operand));
+      case String test when test.equals("-d") && files.isKnown(operand) ->
+          files.isDirectory(operand);
       default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(operator));
     };
   }

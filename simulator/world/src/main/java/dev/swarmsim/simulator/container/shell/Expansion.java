@@ -70,9 +70,11 @@ final class Expansion {
 
   private String variable(Word.Variable variable) {
     String value =
-        variable.name().equals("?")
-            ? Integer.toString(shell.status())
-            : shell.variables().getOrDefault(variable.name(), "");
+        switch (variable.name()) {
+          case "?" -> Integer.toString(shell.status());
+          case "$" -> Integer.toString(shell.context().pid());
+          default -> shell.variables().getOrDefault(variable.name(), "");
+        };
     return value.isEmpty() && variable.fallback().isPresent()
         ? text(variable.fallback().get())
         : value;
@@ -80,6 +82,9 @@ final class Expansion {
 
   private String result(Script script) {
     Optional<String> text = shell.outputs().capture(() -> shell.run(script).finished());
+    if (text.isEmpty()) {
+      shell.preventResume();
+    }
     return text.orElseThrow(() -> new IllegalArgumentException(Phrase.SHELL_SUBSTITUTION.with()))
         .stripTrailing();
   }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.container.shell;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** The file commands: {@code cat ls mkdir rm touch}. */
 final class FileCommands {
@@ -19,23 +18,21 @@ final class FileCommands {
     }
     boolean all = true;
     var whole = new StringBuilder();
-    for (String name : names) {
+    for (String name : expand(names)) {
       Optional<String> text = shell.tree().text(name);
       all &= text.isPresent();
       whole.append(text.orElse(""));
       if (text.isEmpty()) {
-        printError("cat: can't open '%s': No such file or directory".formatted(name));
+        printError(name, "cat: can't open '%s': No such file or directory".formatted(name));
       }
     }
     shell.print(whole.toString(), output);
     return shell.ended(all ? 0 : 1);
   }
 
-  /**
-   * Prints an error, except in a main process, whose image may have files that are not simulated.
-   */
-  private void printError(String text) {
-    if (shell.context().fullySimulated()) {
+  /** Reports a missing file, unless the image may have it. */
+  private void printError(String path, String text) {
+    if (shell.tree().isKnown(path)) {
       shell.outputs().print(text + "\n", OutputTarget.Kind.STDERR, "");
     }
   }
@@ -48,31 +45,25 @@ final class FileCommands {
     List<String> paths = paths(words);
     boolean all = true;
     var listed = new StringBuilder();
-    for (String path : paths.isEmpty() ? List.of("/") : paths) {
-      var names = new TreeSet<String>();
-      String directory = path.endsWith("/") ? path : path + "/";
-      for (String file : shell.tree().in(path).keySet()) {
-        names.add(
-            file.equals(path) ? path : file.substring(directory.length()).replaceFirst("/.*", ""));
-      }
-      names.remove("");
+    for (String path : paths.isEmpty() ? List.of(".") : paths) {
+      List<String> names = shell.tree().isFile(path) ? List.of(path) : shell.tree().list(path);
       names.forEach(name -> listed.append(name).append('\n'));
-      all &= !names.isEmpty();
-      if (names.isEmpty()) {
-        printError("ls: %s: No such file or directory".formatted(path));
+      if (!shell.tree().exists(path)) {
+        all = false;
+        printError(path, "ls: %s: No such file or directory".formatted(path));
       }
     }
     shell.print(listed.toString(), output);
     return shell.ended(all ? 0 : 1);
   }
 
-  /** Creates missing paths. A directory is modelled as an empty file. */
-  ControlFlow make(List<String> words) {
-    for (String path : paths(words)) {
-      if (!shell.tree().exists(path)) {
-        shell.tree().put(path, "");
-      }
-    }
+  ControlFlow mkdir(List<String> words) {
+    paths(words).forEach(shell.tree()::makeDirectory);
+    return shell.ended(0);
+  }
+
+  ControlFlow touch(List<String> words) {
+    paths(words).forEach(shell.tree()::touch);
     return shell.ended(0);
   }
 
@@ -81,7 +72,28 @@ final class FileCommands {
     return shell.ended(0);
   }
 
-  private static List<String> paths(List<String> words) {
-    return words.stream().filter(word -> !word.startsWith("-")).toList();
+  private List<String> paths(List<String> words) {
+    return expand(words.stream().filter(word -> !word.startsWith("-")).toList());
+  }
+
+  private List<String> expand(List<String> paths) {
+    return paths.stream().flatMap(path -> matches(path).stream()).toList();
+  }
+
+  /** Expands one {@code *} in the last element of a path. A pattern without matches is kept. */
+  private List<String> matches(String path) {
+    int name = path.lastIndexOf('/') + 1;
+    int star = path.indexOf('*', name);
+    if (star < 0) {
+      return List.of(path);
+    }
+    String directory = path.substring(0, name);
+    List<String> found =
+        shell.tree().list(directory).stream()
+            .map(entry -> directory + entry)
+            .filter(entry -> entry.startsWith(path.substring(0, star)))
+            .filter(entry -> entry.substring(star).endsWith(path.substring(star + 1)))
+            .toList();
+    return found.isEmpty() ? List.of(path) : found;
   }
 }

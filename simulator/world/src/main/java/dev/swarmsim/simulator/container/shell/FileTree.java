@@ -1,90 +1,127 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.files.FileLayer;
+import dev.swarmsim.simulator.container.files.UnixPaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * One process's view of the files: the initial contents, its own changes, and those of other
- * processes over time.
+ * processes over time. Relative paths start at the working directory.
  */
 final class FileTree {
   private final Shell shell;
-  private final TreeMap<String, String> texts;
-  private final List<FileChange> foreign;
+  private final ProcessContext context;
+  private final FileLayer files;
   private final List<FileChange> own = new ArrayList<>();
   private int taken;
 
   FileTree(Shell shell, ProcessContext context) {
     this.shell = shell;
-    this.texts = new TreeMap<>(context.files());
-    this.foreign = context.changes();
+    this.context = context;
+    this.files = new FileLayer(context.files());
   }
 
   /** Applies the changes of other processes up to the given time. */
   void advanceTo(long nowNanos) {
+    List<FileChange> foreign = context.changes();
     while (taken < foreign.size() && foreign.get(taken).atNanos() <= nowNanos) {
       apply(foreign.get(taken));
       taken++;
     }
   }
 
-  private void apply(FileChange change) {
-    if (change.text().isPresent()) {
-      texts.put(change.path(), change.text().get());
-    } else {
-      texts.keySet().removeIf(name -> isIn(name, change.path()));
+  /** Applies a change of another process. */
+  void apply(FileChange change) {
+    files.apply(change);
+  }
+
+  private String resolve(String path) {
+    return UnixPaths.resolve(context.directory(), path);
+  }
+
+  /** Makes a change, or fails with a message that begins with {@code error}. */
+  private void change(FileChange.Kind kind, String path, String text, String error) {
+    if (context.mounts().isReadOnly(path)) {
+      throw new FileAccessException(error + ": Read-only file system");
     }
-  }
-
-  private static boolean isIn(String name, String path) {
-    return name.equals(path) || name.startsWith(path.endsWith("/") ? path : path + "/");
-  }
-
-  private void change(String path, Optional<String> text) {
-    var change = new FileChange(shell.nowNanos(), path, text);
-    apply(change);
+    var change = new FileChange(shell.nowNanos(), kind, path, text);
+    files.apply(change);
     own.add(change);
   }
 
-  void put(String path, String text) {
-    change(path, Optional.of(text));
+  /** Writes or appends redirected output. */
+  void write(FileChange.Kind kind, String path, String text) {
+    if (!path.equals("/dev/null")) {
+      change(kind, resolve(path), text, "sh: can't create " + path);
+    }
   }
 
-  /** Removes a file or directory tree. Returns false if it does not exist. */
-  boolean remove(String path) {
-    boolean there = exists(path);
-    if (there) {
-      change(path, Optional.empty());
+  void touch(String path) {
+    if (!isDirectory(path)) {
+      change(FileChange.Kind.APPEND, resolve(path), "", "touch: " + path);
     }
-    return there;
+  }
+
+  void makeDirectory(String path) {
+    if (!exists(path)) {
+      change(
+          FileChange.Kind.WRITE,
+          UnixPaths.asDirectory(resolve(path)),
+          "",
+          "mkdir: can't create directory '" + path + "'");
+    }
+  }
+
+  /** Removes a file or directory tree, except for mount points. */
+  void remove(String path) {
+    for (String entry : files.paths(resolve(path))) {
+      if (!context.mounts().isMountPoint(entry)) {
+        change(FileChange.Kind.DELETE, entry, "", "rm: can't remove '" + path + "'");
+      }
+    }
   }
 
   Optional<String> text(String path) {
-    return Optional.ofNullable(texts.get(path));
+    return files.text(resolve(path));
   }
 
-  /** Returns whether a file exists at or below a path. */
   boolean exists(String path) {
-    return !in(path).isEmpty();
+    return !path.isEmpty()
+        && (resolve(path).equals(context.directory()) || !files.paths(resolve(path)).isEmpty());
   }
 
-  /** Returns the files at or below a path. */
-  SortedMap<String, String> in(String path) {
-    var found = new TreeMap<String, String>();
-    for (var file : texts.subMap(path, path + Character.MAX_VALUE).entrySet()) {
-      if (isIn(file.getKey(), path)) {
-        found.put(file.getKey(), file.getValue());
-      }
-    }
-    return found;
+  boolean isFile(String path) {
+    return files.isFile(resolve(path));
   }
 
-  Map<String, String> all() {
-    return texts;
+  boolean isDirectory(String path) {
+    return exists(path) && !isFile(path);
+  }
+
+  /**
+   * Returns whether the model decides if a path exists, rather than the image, which is unknown.
+   */
+  boolean isKnown(String path) {
+    return context.fullySimulated() || exists(path) || context.mounts().isMounted(resolve(path));
+  }
+
+  /** Returns the sorted names in a directory, without hidden ones. */
+  List<String> list(String path) {
+    String directory = UnixPaths.asDirectory(resolve(path));
+    return files.paths(directory).stream()
+        .map(entry -> entry.substring(directory.length()).split("/", 2)[0])
+        .filter(name -> !name.isEmpty() && !name.startsWith("."))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  Map<String, String> snapshot() {
+    return files.snapshot("/");
   }
 
   /** Returns this process's changes, oldest first. */

@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.container.shell;
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /** Executes the lists, loops and conditionals of a script. */
 final class Interpreter {
@@ -26,27 +28,49 @@ final class Interpreter {
   }
 
   ControlFlow run(Script script) {
-    for (Script.Step step : script.steps()) {
-      boolean skipped =
-          switch (step.joint()) {
-            case ALWAYS -> false;
-            case IF_TRUE -> shell.status() != 0;
-            case IF_FALSE -> shell.status() == 0;
-          };
-      if (skipped) {
-        continue;
-      }
-      ControlFlow flow = ++steps > Shell.MAX_STEPS ? ControlFlow.SUSPENDED : run(step.command());
+    return repeat(0, script.steps().size(), i -> step(script, script.steps().get(i)));
+  }
+
+  /** Runs numbered iterations until one changes the control flow. */
+  private ControlFlow repeat(int from, int count, IntFunction<ControlFlow> iteration) {
+    for (int i = from; i < count; i++) {
+      ControlFlow flow = iteration.apply(i);
       if (flow != ControlFlow.NEXT) {
-        return flow;
-      }
-      if (step.negated()) {
-        shell.ended(shell.status() == 0 ? 1 : 0);
-      } else if (strict && shell.status() != 0 && last(script, step)) {
-        return ControlFlow.EXIT;
+        int next = i + 1;
+        return ifNext(flow, () -> repeat(next, count, iteration));
       }
     }
     return ControlFlow.NEXT;
+  }
+
+  /** Runs {@code rest} once a command has completed normally, now or after a suspension. */
+  private ControlFlow ifNext(ControlFlow first, Supplier<ControlFlow> rest) {
+    return shell.then(first, flow -> flow == ControlFlow.NEXT ? rest.get() : flow);
+  }
+
+  private ControlFlow step(Script script, Script.Step step) {
+    boolean skipped =
+        switch (step.joint()) {
+          case ALWAYS -> false;
+          case IF_TRUE -> shell.status() != 0;
+          case IF_FALSE -> shell.status() == 0;
+        };
+    if (skipped) {
+      return ControlFlow.NEXT;
+    }
+    if (++steps > Shell.MAX_STEPS) {
+      return ControlFlow.SUSPENDED;
+    }
+    return ifNext(run(step.command()), () -> checkStatus(script, step));
+  }
+
+  private ControlFlow checkStatus(Script script, Script.Step step) {
+    if (step.negated()) {
+      return shell.ended(shell.status() == 0 ? 1 : 0);
+    }
+    return strict && shell.status() != 0 && last(script, step)
+        ? ControlFlow.EXIT
+        : ControlFlow.NEXT;
   }
 
   /**
@@ -62,11 +86,9 @@ final class Interpreter {
       case ShellCommand.Simple simple -> simple(simple);
       case ShellCommand.Loop loop -> loop(loop);
       case ShellCommand.Each each -> each(each);
-      case ShellCommand.Choice choice -> choice(choice);
-      case ShellCommand.Group group -> {
-        ControlFlow flow = run(group.script());
-        yield group.subshell() && flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow;
-      }
+      case ShellCommand.Choice choice -> choice(choice, 0);
+      case ShellCommand.Group group ->
+          group.subshell() ? shell.runSubshell(group.script()) : run(group.script());
     };
   }
 
@@ -82,6 +104,9 @@ final class Interpreter {
       }
       ControlFlow flow = builtins.run(words, command.output());
       return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
+    } catch (FileAccessException denied) {
+      shell.outputs().print(denied.getMessage() + "\n", OutputTarget.Kind.STDERR, "");
+      return shell.ended(1);
     } catch (IllegalArgumentException notUnderstood) {
       return shell.reject(notUnderstood.getMessage(), Shell.USAGE_ERROR);
     }
@@ -101,60 +126,65 @@ final class Interpreter {
   private ControlFlow condition(Script condition) {
     boolean before = strict;
     strict = false;
-    ControlFlow flow = run(condition);
-    strict = before;
-    return flow;
+    return shell.then(
+        run(condition),
+        flow -> {
+          strict = before;
+          return flow;
+        });
   }
 
   private ControlFlow loop(ShellCommand.Loop loop) {
-    while (true) {
-      ControlFlow conditionFlow = condition(loop.condition());
-      if (conditionFlow != ControlFlow.NEXT) {
-        return conditionFlow;
-      }
-      if (succeeded(loop.condition()) == loop.until()) {
-        return shell.ended(0);
-      }
-      ControlFlow flow = run(loop.body());
-      if (flow == ControlFlow.BREAK) {
-        return shell.ended(0);
-      }
-      if (flow != ControlFlow.NEXT && flow != ControlFlow.CONTINUE) {
-        return flow;
-      }
-      if (shell.unbounded() && !strict && InfiniteLoops.is(loop)) {
-        return ControlFlow.SUSPENDED;
-      }
+    return breakable(
+        repeat(
+            0, Shell.MAX_STEPS, i -> ifNext(condition(loop.condition()), () -> iteration(loop))));
+  }
+
+  private ControlFlow iteration(ShellCommand.Loop loop) {
+    if (succeeded(loop.condition()) == loop.until()) {
+      return ControlFlow.BREAK;
     }
+    return ifNext(
+        body(loop.body()),
+        () ->
+            shell.unbounded() && !strict && InfiniteLoops.is(loop)
+                ? ControlFlow.SUSPENDED
+                : ControlFlow.NEXT);
+  }
+
+  private ControlFlow body(Script body) {
+    return shell.then(run(body), flow -> flow == ControlFlow.CONTINUE ? ControlFlow.NEXT : flow);
+  }
+
+  private ControlFlow breakable(ControlFlow loop) {
+    return shell.then(loop, flow -> flow == ControlFlow.BREAK ? shell.ended(0) : flow);
   }
 
   private ControlFlow each(ShellCommand.Each each) {
     List<String> values = new ArrayList<>();
-    each.words().forEach(word -> values.addAll(expansion.fields(word)));
-    for (String value : values) {
-      shell.variables().put(each.name(), value);
-      ControlFlow flow = run(each.body());
-      if (flow == ControlFlow.BREAK) {
-        return shell.ended(0);
-      }
-      if (flow != ControlFlow.NEXT && flow != ControlFlow.CONTINUE) {
-        return flow;
-      }
+    try {
+      each.words().forEach(word -> values.addAll(expansion.fields(word)));
+    } catch (IllegalArgumentException unsupported) {
+      return shell.reject(unsupported.getMessage(), Shell.USAGE_ERROR);
     }
-    return ControlFlow.NEXT;
+    return breakable(
+        repeat(
+            0,
+            values.size(),
+            i -> {
+              shell.variables().put(each.name(), values.get(i));
+              return body(each.body());
+            }));
   }
 
-  private ControlFlow choice(ShellCommand.Choice choice) {
-    for (ShellCommand.Branch branch : choice.branches()) {
-      ControlFlow conditionFlow = condition(branch.condition());
-      if (conditionFlow != ControlFlow.NEXT) {
-        return conditionFlow;
-      }
-      if (succeeded(branch.condition())) {
-        return run(branch.then());
-      }
+  private ControlFlow choice(ShellCommand.Choice choice, int index) {
+    if (index == choice.branches().size()) {
+      shell.ended(0);
+      return choice.otherwise().isPresent() ? run(choice.otherwise().get()) : ControlFlow.NEXT;
     }
-    shell.ended(0);
-    return choice.otherwise().isPresent() ? run(choice.otherwise().get()) : ControlFlow.NEXT;
+    ShellCommand.Branch branch = choice.branches().get(index);
+    return ifNext(
+        condition(branch.condition()),
+        () -> succeeded(branch.condition()) ? run(branch.then()) : choice(choice, index + 1));
   }
 }

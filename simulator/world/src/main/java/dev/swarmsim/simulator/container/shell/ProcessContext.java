@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.files.MountTable;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +16,9 @@ import java.util.Map;
  * @param input standard input
  * @param fullySimulated whether only the supported commands exist, so that any other is "not
  *     found". If false, as for most main processes, an unsupported command runs forever
+ * @param mounts the mounts of the container
+ * @param directory the absolute working directory
+ * @param pid the process ID in the container
  */
 public record ProcessContext(
     String host,
@@ -22,7 +27,10 @@ public record ProcessContext(
     long startedAtNanos,
     List<FileChange> changes,
     StandardInput input,
-    boolean fullySimulated) {
+    boolean fullySimulated,
+    MountTable mounts,
+    String directory,
+    int pid) {
 
   public ProcessContext {
     variables = Map.copyOf(variables);
@@ -33,6 +41,16 @@ public record ProcessContext(
   /** Creates the context of a main process without input or concurrent file changes. */
   public ProcessContext(
       String host, Map<String, String> variables, Map<String, String> files, long startedAtNanos) {
-    this(host, variables, files, startedAtNanos, List.of(), StandardInput.NONE, false);
+    this(
+        host,
+        variables,
+        files,
+        startedAtNanos,
+        List.of(),
+        StandardInput.NONE,
+        false,
+        MountTable.NONE,
+        "/",
+        1);
   }
 }

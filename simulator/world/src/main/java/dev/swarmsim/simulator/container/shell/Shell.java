@@ -1,10 +1,13 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.container.files.FileChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * State of a script evaluated up to a given time.
@@ -27,7 +30,7 @@ public final class Shell {
   private static final int INTERRUPTED = 130;
 
   private final ProcessContext context;
-  private final long untilNanos;
+
   private final Trap trap;
   private final Interpreter interpreter;
   private final TreeMap<String, String> variables;
@@ -35,6 +38,12 @@ public final class Shell {
   private final ShellOutput outputs;
   private final FileTree tree;
   private final StdinReader stdin;
+
+  /** The rest of each command that encloses the current sleep, innermost first. */
+  private final List<UnaryOperator<ControlFlow>> continuation = new ArrayList<>();
+
+  private boolean resumable = true;
+  private long untilNanos;
   private long nanos;
   private long wakesNanos = Long.MAX_VALUE;
   private String child = "";
@@ -63,8 +72,49 @@ public final class Shell {
     var shell = new Shell(context, untilNanos, sigtermNanos);
     shell.tree.advanceTo(context.startedAtNanos());
     shell.end = shell.run(script);
-    shell.tree.advanceTo(untilNanos == Long.MAX_VALUE ? untilNanos : shell.at(untilNanos));
+    shell.tree.advanceTo(Long.MAX_VALUE);
     return shell;
+  }
+
+  /**
+   * Continues the evaluation up to a later time, given no new input or signal.
+   *
+   * @return false if the script must be evaluated from its start instead
+   */
+  public boolean resume(long laterNanos) {
+    if (wakesNanos > laterNanos) {
+      return true;
+    }
+    if (!resumable) {
+      return false;
+    }
+    List<UnaryOperator<ControlFlow>> enclosing = List.copyOf(continuation);
+    continuation.clear();
+    long goalNanos = wakesNanos;
+    wakesNanos = Long.MAX_VALUE;
+    untilNanos = laterNanos;
+    end = waitUntil(goalNanos);
+    enclosing.forEach(rest -> end = then(end, rest));
+    return true;
+  }
+
+  /** Applies a file change that another process made while this one is suspended. */
+  public void apply(FileChange change) {
+    tree.apply(change);
+  }
+
+  /** Passes a command's outcome to {@code rest}: now, or on {@link #resume} if it is suspended. */
+  ControlFlow then(ControlFlow flow, UnaryOperator<ControlFlow> rest) {
+    if (flow != ControlFlow.SUSPENDED) {
+      return rest.apply(flow);
+    }
+    continuation.add(rest);
+    return flow;
+  }
+
+  /** Records that the script is in a construct that saves no continuation. */
+  void preventResume() {
+    resumable = false;
   }
 
   /** Returns whether a name or path is a supported executable, which can run without a shell. */
@@ -114,12 +164,13 @@ public final class Shell {
 
   /** Returns the file contents by path at the evaluated time. */
   public Map<String, String> files() {
-    return new TreeMap<>(tree.all());
+    return tree.snapshot();
   }
 
-  /** Returns the script's file changes, oldest first. */
-  public List<FileChange> changes() {
-    return List.copyOf(tree.own());
+  /** Returns the script's file changes after the first {@code count}, oldest first. */
+  public List<FileChange> changesAfter(int count) {
+    List<FileChange> all = tree.own();
+    return List.copyOf(all.subList(Math.min(count, all.size()), all.size()));
   }
 
   /** Returns when the current sleep ends, since the start; {@code Long.MAX_VALUE} for never. */
@@ -206,7 +257,7 @@ public final class Shell {
     child = "";
     // A shell runs a trap only after the foreground command has finished.
     ControlFlow flow = trap.fire(nanos).map(this::run).orElse(ControlFlow.NEXT);
-    return flow == ControlFlow.NEXT ? ended(0) : flow;
+    return then(flow, outcome -> outcome == ControlFlow.NEXT ? ended(0) : outcome);
   }
 
   private void advanceTo(long goalNanos) {
@@ -217,6 +268,11 @@ public final class Shell {
   /** Runs a script in this shell. */
   ControlFlow run(Script script) {
     return interpreter.run(script);
+  }
+
+  /** Runs a script in which {@code exit} ends only that script. */
+  ControlFlow runSubshell(Script script) {
+    return then(run(script), flow -> flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow);
   }
 
   /** Enables {@code set -e}: a failing command ends the script. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.container.files.FileChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -75,14 +76,8 @@ final class ShellOutput {
         }
       }
       case STDERR -> show(text, true);
-      case FILE -> write(file, "", text);
-      case FILE_APPENDED -> write(file, shell.tree().text(file).orElse(""), text);
-    }
-  }
-
-  private void write(String file, String before, String text) {
-    if (!file.equals("/dev/null")) {
-      shell.tree().put(file, before + text);
+      case FILE -> shell.tree().write(FileChange.Kind.WRITE, file, text);
+      case FILE_APPENDED -> shell.tree().write(FileChange.Kind.APPEND, file, text);
     }
   }
 

@@ -76,6 +76,7 @@ final class StdinReader {
 
   /** Reads and runs commands. An incomplete command continues on the next line. */
   ControlFlow commands() {
+    shell.preventResume();
     var text = new StringBuilder();
     int status = shell.status();
     while (true) {

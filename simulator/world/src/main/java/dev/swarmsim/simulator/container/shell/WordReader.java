@@ -172,6 +172,9 @@ final class WordReader {
     if (accept("?")) {
       return new Word.Variable("?", Optional.empty(), quoted);
     }
+    if (accept("$")) {
+      return new Word.Variable("$", Optional.empty(), quoted);
+    }
     return new Word.Literal("$");
   }
 

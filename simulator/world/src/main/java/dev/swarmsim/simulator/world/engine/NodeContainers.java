@@ -136,6 +136,11 @@ public final class NodeContainers implements EngineContainers {
         });
   }
 
+  @Override
+  public List<String> warnings(String reference) {
+    return containers().find(reference).lifecycle().warning().stream().toList();
+  }
+
   private void checkName(String name) {
     if (!name.matches(NAME)) {
       throw ContainerRefusals.badName(name);

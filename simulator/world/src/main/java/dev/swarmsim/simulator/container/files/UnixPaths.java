@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.container.files;
+
+import java.util.ArrayDeque;
+
+/** Operations on simulated paths, independent of the real operating system. */
+public final class UnixPaths {
+  private UnixPaths() {}
+
+  /** Returns the absolute path without {@code .}, {@code ..}, and repeated or trailing slashes. */
+  public static String resolve(String directory, String path) {
+    var names = new ArrayDeque<String>();
+    for (String name : (path.startsWith("/") ? path : directory + "/" + path).split("/", -1)) {
+      if (name.equals("..")) {
+        names.pollLast();
+      } else if (!name.isEmpty() && !name.equals(".")) {
+        names.addLast(name);
+      }
+    }
+    return "/" + String.join("/", names);
+  }
+
+  /** Returns the path with a trailing slash. */
+  public static String asDirectory(String path) {
+    return path.endsWith("/") ? path : path + "/";
+  }
+
+  /** Returns whether a path is {@code root} or below it. */
+  static boolean isIn(String path, String root) {
+    return path.equals(root) || path.startsWith(asDirectory(root));
+  }
+
+  /** Moves a path that is in {@code from} to the same place in {@code to}. */
+  static String rebase(String path, String from, String to) {
+    return path.equals(from) ? to : asDirectory(to) + path.substring(asDirectory(from).length());
+  }
+}

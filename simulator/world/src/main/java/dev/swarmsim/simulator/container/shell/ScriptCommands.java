@@ -1,0 +1,46 @@
+package dev.swarmsim.simulator.container.shell;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the commands of a script without running it. */
+public final class ScriptCommands {
+  private ScriptCommands() {}
+
+  /**
+   * Returns the words of each simple command. A part that needs expansion is shown as {@code $}.
+   */
+  public static Stream<List<String>> of(Script script) {
+    return script.steps().stream().flatMap(step -> of(step.command()));
+  }
+
+  private static Stream<List<String>> of(ShellCommand command) {
+    return switch (command) {
+      case ShellCommand.Simple simple ->
+          simple.words().isEmpty()
+              ? Stream.empty()
+              : Stream.of(simple.words().stream().map(ScriptCommands::text).toList());
+      case ShellCommand.Loop loop -> Stream.concat(of(loop.condition()), of(loop.body()));
+      case ShellCommand.Each each -> of(each.body());
+      case ShellCommand.Group group -> of(group.script());
+      case ShellCommand.Choice choice ->
+          Stream.concat(
+                  choice.branches().stream()
+                      .flatMap(branch -> Stream.of(branch.condition(), branch.then())),
+                  choice.otherwise().stream())
+              .flatMap(ScriptCommands::of);
+    };
+  }
+
+  /** Returns whether the shell implements a command, at least for some arguments. */
+  public static boolean isImplemented(String name) {
+    return Builtins.known(name);
+  }
+
+  private static String text(Word word) {
+    return word.parts().stream()
+        .map(part -> part instanceof Word.Literal literal ? literal.text() : "$")
+        .collect(Collectors.joining());
+  }
+}
