@@ -31,6 +31,7 @@ final class NetworkControl {
     return new Write(
         "create network " + request.getSpec().getAnnotations().getName(),
         tx -> {
+          NetworkSpecRules.checkDriver(tx, request.getSpec());
           if (request.getSpec().getIngress()) {
             requireNoIngress(tx);
           }

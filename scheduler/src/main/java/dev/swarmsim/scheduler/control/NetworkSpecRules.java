@@ -5,9 +5,13 @@ import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreView;
+import java.util.List;
 import java.util.Optional;
 
-/** Validates a network spec in isolation, in the same order as SwarmKit. */
+/** Validates a network spec with SwarmKit's rules. */
 final class NetworkSpecRules {
   private NetworkSpecRules() {}
 
@@ -24,11 +28,21 @@ final class NetworkSpecRules {
               + Networks.PREDEFINED_LABEL
               + " is for internally created predefined networks and cannot be applied by users");
     }
-    if (!Networks.isKnownDriver(Networks.driver(spec))) {
-      throw ControlException.invalid(
-          "error during lookup of plugin " + Networks.driver(spec) + ": plugin not found");
-    }
     spec.getIpam().getConfigsList().forEach(NetworkSpecRules::check);
+  }
+
+  /** Requires a built-in driver, or a plugin on a manager; SwarmKit looks only on the leader. */
+  static void checkDriver(StoreView view, NetworkSpec spec) {
+    String driver = Networks.driver(spec);
+    if (!Networks.isKnownDriver(driver)
+        && view.all(ObjectKind.NODE).stream()
+            .filter(node -> node.getRole() == NodeSpec.Role.MANAGER)
+            .flatMap(node -> node.getDescription().getPluginsList().stream())
+            .filter(plugin -> plugin.getType().equals("Network"))
+            .noneMatch(plugin -> List.of(driver, driver + ":latest").contains(plugin.getName()))) {
+      throw ControlException.invalid(
+          "error during lookup of plugin " + driver + ": plugin not found");
+    }
   }
 
   private static void check(IpamConfig config) {

@@ -1,21 +1,27 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.simulator.dockerd.SystemBackend;
-import java.util.List;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.json.PluginJson;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /plugins}: a simulated node has none besides Docker's own drivers. */
+/** {@code /plugins}: the plugins that the scenario installs on the node. */
 final class PluginOperations {
   private PluginOperations() {}
 
   static void addTo(Routes routes) {
     routes
-        .add("GET", "/plugins", call -> CompletableFuture.completedFuture(Answers.ok(List.of())))
-        .add(
-            "GET",
-            "/plugins/{}/json",
-            call -> {
-              throw SystemBackend.noSuchPlugin(call.argument());
-            });
+        .add("GET", "/plugins", PluginOperations::list)
+        .add("GET", "/plugins/{}/json", PluginOperations::inspect);
+  }
+
+  private static CompletableFuture<HttpResponse> list(EngineCall call) {
+    var filters = call.filters();
+    return call.ask(daemon -> daemon.system().plugins(filters))
+        .thenApply(plugins -> Answers.ok(plugins.stream().map(PluginJson::of).toList()));
+  }
+
+  private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
+    return call.ask(daemon -> daemon.system().plugin(call.argument()))
+        .thenApply(plugin -> Answers.ok(PluginJson.of(plugin)));
   }
 }

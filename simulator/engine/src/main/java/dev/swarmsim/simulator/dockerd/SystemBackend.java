@@ -4,9 +4,12 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineInfo;
+import dev.swarmsim.simulator.engine.PluginInfo;
 import dev.swarmsim.simulator.json.InfoJson;
 import dev.swarmsim.simulator.json.TlsInfo;
+import dev.swarmsim.simulator.scenario.InstalledPlugin;
 import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,9 +24,30 @@ public final class SystemBackend {
     this.clock = clock;
   }
 
-  /** Returns the error for any plugin: simulated nodes have only Docker's built-in drivers. */
-  public static EngineException noSuchPlugin(String name) {
-    return DaemonErrors.notFound("plugin \"" + name + "\" not found");
+  /** Lists the installed plugins that match the filters {@code capability} and {@code enabled}. */
+  public List<PluginInfo> plugins(Filters filters) {
+    filters.allowKeys("capability", "enabled");
+    filters.allowBooleans("enabled");
+    return PluginInfo.allOf(engine.info().description()).stream()
+        .filter(
+            plugin ->
+                filters.matchesBoolean("enabled", true)
+                    && filters.matches("capability", plugin.capabilities()::contains))
+        .toList();
+  }
+
+  /**
+   * Finds a plugin by name, or else by a prefix of its id.
+   *
+   * @throws EngineException if it is not installed
+   */
+  public PluginInfo plugin(String reference) {
+    List<PluginInfo> all = plugins(Filters.NONE);
+    return all.stream()
+        .filter(plugin -> plugin.name().equals(InstalledPlugin.tagged(reference)))
+        .findFirst()
+        .or(() -> all.stream().filter(plugin -> plugin.id().startsWith(reference)).findFirst())
+        .orElseThrow(() -> DaemonErrors.notFound("plugin \"" + reference + "\" not found"));
   }
 
   /** Returns the JSON tree of {@code GET /info}. */

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.VolumeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ final class ContainerMounts {
         json.put("Name", mount.getSource())
             .put("Source", "/var/lib/docker/volumes/" + mount.getSource() + "/_data")
             .put("Destination", mount.getTarget())
-            .put("Driver", "local")
+            .put("Driver", VolumeInfo.driverFor(mount.getVolume().getDriver().getName()))
             .put("Mode", "z");
       } else {
         json.put("Source", mount.getSource()).put("Destination", mount.getTarget()).put("Mode", "");

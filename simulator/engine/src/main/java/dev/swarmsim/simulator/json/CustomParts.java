@@ -112,7 +112,7 @@ final class CustomParts {
     };
   }
 
-  private static Map<String, Object> written(GenericResource piece) {
+  static Map<String, Object> written(GenericResource piece) {
     return piece.getName().isEmpty()
         ? Map.of(
             "DiscreteResourceSpec",

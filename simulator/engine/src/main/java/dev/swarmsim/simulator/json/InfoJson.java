@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.json;
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.simulator.engine.EngineInfo;
+import dev.swarmsim.simulator.engine.PluginInfo;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,8 @@ public final class InfoJson {
   public static Map<String, Object> of(
       EngineInfo info, String hostname, long nowNanos, Optional<TlsInfo> trusted) {
     NodeDescription description = info.description();
+    var generic =
+        description.getResources().getGenericList().stream().map(CustomParts::written).toList();
     List<String> labels = new ArrayList<>();
     new TreeMap<>(description.getEngineLabelsMap())
         .forEach((name, value) -> labels.add(name + "=" + value));
@@ -42,7 +45,7 @@ public final class InfoJson {
         .put("Architecture", description.getPlatform().getArchitecture())
         .put("NCPU", description.getResources().getNanoCpus() / 1_000_000_000L)
         .put("MemTotal", description.getResources().getMemoryBytes())
-        .put("GenericResources", null)
+        .put("GenericResources", generic.isEmpty() ? null : generic)
         .put("Name", hostname)
         .put("Labels", labels)
         .put("ExperimentalBuild", false)
@@ -60,6 +63,8 @@ public final class InfoJson {
       List<String> names =
           description.getPluginsList().stream()
               .filter(plugin -> plugin.getType().equals(type))
+              // Of the installed plugins, dockerd lists only the network drivers here.
+              .filter(plugin -> PluginInfo.isBuiltIn(plugin) || type.equals("Network"))
               .map(NodeDescription.Plugin::getName)
               .toList();
       plugins.put(type, names.isEmpty() ? null : names);

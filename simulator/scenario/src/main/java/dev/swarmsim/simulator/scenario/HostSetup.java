@@ -12,16 +12,23 @@ import java.util.TreeMap;
  * @param ip its IPv4 address; empty for the default, see {@link NodePlan#ip()}
  * @param plugins the plugins that are installed in addition to the built-in drivers
  * @param genericResources by kind, as {@code dockerd --node-generic-resource} would set them
- * @param paths absolute paths that exist, each with its parents and everything below it
+ * @param paths absolute paths that exist, each with its parents and everything below it, in
+ *     addition to system paths such as {@code /proc}
  */
 public record HostSetup(
     Optional<String> ip,
     List<InstalledPlugin> plugins,
     SortedMap<String, Units> genericResources,
     List<String> paths) {
-  /** The default address, no plugins, no generic resources, and every path exists. */
+  /** The default address, no plugins, no generic resources, and the usual directories of Linux. */
   public static final HostSetup STANDARD =
-      new HostSetup(Optional.empty(), List.of(), new TreeMap<>(), List.of("/"));
+      new HostSetup(
+          Optional.empty(),
+          List.of(),
+          new TreeMap<>(),
+          List.of(
+              "/data", "/etc", "/home", "/media", "/mnt", "/opt", "/root", "/run", "/srv", "/tmp",
+              "/var"));
 
   public HostSetup {
     plugins = plugins.stream().distinct().sorted(InstalledPlugin.ORDER).toList();
@@ -32,6 +39,14 @@ public record HostSetup(
   /** Returns this setup with another address. */
   public HostSetup withIp(String address) {
     return new HostSetup(Optional.of(address), plugins, genericResources, paths);
+  }
+
+  /** Returns whether a plugin provides a driver; the tag {@code latest} may be omitted. */
+  public boolean hasPlugin(InstalledPlugin.Kind kind, String driver) {
+    String name = InstalledPlugin.tagged(driver);
+    return plugins.stream()
+        .anyMatch(
+            plugin -> plugin.kind() == kind && InstalledPlugin.tagged(plugin.name()).equals(name));
   }
 
   /** The units of one kind of generic resource. */

@@ -26,8 +26,8 @@ public record InstalledPlugin(Kind kind, String name) {
         NETWORK_NAME.matcher(name).find() ? Kind.NETWORK : Kind.VOLUME, name);
   }
 
-  /** Returns the name as the Engine reports it: with the tag {@code latest} if it has none. */
-  public String taggedName() {
+  /** Returns a plugin's name as the Engine reports it: with the tag {@code latest} by default. */
+  public static String tagged(String name) {
     return name.lastIndexOf(':') > name.lastIndexOf('/') ? name : name + ":latest";
   }
 

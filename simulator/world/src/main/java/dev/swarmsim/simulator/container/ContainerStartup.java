@@ -42,7 +42,7 @@ record ContainerStartup(
    * @param made receives the new container
    */
   void create(String command, Consumer<Container> made) {
-    Optional<String> error = CreateChecks.validate(task, host.plan().nanoCpus());
+    Optional<String> error = CreateChecks.validate(task, host.plan());
     if (error.isPresent()) {
       timer.after(host.slowed(CREATE_NANOS), () -> reject(error.get()));
       return;

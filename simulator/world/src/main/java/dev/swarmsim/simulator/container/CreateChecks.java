@@ -4,6 +4,8 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.scenario.HostSetup;
+import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,18 +14,11 @@ import java.util.Set;
 /**
  * Validates a container before it is created, with Docker's error messages. An error rejects the
  * task.
- *
- * <p>A simulated machine has the standard Linux directories: the source of a bind mount exists if
- * its first path element is one of them.
  */
 final class CreateChecks {
   private static final long NANOS_PER_CPU = 1_000_000_000L;
   private static final int MAX_PORT = 65_535;
   private static final long MIN_MEMORY_BYTES = 6L << 20;
-  private static final Set<String> DIRECTORIES =
-      Set.of(
-          "bin", "boot", "data", "dev", "etc", "home", "lib", "lib64", "media", "mnt", "opt",
-          "proc", "root", "run", "sbin", "srv", "sys", "tmp", "usr", "var");
   private static final Set<String> CAPABILITIES =
       Set.of(
           "ALL",
@@ -77,23 +72,19 @@ final class CreateChecks {
 
   private CreateChecks() {}
 
-  /**
-   * Returns the first error in a task's container spec, if any.
-   *
-   * @param nanoCpus CPU capacity of the machine
-   */
-  static Optional<String> validate(Task task, long nanoCpus) {
+  /** Returns the first error in a task's container spec, if any. */
+  static Optional<String> validate(Task task, NodePlan machine) {
     ContainerSpec spec = task.getSpec().getContainer();
-    return mounts(spec)
+    return mounts(spec, machine.host())
         .or(() -> capability("CapAdd", spec.getCapabilityAddList()))
         .or(() -> capability("CapDrop", spec.getCapabilityDropList()))
         .or(() -> signal(spec.getStopSignal()))
         .or(() -> hostPorts(task.getEndpoint().getPortsList()))
-        .or(() -> cpus(task.getSpec().getLimits().getNanoCpus(), nanoCpus))
+        .or(() -> cpus(task.getSpec().getLimits().getNanoCpus(), machine.nanoCpus()))
         .or(() -> memory(task.getSpec().getLimits().getMemoryBytes()));
   }
 
-  private static Optional<String> mounts(ContainerSpec spec) {
+  private static Optional<String> mounts(ContainerSpec spec, HostSetup host) {
     for (Mount mount : spec.getMountsList()) {
       if (mount.getType() != Mount.Type.BIND) {
         continue;
@@ -102,10 +93,7 @@ final class CreateChecks {
       if (!source.startsWith("/")) {
         return Optional.of("invalid bind mount source, must be an absolute path: " + source);
       }
-      boolean exists =
-          source.equals("/")
-              || DIRECTORIES.contains(source.substring(1).split("/", -1)[0])
-              || mount.getBind().getCreateMountpoint();
+      boolean exists = HostPaths.exists(host, source) || mount.getBind().getCreateMountpoint();
       if (!exists) {
         return Optional.of(
             "invalid mount config for type \"bind\": bind source path does not exist: " + source);

@@ -28,7 +28,7 @@ final class Templates {
   }
 
   /**
-   * Returns the task with its templates expanded.
+   * Returns the task with its templates expanded and its {@link ResourceVariables} added.
    *
    * @param host the host name of its machine
    */
@@ -55,10 +55,20 @@ final class Templates {
     var spec = before.toBuilder().setHostname(text(before.getHostname()));
     List<String> environment = new ArrayList<>(before.getEnvList());
     environment.replaceAll(this::text);
-    spec.clearEnv().addAllEnv(environment);
+    spec.clearEnv().addAllEnv(environment).addAllEnv(ResourceVariables.of(task));
     for (int i = 0; i < spec.getMountsCount(); i++) {
       var mount = spec.getMounts(i).toBuilder();
       UnaryOperator<String> fill = this::text;
+      var volume = before.getMounts(i).getVolume();
+      volume
+          .getLabelsMap()
+          .forEach((key, value) -> mount.getVolumeBuilder().putLabels(key, text(value)));
+      volume
+          .getDriver()
+          .getOptionsMap()
+          .forEach(
+              (key, value) ->
+                  mount.getVolumeBuilder().getDriverBuilder().putOptions(key, text(value)));
       spec.setMounts(
           i,
           mount.setSource(fill.apply(mount.getSource())).setTarget(fill.apply(mount.getTarget())));

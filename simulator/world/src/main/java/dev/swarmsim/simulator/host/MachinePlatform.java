@@ -58,6 +58,11 @@ public final class MachinePlatform implements ContainerPlatform {
     listener = daemon;
   }
 
+  /** Returns the machine's settings from the scenario. */
+  public NodePlan plan() {
+    return plan;
+  }
+
   /** Changes the machine's resources. */
   public void resize(NodePlan changed) {
     plan = changed;

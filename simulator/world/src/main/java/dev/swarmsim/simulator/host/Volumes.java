@@ -52,7 +52,7 @@ public final class Volumes {
         addIfAbsent(
             new VolumeInfo(
                 mount.getSource(),
-                "local",
+                VolumeInfo.driverFor(options.getDriver().getName()),
                 options.getLabelsMap(),
                 options.getDriver().getOptionsMap(),
                 false,

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.docker.system;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
-import dev.swarmsim.simulator.dockerd.SystemBackend;
+import dev.swarmsim.simulator.json.PluginJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
-/** Reports that a plugin is not installed. A simulated node has none. */
+/** Prints installed plugins as JSON. */
 @Command(
     name = "docker plugin inspect",
     customSynopsis = "docker plugin inspect [OPTIONS] PLUGIN [PLUGIN...]",
@@ -15,7 +15,6 @@ final class PluginInspectCommand extends InspectingCommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return inspectEach(
-        context, name -> CompletableFuture.failedFuture(SystemBackend.noSuchPlugin(name)));
+    return inspectLocal(context, name -> PluginJson.of(context.daemon().system().plugin(name)));
   }
 }

@@ -6,25 +6,27 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
+import dev.swarmsim.simulator.engine.PluginInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists the installed plugins. A simulated node has none. */
+/** Lists the installed plugins. */
 @Command(
     name = "docker plugin ls",
     customSynopsis = "docker plugin ls [OPTIONS]",
     description = "List plugins")
 final class PluginLsCommand extends Subcommand {
-  private static final ListFormatter<Void> LISTING =
+  private static final int SHORT_ID = 12;
+  private static final ListFormatter<PluginInfo> LISTING =
       new ListFormatter<>(
           "plugin.pluginContext",
           List.of(
-              ListFormatter.Column.of("ID", "ID", none -> ""),
-              ListFormatter.Column.of("NAME", "Name", none -> ""),
-              ListFormatter.Column.of("DESCRIPTION", "Description", none -> ""),
-              ListFormatter.Column.of("ENABLED", "Enabled", none -> "")),
+              ListFormatter.Column.of("ID", "ID", PluginLsCommand::shortId),
+              ListFormatter.Column.of("NAME", "Name", PluginInfo::name),
+              ListFormatter.Column.of("DESCRIPTION", "Description", PluginInfo::description),
+              ListFormatter.Column.of("ENABLED", "Enabled", plugin -> "true")),
           List.of());
 
   @Mixin private ListOptions options;
@@ -36,9 +38,16 @@ final class PluginLsCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    if (!options.quiet()) {
-      context.printText(LISTING.print(List.of(), options.format()));
+    List<PluginInfo> plugins = context.daemon().system().plugins(options.filters());
+    if (options.quiet()) {
+      plugins.forEach(plugin -> context.print(shortId(plugin)));
+    } else {
+      context.printText(LISTING.print(plugins, options.format()));
     }
     return Futures.done();
+  }
+
+  private static String shortId(PluginInfo plugin) {
+    return plugin.id().substring(0, SHORT_ID);
   }
 }

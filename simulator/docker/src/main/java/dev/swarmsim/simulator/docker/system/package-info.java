@@ -3,6 +3,6 @@
  * version}, {@code events}, {@code inspect}, {@code system df}, {@code system prune} and the
  * read-only {@code plugin} commands.
  *
- * <p>Plugins cannot be installed.
+ * <p>Plugins come from the scenario; commands cannot install them.
  */
 package dev.swarmsim.simulator.docker.system;

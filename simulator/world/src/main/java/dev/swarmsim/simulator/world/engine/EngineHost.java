@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.scenario.InstalledPlugin;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.List;
@@ -18,6 +19,11 @@ public interface EngineHost {
 
   /** Returns the machine's container runtime. */
   ContainerRuntime containers();
+
+  /** Returns whether an installed plugin provides a driver. */
+  default boolean hasPlugin(InstalledPlugin.Kind kind, String driver) {
+    return containers().platform().plan().host().hasPlugin(kind, driver);
+  }
 
   /** Returns the machine's local networks. */
   LocalNetworks networks();

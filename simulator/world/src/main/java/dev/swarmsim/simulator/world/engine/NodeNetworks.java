@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.scenario.InstalledPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -203,10 +204,11 @@ public final class NodeNetworks implements EngineNetworks {
               if (all.stream().anyMatch(network -> network.name().equals(name))) {
                 return CompletableFuture.failedFuture(Refusals.networkExists(name));
               }
-              if (!driver.isEmpty() && !Networks.isKnownDriver(driver)) {
+              boolean plugin = host.hasPlugin(InstalledPlugin.Kind.NETWORK, driver);
+              if (!driver.isEmpty() && !Networks.isKnownDriver(driver) && !plugin) {
                 return noSuchDriver(driver);
               }
-              return swarmWide || driver.equals(Networks.OVERLAY)
+              return swarmWide || plugin || driver.equals(Networks.OVERLAY)
                   ? createInSwarm(spec)
                   : createHere(spec);
             });

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.engine.EngineVolumes;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.Volumes;
+import dev.swarmsim.simulator.scenario.InstalledPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,21 +68,23 @@ public final class NodeVolumes implements EngineVolumes {
       String name, String driver, Map<String, String> labels, Map<String, String> options) {
     boolean anonymous = name.isEmpty();
     String chosen = anonymous ? volumes().freeName() : name;
-    if (!driver.isEmpty() && !driver.equals(LOCAL)) {
+    String resolved = VolumeInfo.driverFor(driver);
+    if (!resolved.equals(LOCAL) && !host.hasPlugin(InstalledPlugin.Kind.VOLUME, driver)) {
       throw ContainerRefusals.noVolumeDriver(chosen, driver);
     }
-    var requested = new VolumeInfo(chosen, LOCAL, labels, options, anonymous, host.nowNanos(), 0);
+    var requested =
+        new VolumeInfo(chosen, resolved, labels, options, anonymous, host.nowNanos(), 0);
     VolumeInfo kept = volumes().addIfAbsent(requested);
     if (kept.equals(requested)) {
-      publish("create", chosen);
+      publish("create", kept);
     }
     return counted(kept);
   }
 
-  private void publish(String action, String name) {
+  private void publish(String action, VolumeInfo volume) {
     var attributes = new TreeMap<String, String>();
-    attributes.put("driver", LOCAL);
-    host.events().publish(LOCAL, "volume", action, name, attributes);
+    attributes.put("driver", volume.driver());
+    host.events().publish(LOCAL, "volume", action, volume.name(), attributes);
   }
 
   @Override
@@ -96,8 +99,9 @@ public final class NodeVolumes implements EngineVolumes {
     if (!users.isEmpty()) {
       throw ContainerRefusals.volumeInUse(name, users.getFirst().id());
     }
+    VolumeInfo removed = find(name);
     volumes().remove(name);
-    publish("destroy", name);
+    publish("destroy", removed);
   }
 
   @Override
@@ -106,7 +110,7 @@ public final class NodeVolumes implements EngineVolumes {
     for (VolumeInfo volume : list()) {
       if (volume.users() == 0 && (all || volume.anonymous()) && chosen.test(volume)) {
         volumes().remove(volume.name());
-        publish("destroy", volume.name());
+        publish("destroy", volume);
         removed.add(volume.name());
       }
     }
