@@ -99,4 +99,16 @@ steps:
             .filter(action -> action.startsWith("health"))
             .toList());
   }
+
+  @Test
+  void staticAddressSurvivesARestart() {
+    docker("network create --subnet 10.9.0.0/24 lan");
+    createBox(
+        "'HostConfig':{'NetworkMode':'lan'},'NetworkingConfig':{'EndpointsConfig':"
+            + "{'lan':{'IPAMConfig':{'IPv4Address':'10.9.0.50'}}}}");
+    docker("start box");
+    docker("restart box");
+    assertEquals(
+        "10.9.0.50\n", docker("inspect box -f {{.NetworkSettings.Networks.lan.IPAddress}}"));
+  }
 }

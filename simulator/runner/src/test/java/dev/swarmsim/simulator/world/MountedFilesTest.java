@@ -99,4 +99,10 @@ class MountedFilesTest extends SingleEngineFixture {
     docker("container prune -f");
     assertEquals(1, docker("volume ls -q").lines().count());
   }
+
+  @Test
+  void rootAndDuplicateTargetsAreRejected() {
+    reports("run -v one:/. busybox true", 125, "destination can't be '/'");
+    reports("run -v one:/d -v two:/d/ busybox true", 125, "Duplicate mount point: /d");
+  }
 }

@@ -4,12 +4,14 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Validates a container before it is created, with Docker's error messages. An error rejects the
@@ -76,6 +78,7 @@ final class CreateChecks {
   static Optional<String> validate(Task task, NodePlan machine) {
     ContainerSpec spec = task.getSpec().getContainer();
     return mounts(spec, machine.host())
+        .or(() -> mountTargets(spec))
         .or(() -> capability("CapAdd", spec.getCapabilityAddList()))
         .or(() -> capability("CapDrop", spec.getCapabilityDropList()))
         .or(() -> signal(spec.getStopSignal()))
@@ -97,6 +100,22 @@ final class CreateChecks {
       if (!exists) {
         return Optional.of(
             "invalid mount config for type \"bind\": bind source path does not exist: " + source);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> mountTargets(ContainerSpec spec) {
+    var targets = new TreeSet<String>();
+    for (Mount mount : spec.getMountsList()) {
+      String target = UnixPaths.resolve("/", mount.getTarget());
+      if (target.equals("/") && !mount.getTarget().isEmpty()) {
+        return Optional.of(
+            "invalid mount config for type \"%s\": invalid specification: destination can't be '/'"
+                .formatted(mount.getType().name().toLowerCase(Locale.ROOT)));
+      }
+      if (!targets.add(target)) {
+        return Optional.of("Duplicate mount point: " + target);
       }
     }
     return Optional.empty();
