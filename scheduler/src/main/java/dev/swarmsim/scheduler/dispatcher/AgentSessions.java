@@ -82,7 +82,7 @@ final class AgentSessions {
 
   // ---- Registration
 
-  void requested(long nowNanos, String from, SessionRequest request) {
+  void requested(long nowNanos, String from, String address, SessionRequest request) {
     String nodeId = request.getNodeId();
     var registrationError = registrationError(nowNanos, nodeId);
     if (registrationError.isPresent()) {
@@ -93,7 +93,8 @@ final class AgentSessions {
     var session = new AgentSession(Ids.next(random), from, transactor.view());
     sessions.put(nodeId, session);
     liveness.recordHeartbeat(nowNanos, nodeId);
-    batch.node(nowNanos, nodeId, node -> registered(node, from, request.getDescription()));
+
+    batch.node(nowNanos, nodeId, node -> registered(node, address, request.getDescription()));
     batch.whenWritten(nowNanos, written -> opened(nodeId, session, written));
   }
 

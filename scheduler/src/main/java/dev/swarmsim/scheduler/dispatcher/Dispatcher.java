@@ -116,7 +116,18 @@ public final class Dispatcher implements ControlLoop {
    * @param from the agent's address, stored as the node's address
    */
   public void sessionRequested(long nowNanos, String from, SessionRequest request) {
-    sessions.requested(nowNanos, from, request);
+    sessionRequested(nowNanos, from, from, request);
+  }
+
+  /**
+   * Handles a session request on a transport that does not route by IP address.
+   *
+   * @param from the address for replies
+   * @param sourceIp stored as the node's address
+   */
+  public void sessionRequested(
+      long nowNanos, String from, String sourceIp, SessionRequest request) {
+    sessions.requested(nowNanos, from, sourceIp, request);
   }
 
   /** Handles a heartbeat and replies with the period until the next one. */

@@ -32,8 +32,12 @@ final class SwarmBodies {
         texts(fields.get("DefaultAddrPool")),
         number(fields, "SubnetSize"),
         number(fields, "DataPathPort"),
-        text(fields, "AdvertiseAddr"),
+        advertiseAddress(body),
         listenAddress(body).port());
+  }
+
+  static String advertiseAddress(Object body) {
+    return text(fields(body), "AdvertiseAddr");
   }
 
   static ListenAddress listenAddress(Object body) {

@@ -42,8 +42,11 @@ final class SwarmOperations {
   }
 
   private static CompletableFuture<HttpResponse> join(EngineCall call) {
-    SwarmJoin wanted = SwarmBodies.join(call.body());
-    return call.node().await(engine -> engine.swarmJoin(wanted)).thenApply(role -> Answers.done());
+    SwarmJoin request = SwarmBodies.join(call.body());
+    String advertised = SwarmBodies.advertiseAddress(call.body());
+    return call.node()
+        .await(engine -> engine.swarmJoin(request, advertised))
+        .thenApply(role -> Answers.done());
   }
 
   private static CompletableFuture<HttpResponse> unlock(EngineCall call) {

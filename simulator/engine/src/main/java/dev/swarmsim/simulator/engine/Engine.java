@@ -44,6 +44,15 @@ public interface Engine {
   CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request);
 
   /**
+   * Joins a swarm with {@code --advertise-addr}, which the default implementation ignores.
+   *
+   * @param advertiseAddress empty to let the managers detect the address
+   */
+  default CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request, String advertiseAddress) {
+    return swarmJoin(request);
+  }
+
+  /**
    * Unlocks an autolocked manager after a restart.
    *
    * @param key the output of {@code docker swarm unlock-key} on another manager

@@ -36,6 +36,7 @@ public final class StandaloneContainer implements HostContainer {
   private CompletableFuture<Void> starting = new CompletableFuture<>();
   private long waitNanos = FIRST_WAIT_NANOS;
   private boolean stoppedByUser;
+  private boolean stoppedByDaemon;
 
   /** Whether a stop was requested, which kills the container after the grace period. */
   private boolean stopRequested;
@@ -89,6 +90,7 @@ public final class StandaloneContainer implements HostContainer {
       return starting;
     }
     stoppedByUser = false;
+    stoppedByDaemon = false;
     stopRequested = false;
     earlierLines.addAll(lifecycle.logs());
     lifecycle.start();
@@ -180,7 +182,7 @@ public final class StandaloneContainer implements HostContainer {
       listener.onEvent(now, "kill");
     }
     listener.onEvent(now, "die");
-    if (!stoppedByUser && plan().restart().again(exitCode, now.restarts())) {
+    if (!stoppedByUser && !stoppedByDaemon && plan().restart().again(exitCode, now.restarts())) {
       boolean ranWell = now.endedAtNanos() - now.startedAtNanos() >= GOOD_RUN_NANOS;
       waitNanos = ranWell ? FIRST_WAIT_NANOS : waitNanos;
       lifecycle.edit(Container::restarting);
@@ -216,6 +218,14 @@ public final class StandaloneContainer implements HostContainer {
       case ON_FAILURE -> !stoppedByUser && container().exitCode() != 0;
       case NO -> false;
     };
+  }
+
+  /** Suspends the restart policy until the next start, because the daemon is shutting down. */
+  void suspendRestarts() {
+    stoppedByDaemon = true;
+    if (!lifecycle.runs()) {
+      end(container().exitCode());
+    }
   }
 
   /** Terminates the container without publishing an event. */

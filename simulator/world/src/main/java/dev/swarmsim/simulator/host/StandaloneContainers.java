@@ -141,12 +141,16 @@ public final class StandaloneContainers {
     return ran;
   }
 
-  /** Applies the restart policies after the daemon has started. */
+  /** Applies the restart policies and auto-removal after the daemon has started. */
   public void engineStarted() {
     for (StandaloneContainer own : all()) {
       boolean stopped = !own.container().state().alive();
       if (stopped && own.container().startedAtNanos() > 0 && own.startsWithDaemon()) {
         var unused = own.start();
+      } else if (stopped
+          && own.container().startedAtNanos() > 0
+          && own.container().own().orElseThrow().autoRemove()) {
+        listener.onAutoRemove(own);
       }
     }
   }

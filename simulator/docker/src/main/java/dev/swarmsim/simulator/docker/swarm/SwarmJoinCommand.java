@@ -43,7 +43,8 @@ final class SwarmJoinCommand extends Subcommand {
                 arguments().getFirst(),
                 token,
                 Availabilities.ofNewNode(availability),
-                addresses.listen().port()))
+                addresses.listen().port()),
+            addresses.advertised())
         .thenAccept(
             role ->
                 context.print("This node joined a swarm as a " + DisplayText.lower(role) + "."));

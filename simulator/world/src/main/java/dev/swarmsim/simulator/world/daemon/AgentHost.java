@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.world.node.NodeContext;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
@@ -39,6 +40,7 @@ public final class AgentHost {
   private boolean stepping;
   private boolean stopped;
   private boolean wasInSession;
+  private List<ContainerEvent> missedExits = List.of();
 
   /**
    * Creates the agent from the state saved on the machine.
@@ -96,6 +98,7 @@ public final class AgentHost {
             event -> daemon.process().run(() -> fromContainer(event)),
             task -> SecretAndConfigFiles.of(task, agent));
     input(new AgentInput.Woken());
+    missedExits = MissedExits.of(agent.saved().tasks(), daemon.machine().containers().tasks());
   }
 
   /** Stops this agent permanently. */
@@ -118,6 +121,11 @@ public final class AgentHost {
 
   void fromManager(String address, SwarmMessage message) {
     input(new AgentInput.FromManager(address, message));
+    if (message.getAssignments().getComplete()) {
+      // After the assignments, so that a task that has been replaced shuts down without an error.
+      missedExits.forEach(event -> input(new AgentInput.FromContainer(event)));
+      missedExits = List.of();
+    }
   }
 
   void unreachable(String address) {
