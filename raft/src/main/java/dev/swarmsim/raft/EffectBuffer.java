@@ -15,6 +15,7 @@ final class EffectBuffer {
   private static final int USUAL_EFFECTS = 3;
 
   private final SafetyRules rules;
+  private final boolean savesBeforeSending;
   private List<Effect> effects = new ArrayList<>(USUAL_EFFECTS);
   private long lastNumber;
   private long lastSynced;
@@ -25,7 +26,8 @@ final class EffectBuffer {
   private Optional<Snapshot> snapshot = Optional.empty();
   private long writtenCommit;
 
-  EffectBuffer(SafetyRules rules, long writtenCommit) {
+  EffectBuffer(SafetyRules rules, ElectionRules electionRules, long writtenCommit) {
+    this.savesBeforeSending = electionRules == ElectionRules.ETCD;
     this.rules = rules;
     this.writtenCommit = writtenCommit;
   }
@@ -63,9 +65,13 @@ final class EffectBuffer {
     durableNumber = Math.max(durableNumber, number);
   }
 
-  /** Sends a message that depends on no write. */
+  /** Sends a message that depends on no write. With {@link ElectionRules#ETCD} it still waits. */
   void send(MemberId to, Message message) {
-    effects.add(new Effect.Send(to, message, 0));
+    if (savesBeforeSending) {
+      sendWhenDurable(to, message);
+    } else {
+      effects.add(new Effect.Send(to, message, 0));
+    }
   }
 
   /** Sends a message once all writes so far, including this step's, are durable. */

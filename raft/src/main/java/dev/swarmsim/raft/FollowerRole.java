@@ -107,7 +107,7 @@ final class FollowerRole implements RoleBehavior {
   public RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
     boolean granted = Voting.reply(state, leader, from, request);
     if (state.rules.voteResetsTimer(granted)) {
-      deadlineNanos = state.grid.electionDeadline(state.nowNanos);
+      deadlineNanos = state.grid.restartedDeadline(state.nowNanos);
     }
     return this;
   }
@@ -176,7 +176,7 @@ final class FollowerRole implements RoleBehavior {
   private void onLeaderContact(MemberId from) {
     leader = Optional.of(from);
     state.grantLease();
-    deadlineNanos = state.grid.electionDeadline(state.nowNanos);
+    deadlineNanos = state.grid.restartedDeadline(state.nowNanos);
     leaseEndNanos = state.grid.electionInterval(state.nowNanos);
   }
 

@@ -36,7 +36,7 @@ final class MemberState {
     this.grid = new TickGrid(config, random, nowNanos);
     this.reads = new ConfirmedReads(random);
     this.log = new RaftLog(found);
-    this.outbox = new EffectBuffer(rules, log.commitIndex());
+    this.outbox = new EffectBuffer(rules, config.electionRules(), log.commitIndex());
     this.ballot = new Ballot(found.hardState(), outbox);
   }
 

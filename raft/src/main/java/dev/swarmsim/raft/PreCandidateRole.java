@@ -11,7 +11,7 @@ final class PreCandidateRole implements Contender {
 
   private PreCandidateRole(MemberState state) {
     this.state = state;
-    this.deadlineNanos = state.grid.electionDeadline(state.nowNanos);
+    this.deadlineNanos = state.grid.restartedDeadline(state.nowNanos);
   }
 
   static RoleBehavior start(MemberState state) {

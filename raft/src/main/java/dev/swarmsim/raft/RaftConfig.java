@@ -40,6 +40,7 @@ import java.util.concurrent.TimeUnit;
  *     active within E ticks, as SwarmKit does
  * @param quorumRule quorum size; any rule but {@link QuorumRule#MAJORITY} is unsafe and only for
  *     teaching
+ * @param electionRules whose election rules apply; {@link ElectionRules#PAPER} unless set
  */
 public record RaftConfig(
     long tickNanos,
@@ -58,7 +59,8 @@ public record RaftConfig(
     Reads reads,
     int clockDriftPerMille,
     boolean guardRemovals,
-    QuorumRule quorumRule) {
+    QuorumRule quorumRule,
+    ElectionRules electionRules) {
 
   private static final int MAX_ELECTION_TICKS = 1_000_000;
   private static final int MAX_ELECTION_RANK = 1000;
@@ -114,10 +116,51 @@ public record RaftConfig(
             + " time");
   }
 
+  /** Creates a configuration with {@link ElectionRules#PAPER}. */
+  public RaftConfig(
+      long tickNanos,
+      int heartbeatTicks,
+      int electionTicks,
+      int electionRank,
+      boolean preVote,
+      boolean checkQuorum,
+      int maxMessageBytes,
+      int maxInflight,
+      long maxInflightBytes,
+      int gatherBytes,
+      long maxUncommittedBytes,
+      int entriesForSlowFollowers,
+      int snapshotChunkBytes,
+      Reads reads,
+      int clockDriftPerMille,
+      boolean guardRemovals,
+      QuorumRule quorumRule) {
+    this(
+        tickNanos,
+        heartbeatTicks,
+        electionTicks,
+        electionRank,
+        preVote,
+        checkQuorum,
+        maxMessageBytes,
+        maxInflight,
+        maxInflightBytes,
+        gatherBytes,
+        maxUncommittedBytes,
+        entriesForSlowFollowers,
+        snapshotChunkBytes,
+        reads,
+        clockDriftPerMille,
+        guardRemovals,
+        quorumRule,
+        ElectionRules.PAPER);
+  }
+
   /**
    * Returns Docker's settings: tick 1 s, heartbeat 1 tick, election 10 ticks, check-quorum without
    * pre-vote, 65,535 bytes per message, 256 messages in flight, 500 entries retained, guarded
-   * removals (SwarmKit, {@code manager/state/raft}).
+   * removals (SwarmKit, {@code manager/state/raft}). For Docker's election times, also set {@link
+   * ElectionRules#ETCD}.
    */
   public static RaftConfig docker() {
     return new RaftConfig(

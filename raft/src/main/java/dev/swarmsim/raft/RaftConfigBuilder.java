@@ -21,6 +21,7 @@ public final class RaftConfigBuilder {
   private int clockDriftPerMille;
   private boolean guardRemovals;
   private QuorumRule quorumRule;
+  private ElectionRules electionRules;
 
   RaftConfigBuilder(RaftConfig from) {
     tickNanos = from.tickNanos();
@@ -40,6 +41,7 @@ public final class RaftConfigBuilder {
     clockDriftPerMille = from.clockDriftPerMille();
     guardRemovals = from.guardRemovals();
     quorumRule = from.quorumRule();
+    electionRules = from.electionRules();
   }
 
   /** Sets {@link RaftConfig#tickNanos}. */
@@ -144,6 +146,12 @@ public final class RaftConfigBuilder {
     return this;
   }
 
+  /** Sets {@link RaftConfig#electionRules}. */
+  public RaftConfigBuilder electionRules(ElectionRules value) {
+    electionRules = value;
+    return this;
+  }
+
   /**
    * Builds the configuration.
    *
@@ -167,6 +175,7 @@ public final class RaftConfigBuilder {
         reads,
         clockDriftPerMille,
         guardRemovals,
-        quorumRule);
+        quorumRule,
+        electionRules);
   }
 }

@@ -24,7 +24,9 @@ final class TermRules {
       return later(role, from, message);
     }
     if (state.rules.stale(message, state.term())) {
-      replyToStale(from, message);
+      if (repliesToStale(message)) {
+        replyToStale(from, message);
+      }
       return Optional.empty();
     }
     return Optional.of(role);
@@ -66,11 +68,25 @@ final class TermRules {
     return enter(term, FollowerRole.of(state, leader));
   }
 
-  /** Keeps the election timer running: the sender of a later term may be unable to win (§5.2). */
+  /**
+   * The paper keeps the election timer running, because the sender of a later term may be unable to
+   * win (§5.2); etcd restarts it.
+   */
   private RoleBehavior waiting(RoleBehavior role) {
-    return role.role() == Effect.Role.LEADER
+    return role.role() == Effect.Role.LEADER || state.config.electionRules() == ElectionRules.ETCD
         ? FollowerRole.waiting(state)
         : FollowerRole.withDeadline(state, role.deadlineNanos());
+  }
+
+  private boolean repliesToStale(Message message) {
+    RaftConfig config = state.config;
+    if (config.electionRules() == ElectionRules.PAPER
+        || message instanceof Message.PreVoteRequest) {
+      return true;
+    }
+    boolean fromLeader =
+        message instanceof Message.Heartbeat || message instanceof Message.AppendRequest;
+    return fromLeader && (config.checkQuorum() || config.preVote());
   }
 
   /**

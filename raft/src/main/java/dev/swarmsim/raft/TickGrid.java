@@ -14,6 +14,8 @@ final class TickGrid {
   private final int electionTicks;
   private final int rankTicks;
   private final RandomGenerator random;
+  private final boolean keepsTimeout;
+  private int timeoutTicks;
 
   /** Draws the phase uniformly from {@code [0, tick)}. */
   TickGrid(RaftConfig config, RandomGenerator random, long nowNanos) {
@@ -21,6 +23,7 @@ final class TickGrid {
     this.electionTicks = config.electionTicks();
     this.rankTicks = Math.multiplyExact(config.electionRank(), electionTicks);
     this.random = random;
+    this.keepsTimeout = config.electionRules() == ElectionRules.ETCD;
     this.originNanos = nowNanos + random.nextLong(tickNanos);
   }
 
@@ -40,6 +43,12 @@ final class TickGrid {
    * rank.
    */
   long electionDeadline(long nowNanos) {
-    return after(nowNanos, rankTicks + electionTicks + random.nextInt(electionTicks));
+    timeoutTicks = rankTicks + electionTicks + random.nextInt(electionTicks);
+    return after(nowNanos, timeoutTicks);
+  }
+
+  /** Returns the deadline of a timer that restarts within a term; etcd reuses the last timeout. */
+  long restartedDeadline(long nowNanos) {
+    return keepsTimeout ? after(nowNanos, timeoutTicks) : electionDeadline(nowNanos);
   }
 }

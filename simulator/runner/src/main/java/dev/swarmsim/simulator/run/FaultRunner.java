@@ -265,10 +265,7 @@ final class FaultRunner {
           new Begun(
               faults.clocks().jump(target.names(), by),
               () -> {
-                // Undoing a forward jump would stop the clock, which is a second fault.
-                if (by < 0) {
-                  var unused = faults.clocks().jump(target.names(), -by);
-                }
+                var unused = faults.clocks().jump(target.names(), -by);
               });
     };
   }

@@ -124,6 +124,8 @@ final class DefaultSettings implements Pass {
                     docker.taskHistory())));
     attempt(tester, from -> with(from, raft(from).but().tickNanos(raft.tickNanos()).build()));
     attempt(tester, from -> with(from, raft(from).but().preVote(raft.preVote()).build()));
+    attempt(
+        tester, from -> with(from, raft(from).but().electionRules(raft.electionRules()).build()));
     attempt(tester, from -> with(from, raft(from).but().checkQuorum(raft.checkQuorum()).build()));
     attempt(
         tester,

@@ -30,7 +30,7 @@ swarm:
         - {}
         - {tick: 100ms, pre-vote: true, snapshot-every: 20, entries-kept: 5}
         # One entry per message, so that a leader can fail between two entries.
-        - {tick: 100ms, message-bytes: 1}
+        - {tick: 100ms, message-bytes: 1, election-rules: {any: [etcd, paper]}}
         - {tick: 100ms, message-bytes: 1, snapshot-every: log:10..1000, entries-kept: 0..50}
         - {tick: 100ms, snapshot-every: log:10..1000, entries-kept: 0..50}
         - {tick: 100ms, pre-vote: {any: [true, false]}, snapshot-every: log:10..1000, entries-kept: 0..50}
@@ -44,7 +44,8 @@ swarm:
         # Delays long enough for messages to arrive in a later term.
         - {wire: direct, delay: {min: 1ms, exp: 50ms}, model: datagram, loss: log:0.01..0.2,
            duplicate: log:0.01..0.3, reorder: true}
-liveness: {heal: 80s, core: random-majority, converge-within: 8m}
+# With etcd's rules and 20% loss, a bare majority can need dozens of elections.
+liveness: {heal: 80s, core: random-majority, converge-within: 16m}
 expect:
   sometimes:
     - election

@@ -35,7 +35,7 @@ final class ClockAndDatagramFaultTest {
   }
 
   @Test
-  void aLeaderWhoseClockIsSetForwardOrBackLosesAtMostItsOffice() {
+  void aLeaderWhoseClockIsSetForwardOrBackKeepsWorking() {
     for (String by : new String[] {"30s", "-30s"}) {
       var told =
           Told.of(
@@ -56,8 +56,8 @@ final class ClockAndDatagramFaultTest {
             "{at: 25s, id: back, clock: m2, jump: -3s, for: 30s}",
             "{at: 30s, id: slow, clock: m2, drift: -100000ppm, for: 10s}");
 
-    // For three seconds the clock stood still, and for ten it ran too slow.
-    assertEquals("the clock of m2 went 2.7s ahead", told.effect("fast"), told.toString());
+    // For ten seconds the clock ran too slow.
+    assertEquals("the clock of m2 went 3s ahead", told.effect("fast"), told.toString());
     assertEquals("the clock of m2 went 3s behind", told.effect("back"), told.toString());
     assertEquals("the clock of m2 went 1s behind", told.effect("slow"), told.toString());
   }
@@ -74,19 +74,18 @@ final class ClockAndDatagramFaultTest {
   }
 
   @Test
-  void aClockThatStoodStillAnywayIsNotSetBackTwice() {
+  void overlappingJumpsEachCountInFull() {
     var told =
         Told.of(
             "{at: 20s, id: first, clock: m2, jump: -30s, for: 20s}",
             "{at: 25s, id: second, clock: m2, jump: -30s, for: 10s}");
 
-    assertEquals("the clock of m2 went 20s behind", told.effect("first"), told.toString());
-    assertEquals("", told.effect("second"), told.toString());
+    assertEquals("the clock of m2 went 30s behind", told.effect("first"), told.toString());
+    assertEquals("the clock of m2 went 30s behind", told.effect("second"), told.toString());
   }
 
   @Test
-  void aLeaderWhoseClockStandsStillOwesNobodyACleanHistory() {
-    // It takes orders, but whatever waits for a time, as its reaper does, waits for a minute more.
+  void aLeaderWhoseClockIsSetBackStillTrimsTheHistory() {
     var told =
         Told.of(
             "{at: 5s, on: m1, docker: swarm update --task-history-limit 1}",

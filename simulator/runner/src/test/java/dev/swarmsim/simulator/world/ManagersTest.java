@@ -93,7 +93,7 @@ class ManagersTest {
   }
 
   @Test
-  void aLeaderWhoseClockStoodStillAndIsSetRightMayTakeNodesForDead() {
+  void aLeaderWhoseClockIsSetBackAndCorrectedKeepsItsNodes() {
     Swarm.holds(
         "managers: 1, workers: 2",
         """

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.List;
 import java.util.Optional;
 
-/** Faults of a machine's clock, which its daemon uses for timers and timestamps. */
+/** Faults of a machine's clocks. Drift affects timers and dates; a jump affects only dates. */
 public sealed interface ClockFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */
@@ -59,9 +59,8 @@ public sealed interface ClockFault extends Fault {
   }
 
   /**
-   * Steps the clock forward or back. No daemon sees time go backwards, so a clock that is set back
-   * stops for the length of the jump. When the fault ends, a backward jump is corrected; a forward
-   * jump stays, because undoing it would stop the clock.
+   * Steps the wall clock forward or back. Timers use the monotonic clock and are not affected. When
+   * the fault ends, the step is undone.
    *
    * @param byNanos by how much, in virtual nanoseconds; negative for back
    */

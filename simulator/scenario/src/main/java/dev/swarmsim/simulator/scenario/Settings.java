@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.RaftConfig;
 
 /**
@@ -12,8 +13,12 @@ import dev.swarmsim.raft.RaftConfig;
  */
 public record Settings(RaftConfig raft, int snapshotEvery, long heartbeatNanos, int taskHistory) {
 
-  /** Returns Docker's defaults: {@link RaftConfig#docker()}, 10,000 entries, 5 s, 5 tasks. */
+  /**
+   * Returns Docker's defaults: {@link RaftConfig#docker()} with etcd's election rules, 10,000
+   * entries, 5 s, 5 tasks.
+   */
   public static Settings docker() {
-    return new Settings(RaftConfig.docker(), 10_000, 5_000_000_000L, 5);
+    RaftConfig raft = RaftConfig.docker().but().electionRules(ElectionRules.ETCD).build();
+    return new Settings(raft, 10_000, 5_000_000_000L, 5);
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import java.math.BigDecimal;
@@ -15,6 +16,7 @@ final class SettingsReader {
           "tick",
           "heartbeat-ticks",
           "election-ticks",
+          "election-rules",
           "pre-vote",
           "check-quorum",
           "snapshot-every",
@@ -59,7 +61,7 @@ final class SettingsReader {
   }
 
   private RaftConfig raft(Section section, QuorumRule rule) {
-    RaftConfig docker = RaftConfig.docker();
+    RaftConfig docker = Settings.docker().raft();
     int heartbeat = integer(section, "heartbeat-ticks", docker.heartbeatTicks(), 1, 10_000);
     int election = integer(section, "election-ticks", docker.electionTicks(), 2, 100_000);
     int entriesKept =
@@ -72,6 +74,8 @@ final class SettingsReader {
     boolean checkQuorum =
         Scalars.or(
             section, "check-quorum", docker.checkQuorum(), n -> scalars.flag(n, "check-quorum"));
+    ElectionRules rules =
+        Scalars.or(section, "election-rules", docker.electionRules(), this::electionRules);
     if (election <= heartbeat) {
       Node at =
           section.get("election-ticks").or(() -> section.get("heartbeat-ticks")).orElseThrow();
@@ -86,12 +90,19 @@ final class SettingsReader {
         .tickNanos(tick)
         .heartbeatTicks(heartbeat)
         .electionTicks(election)
+        .electionRules(rules)
         .preVote(preVote)
         .checkQuorum(checkQuorum)
         .entriesForSlowFollowers(entriesKept)
         .maxMessageBytes(messageBytes)
         .quorumRule(rule)
         .build();
+  }
+
+  private Optional<ElectionRules> electionRules(Node node) {
+    return scalars
+        .oneOf(node, "election-rules", List.of("etcd", "paper"))
+        .map(word -> ElectionRules.valueOf(word.toUpperCase(Locale.ROOT)));
   }
 
   private Optional<Long> tick(Node node) {

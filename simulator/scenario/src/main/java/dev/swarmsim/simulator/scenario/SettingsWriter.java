@@ -63,6 +63,10 @@ final class SettingsWriter {
     var map = new FlowMap().duration("tick", raft.tickNanos(), docker.tickNanos());
     number(map, "heartbeat-ticks", raft.heartbeatTicks(), docker.heartbeatTicks());
     number(map, "election-ticks", raft.electionTicks(), docker.electionTicks());
+    map.unless(
+        raft.electionRules() == docker.electionRules(),
+        "election-rules",
+        raft.electionRules().name().toLowerCase(Locale.ROOT));
     flag(map, "pre-vote", raft.preVote(), docker.preVote());
     flag(map, "check-quorum", raft.checkQuorum(), docker.checkQuorum());
     number(map, "snapshot-every", given.snapshotEvery(), standard.snapshotEvery());

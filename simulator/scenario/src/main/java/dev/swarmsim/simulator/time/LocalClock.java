@@ -4,11 +4,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One machine's clock, which can drift and jump relative to virtual time. It is monotonic: after a
- * backward jump it stops for the length of the jump, as it appears to a process that guards against
- * such jumps.
+ * One machine's two clocks. The monotonic clock drives timers, as in Go; the wall clock supplies
+ * dates. Both drift at the same rate, but only the wall clock jumps.
  *
- * <p>Without drift or jumps it equals virtual time, so exact clocks do not affect the trace hash.
+ * <p>Without drift or jumps both equal virtual time, so exact clocks do not affect the trace hash.
  */
 public final class LocalClock {
   private static final long MILLION = 1_000_000;
@@ -21,21 +20,26 @@ public final class LocalClock {
   private long virtualBase;
   private long localBase;
   private long ppm;
-  private long steadySinceNanos = -1;
+  private long jumpedNanos;
 
   /** Creates an exact clock. */
   public LocalClock(EventQueue queue) {
     this.queue = queue;
   }
 
-  /** Returns the local time, in nanoseconds. */
+  /** Returns the monotonic time, in nanoseconds. */
   public long nowNanos() {
     return localAt(queue.nowNanos());
   }
 
-  /** Returns local minus virtual time, in nanoseconds. */
+  /** Returns the date, in nanoseconds since {@link VirtualClock#EPOCH}; it can be negative. */
+  public long wallNanos() {
+    return nowNanos() + jumpedNanos;
+  }
+
+  /** Returns wall-clock time minus virtual time, in nanoseconds. */
   public long offsetNanos() {
-    return nowNanos() - queue.nowNanos();
+    return wallNanos() - queue.nowNanos();
   }
 
   /** Returns the drift in parts per million; negative for slow. */
@@ -53,14 +57,6 @@ public final class LocalClock {
     return millionths == ppm ? before + driftAt(queue.nowNanos()) : before;
   }
 
-  /**
-   * Returns the virtual time of the last jump, or of the end of the stop that it causes; -1 if the
-   * clock never jumped. Drift does not count.
-   */
-  public long steadySinceNanos() {
-    return steadySinceNanos;
-  }
-
   /** Sets the drift from now on, in parts per million. */
   public void drift(long millionths) {
     if (millionths <= -MILLION) {
@@ -71,21 +67,12 @@ public final class LocalClock {
     ppm = millionths;
   }
 
-  /** Steps the clock forward, or back for a negative value. */
+  /** Steps the wall clock forward, or back for a negative value. */
   public void jump(long byNanos) {
-    rebase();
-    if (byNanos < 0) {
-      // The clock stops until the new base.
-      virtualBase -= byNanos;
-    } else {
-      long standstill = Math.min(byNanos, Math.max(0, virtualBase - queue.nowNanos()));
-      virtualBase -= standstill;
-      localBase += byNanos - standstill;
-    }
-    steadySinceNanos = virtualBase;
+    jumpedNanos += byNanos;
   }
 
-  /** Returns the earliest virtual time at which the clock shows at least this local time. */
+  /** Returns the earliest virtual time at which the monotonic clock shows at least this time. */
   public long virtualAt(long localNanos) {
     if (localNanos == Long.MAX_VALUE || untouched()) {
       return localNanos;
@@ -113,7 +100,7 @@ public final class LocalClock {
     return passed <= 0 ? localBase : localBase + passed + driftAt(virtualNanos);
   }
 
-  /** Returns the drift accumulated since the base; 0 while the clock is stopped. */
+  /** Returns the drift accumulated since the base. */
   private long driftAt(long virtualNanos) {
     return scaled(Math.max(0, virtualNanos - virtualBase), ppm, MILLION);
   }

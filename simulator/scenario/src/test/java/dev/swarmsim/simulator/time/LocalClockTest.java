@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** A machine's clock is virtual time until somebody touches it, and never goes back. */
+/** A machine's clock is virtual time until somebody touches it, and only its dates can go back. */
 final class LocalClockTest {
   private static final long SECOND = 1_000_000_000L;
 
@@ -30,38 +30,25 @@ final class LocalClockTest {
   }
 
   @Test
-  void itStandsStillAfterAJumpBack() {
+  void aJumpMovesDatesButNoTimer() {
     queue.advanceTo(10 * SECOND);
-    clock.jump(-3 * SECOND);
-
+    clock.jump(-30 * SECOND);
     queue.advanceTo(12 * SECOND);
-    assertEquals(10 * SECOND, clock.nowNanos());
-    queue.advanceTo(14 * SECOND);
-    assertEquals(11 * SECOND, clock.nowNanos());
+
+    assertEquals(-18 * SECOND, clock.wallNanos());
+    assertEquals(12 * SECOND, clock.nowNanos());
+    assertEquals(15 * SECOND, clock.virtualAt(15 * SECOND));
   }
 
   @Test
-  void aJumpForwardEndsAStandstill() {
-    queue.advanceTo(10 * SECOND);
+  void jumpsAndDriftAddUp() {
+    clock.drift(100_000);
     clock.jump(-3 * SECOND);
-    clock.jump(3 * SECOND);
-    queue.advanceTo(11 * SECOND);
+    clock.jump(5 * SECOND);
+    queue.advanceTo(10 * SECOND);
 
+    assertEquals(3 * SECOND, clock.offsetNanos());
     assertEquals(11 * SECOND, clock.nowNanos());
-  }
-
-  @Test
-  void itIsSteadyWhenItHasBeenSetAndGoesOnHoweverFast() {
-    queue.advanceTo(10 * SECOND);
-    clock.drift(5000);
-    assertEquals(-1, clock.steadySinceNanos());
-
-    clock.jump(-3 * SECOND);
-    assertEquals(13 * SECOND, clock.steadySinceNanos());
-
-    queue.advanceTo(12 * SECOND);
-    clock.jump(3 * SECOND);
-    assertEquals(12 * SECOND, clock.steadySinceNanos());
   }
 
   @Test

@@ -18,8 +18,7 @@ import java.util.function.Consumer;
  * heartbeats only in the node's latest dispatcher session.
  *
  * <p>Each period has a random jitter of ±0.5 s, and the check only sees the periods sent in
- * replies, so it accepts 90% of the shortest timeout. It skips a leader whose clock was stepped in
- * the meantime, because the leader measures on that clock.
+ * replies, so it accepts 90% of the shortest timeout.
  */
 final class AgentsInSession extends StoreCheck {
   private static final int GRACE_FACTOR = 3;
@@ -47,15 +46,8 @@ final class AgentsInSession extends StoreCheck {
   /** By term, which has one leader at most. Looked up only, never iterated. */
   private final TreeMap<Long, LeaderTerm> terms = new TreeMap<>();
 
-  private final ClockSteps clocks = new ClockSteps();
-
   AgentsInSession(SharedHistory shared, Consumer<Violation> violations) {
     super("agents-in-session", violations);
-  }
-
-  @Override
-  public void worldChanged(Connectivity world) {
-    clocks.update(world);
   }
 
   @Override
@@ -121,9 +113,7 @@ final class AgentsInSession extends StoreCheck {
   private void checkMarkedDown(StoreCommit commit, Node node) {
     LeaderTerm leaderTerm = terms.get(commit.term());
     ObservedSession session = leaderTerm == null ? null : leaderTerm.sessions.get(node.getId());
-    if (session == null
-        || session.lastContact == null
-        || !clocks.steadySince(session.lastContact.timeNanos(), leaderTerm.leader)) {
+    if (session == null || session.lastContact == null) {
       return;
     }
     long period =

@@ -224,11 +224,6 @@ public final class Checks {
     }
 
     @Override
-    public long clockSteadySinceNanos(String node) {
-      return world.clockSteadySinceNanos(node);
-    }
-
-    @Override
     public List<String> liveManagers() {
       return world.liveManagers().stream()
           .filter(name -> group.equals(groupByNode.get(name)))

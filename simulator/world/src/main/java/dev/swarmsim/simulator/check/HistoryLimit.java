@@ -50,7 +50,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   private final TreeMap<Place, Long> pending = new TreeMap<>();
   private long lastCommitNanos = Long.MAX_VALUE;
   private long disturbedNanos = -1;
-  private final ClockSteps clocks = new ClockSteps();
+
   // Virtual times of task creation and end. The tasks' own timestamps come from leaders' clocks.
   private final TreeMap<String, Long> createdNanos = new TreeMap<>();
   private final TreeMap<String, Long> endedNanos = new TreeMap<>();
@@ -90,9 +90,8 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
 
   @Override
   public void worldChanged(Connectivity world) {
-    // Neither a pause nor a backward clock step counts as idle time.
+    // A pause does not count as idle time.
     disturbedNanos = world.nowNanos();
-    clocks.update(world);
   }
 
   @Override
@@ -106,8 +105,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
         byThisLeader
             && lastCommitNanos != Long.MAX_VALUE
             && own.timeNanos() - Math.max(lastCommitNanos, own.freeNanos()) >= QUIET_NANOS
-            && disturbedNanos < lastCommitNanos
-            && clocks.steadySince(lastCommitNanos, own.leader());
+            && disturbedNanos < lastCommitNanos;
     if (quiet) {
       pending.forEach((place, limit) -> check(commit, place, limit));
       pending.clear();

@@ -35,12 +35,10 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(67);
 
   private final DesiredTasks places = new DesiredTasks();
-  private final ClockSteps clocks = new ClockSteps();
 
   /** Current discrepancies and their start times, by service id. */
   private final TreeMap<String, SortedMap<String, Since>> discrepancies = new TreeMap<>();
 
-  private String leader = "";
   private long leaderTerm;
   private LeaderBacklog backlog = new LeaderBacklog();
 
@@ -51,11 +49,6 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
     super("services-are-whole", violations);
   }
 
-  @Override
-  public void worldChanged(Connectivity world) {
-    clocks.update(world);
-  }
-
   /**
    * Restarts all deadlines for a new leader, and those of entries that a leader with a slow disk
    * has not applied yet.
@@ -63,7 +56,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   @Override
   public void stepped(MemberStep step) {
     if (step.electsLeader()) {
-      leader = step.node();
+
       leaderTerm = step.raft().term();
       backlog = new LeaderBacklog();
       restart(0, step.timeNanos());
@@ -108,15 +101,13 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
 
   /**
    * Reports an overdue discrepancy. The leader has a minute, plus the time to drain its write
-   * queue. A clock step restarts the minute.
+   * queue.
    */
   private Since checkDeadline(StoreCommit commit, String text, Since since) {
     if (commit.timeNanos() - since.nanos() <= TIMEOUT_NANOS) {
       return since;
     }
-    if (!clocks.steadySince(since.nanos(), leader)) {
-      return new Since(since.index(), commit.timeNanos());
-    }
+
     if (!backlog.emptySince(since.nanos() + TIMEOUT_NANOS)) {
       return since;
     }

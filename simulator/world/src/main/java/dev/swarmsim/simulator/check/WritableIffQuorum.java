@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * Checks the swarm against the quorum formula: it is writable if and only if ⌊N/2⌋+1 of its N
  * managers are up and connected.
  *
- * <p>If: a connected majority without a frozen clock has a leader within {@link #RECOVERY_NANOS}.
+ * <p>If: a connected majority with responsive disks has a leader within {@link #RECOVERY_NANOS}.
  * Only if: an entry is committed only when, since it was first written, a majority has been up and
  * connected to the committing manager. They need not be connected simultaneously: an
  * acknowledgement still counts after its sender crashes, and a reply may wait a long time in a
@@ -33,11 +33,19 @@ final class WritableIffQuorum implements StepCheck {
    */
   static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(320);
 
+  /**
+   * Time allowed once a candidate that cannot win has restarted the others' timers, as etcd's rules
+   * let it. The manager with the longest log must then also time out first, which among five
+   * happens in one round of five.
+   */
+  static final long DISRUPTED_RECOVERY_NANOS = 5 * RECOVERY_NANOS;
+
   private final SharedHistory shared;
   private final Consumer<Violation> violations;
   // Each member uses the latest membership in its log, committed or not.
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
+  private final ElectionDelays delays = new ElectionDelays();
   // Looked up only, never iterated.
   private final Map<LogPosition, Long> writtenNanos = new HashMap<>();
   private Optional<Connectivity> world = Optional.empty();
@@ -56,7 +64,13 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   @Override
+  public void started(MemberStart start) {
+    delays.started(start.node());
+  }
+
+  @Override
   public void stepped(MemberStep step) {
+    delays.stepped(step);
     if (shared.configurationIsNew()) {
       members.put(step.node(), step.raft());
       if (world.isPresent()) {
@@ -129,7 +143,9 @@ final class WritableIffQuorum implements StepCheck {
       return;
     }
     long waiting = now - Math.max(majoritySinceNanos, leaderSeenNanos);
-    if (waiting > RECOVERY_NANOS && now - clocksSteadySinceNanos() > RECOVERY_NANOS) {
+    long allowed = delays.disruptedSince(now - waiting) ? DISRUPTED_RECOVERY_NANOS : RECOVERY_NANOS;
+    if (waiting > allowed
+        && now - delays.lastDiskWaitNanos(now, world.orElseThrow().liveManagers()) > allowed) {
       violations.accept(
           new Violation(
               name(),
@@ -137,17 +153,6 @@ final class WritableIffQuorum implements StepCheck {
               "a majority of the managers has been connected for %d s, and there is no leader"
                   .formatted(TimeUnit.NANOSECONDS.toSeconds(waiting))));
     }
-  }
-
-  /**
-   * Returns the time since which all live managers' clocks have run steadily. A manager with a
-   * frozen clock starts no election, and grants no vote while its last leader contact appears
-   * recent.
-   */
-  private long clocksSteadySinceNanos() {
-    return world.stream()
-        .flatMap(now -> now.liveManagers().stream().map(now::clockSteadySinceNanos))
-        .reduce(-1L, Math::max);
   }
 
   /**

@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.net;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Serial executor for everything that a node does: network input, timers and submitted tasks. Tasks
@@ -23,12 +25,15 @@ public final class NodeGate {
     private NodeGate holder;
   }
 
+  private record PauseListener(Runnable paused, Runnable resumed) {}
+
   private final EventQueue queue;
   private final LocalClock clock;
   private final Turn turn;
   private final Timers timers;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final Runnable onTurn = this::onTurn;
+  private final List<PauseListener> pauseListeners = new ArrayList<>();
   private EventQueue.Scheduled alarm;
   private boolean turnScheduled;
   private boolean paused;
@@ -98,7 +103,18 @@ public final class NodeGate {
 
   /** Pauses the node without notifying it, as a debugger or CPU starvation would. */
   public void pause() {
-    paused = true;
+    if (!paused) {
+      paused = true;
+      pauseListeners.forEach(listener -> listener.paused().run());
+    }
+  }
+
+  /** Registers callbacks for the start and end of each pause, including one in progress. */
+  public void onPause(Runnable onStart, Runnable onEnd) {
+    pauseListeners.add(new PauseListener(onStart, onEnd));
+    if (paused) {
+      onStart.run();
+    }
   }
 
   /** Resumes the node: queued tasks run first, then due timers. */
@@ -106,6 +122,7 @@ public final class NodeGate {
     if (paused) {
       paused = false;
       scheduleTurn();
+      pauseListeners.forEach(listener -> listener.resumed().run());
     }
   }
 
@@ -114,7 +131,7 @@ public final class NodeGate {
     return heldUp;
   }
 
-  /** Reschedules the timers after the clock was stepped or its rate changed. */
+  /** Reschedules the timers after the clock's rate has changed. */
   public void clockChanged() {
     if (alarm != null) {
       alarm.cancel();

@@ -41,7 +41,7 @@ public final class ClockFaults {
   }
 
   /**
-   * Sets clocks forward, or back if the time is negative.
+   * Sets wall clocks forward, or back if the time is negative.
    *
    * @return a description of the effect so far
    */
@@ -49,7 +49,7 @@ public final class ClockFaults {
     var effects = new ArrayList<Supplier<String>>();
     for (String name : names) {
       clock(name).jump(byNanos);
-      effects.add(effect(name, jumped(clock(name), byNanos)));
+      effects.add(effect(name, () -> byNanos));
       changed(name);
       world
           .faults()
@@ -69,18 +69,6 @@ public final class ClockFaults {
         changed(name);
       }
     }
-  }
-
-  /**
-   * Tracks the offset caused by the latest jump. A backward jump builds up gradually: the clock
-   * stops after the stops of earlier jumps, and a later jump may cut that short.
-   */
-  private LongSupplier jumped(LocalClock clock, long byNanos) {
-    long steady = clock.steadySinceNanos();
-    return () -> {
-      long still = Math.min(steady, clock.steadySinceNanos()) - world.nowNanos();
-      return byNanos + Math.clamp(still, 0, Math.max(0, -byNanos));
-    };
   }
 
   /**

@@ -65,7 +65,7 @@ public final class Inspector {
         node,
         sinceOrigin(world.nowNanos()),
         machine.state().word(),
-        daemon.map(running -> running.nowNanos() - world.nowNanos()).orElse(0L),
+        daemon.map(running -> running.process().wallNanos() - world.nowNanos()).orElse(0L),
         machine.saved().map(saved -> membership(saved, daemon)),
         manager.map(this::raft),
         manager.map(Manager::store).map(Inspector::store),
@@ -116,7 +116,7 @@ public final class Inspector {
             log.commitIndex(),
             log.appliedIndex(),
             log.snapshotPosition().index()),
-        sinceOrigin(raft.deadlineNanos()),
+        sinceOrigin(raft.deadlineNanos() + manager.droppedNanos()),
         hosts(raft.configuration().voters()),
         hosts(raft.configuration().learners()),
         raft.followers().stream()
@@ -128,7 +128,7 @@ public final class Inspector {
                         other.match(),
                         other.next(),
                         other.unanswered(),
-                        sinceOrigin(other.heardNanos())))
+                        sinceOrigin(other.heardNanos() + manager.droppedNanos())))
             .toList(),
         manager.leadership().map(leadership -> sessions(leadership)).orElse(List.of()));
   }

@@ -331,11 +331,6 @@ public class SimWorld implements Connectivity, Environment {
   }
 
   @Override
-  public long clockSteadySinceNanos(String node) {
-    return network.clock(node).steadySinceNanos();
-  }
-
-  @Override
   public boolean reaches(String from, String to) {
     return !network.blocked(from, to);
   }

@@ -64,24 +64,6 @@ class AgentsInSessionTest {
     return node.setStatus(NodeStatus.newBuilder().setState(state)).build();
   }
 
-  /** All is well, but somebody has just set a clock. */
-  private record ClockIsSet(long nowNanos, String of) implements Connectivity {
-    @Override
-    public long clockSteadySinceNanos(String node) {
-      return node.equals(of) ? nowNanos : -1;
-    }
-
-    @Override
-    public List<String> liveManagers() {
-      return List.of("m1", "m2", "m3");
-    }
-
-    @Override
-    public boolean reaches(String from, String to) {
-      return true;
-    }
-  }
-
   @Test
   void aNodeThatWasSilentForThreeHeartbeatsIsDead() {
     asks(0);
@@ -116,28 +98,6 @@ class AgentsInSessionTest {
     takenForDead(15 * SECOND);
 
     assertEquals(List.of(), history.said());
-  }
-
-  @Test
-  void aLeaderWhoseClockIsSetMayBeInAHurry() {
-    asks(0);
-    opens(SECOND, "one");
-    history.at(6 * SECOND).world(new ClockIsSet(6 * SECOND, "m1"));
-
-    takenForDead(6 * SECOND + 1);
-
-    assertEquals(List.of(), history.said());
-  }
-
-  @Test
-  void theClockOfAFollowerIsNoReasonToHurry() {
-    asks(0);
-    opens(SECOND, "one");
-    history.at(6 * SECOND).world(new ClockIsSet(6 * SECOND, "m2"));
-
-    takenForDead(6 * SECOND + 1);
-
-    assertEquals(1, history.said().size());
   }
 
   @Test

@@ -114,6 +114,11 @@ final class History {
         List.of(new Effect.Persist(9, Optional.empty(), Optional.empty(), List.of(entries), true)));
   }
 
+  /** A member is said to have finished the write of {@link #writes}. */
+  void syncs(String name) {
+    tell(name, new Input.Persisted(9), List.of());
+  }
+
   /** A member is said to go on from its first state, as if it had forgotten everything. */
   void forgets(String name) {
     nodes.put(name, fresh(name));

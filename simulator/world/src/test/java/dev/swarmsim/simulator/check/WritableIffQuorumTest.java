@@ -3,7 +3,11 @@ package dev.swarmsim.simulator.check;
 import static dev.swarmsim.simulator.check.History.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.RaftNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -50,24 +54,6 @@ class WritableIffQuorumTest {
     }
   }
 
-  /** Everybody lives, and the clock of m2 stands still until that time. */
-  private record StandsStill(long nowNanos, long untilNanos) implements Connectivity {
-    @Override
-    public List<String> liveManagers() {
-      return ALL;
-    }
-
-    @Override
-    public long clockSteadySinceNanos(String node) {
-      return node.equals("m2") ? untilNanos : -1;
-    }
-
-    @Override
-    public boolean reaches(String from, String to) {
-      return true;
-    }
-  }
-
   private void look(long timeNanos, List<String> live) {
     history.at(timeNanos).world(new World(timeNanos, live));
   }
@@ -95,15 +81,38 @@ class WritableIffQuorumTest {
   }
 
   @Test
-  void aManagerWhoseClockStandsStillHasItsTimeAfterwards() {
-    history.world(new StandsStill(0, 600 * SECOND));
-    history.at(920 * SECOND).world(new StandsStill(920 * SECOND, 600 * SECOND));
+  void aManagerWhoseDiskHangsHasItsTimeAfterwards() {
+    look(0, ALL);
+    history.writes("m2");
+    look(500 * SECOND, ALL);
+    history.at(600 * SECOND).syncs("m2");
+    look(920 * SECOND, ALL);
     assertEquals(List.of(), history.said());
 
-    long late = 920 * SECOND + MOMENT;
-    history.at(late).world(new StandsStill(late, 600 * SECOND));
-
+    look(920 * SECOND + MOMENT, ALL);
     assertEquals(1, history.said().size());
+  }
+
+  @Test
+  void aCandidateThatCannotWinExtendsTheTimeUnderEtcdRules() {
+    var etcd =
+        new History(
+            "writable-iff-quorum",
+            (id, config, state, random, now) ->
+                new RaftNode(
+                    id,
+                    config.but().electionRules(ElectionRules.ETCD).build(),
+                    state,
+                    random,
+                    now));
+    etcd.world(new World(0, ALL));
+    var outdated = new Message.VoteRequest(7, LogPosition.ORIGIN, false);
+    etcd.at(SECOND).step("m1", new Input.Received(History.id("m3"), outdated));
+    etcd.world(new World(1600 * SECOND, ALL));
+    assertEquals(List.of(), etcd.said());
+
+    etcd.world(new World(1600 * SECOND + MOMENT, ALL));
+    assertEquals(1, etcd.said().size());
   }
 
   @Test

@@ -347,7 +347,8 @@ public final class Leadership {
 
   private boolean isResponsive(dev.swarmsim.scheduler.leader.Member member) {
     RaftConfig raft = daemon.world().settings().raft();
-    long since = daemon.nowNanos() - raft.electionTicks() * raft.tickNanos();
+    long since =
+        daemon.nowNanos() - manager.droppedNanos() - raft.electionTicks() * raft.tickNanos();
     return manager.raft().followers().stream()
         .filter(follower -> follower.id().value() == member.raftId())
         .anyMatch(follower -> follower.heardNanos() >= since);

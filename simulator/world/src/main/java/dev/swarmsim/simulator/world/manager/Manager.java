@@ -103,6 +103,11 @@ public final class Manager implements RaftHost.Application, MemberList {
     return host.raft();
   }
 
+  /** Returns how far dropped ticks have put the Raft member's clock behind the machine's. */
+  public long droppedNanos() {
+    return daemon.nowNanos() - host.nowNanos();
+  }
+
   public Store store() {
     return replica.store();
   }

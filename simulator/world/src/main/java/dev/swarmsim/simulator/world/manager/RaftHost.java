@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.manager;
 
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
@@ -18,6 +19,9 @@ import java.util.List;
  * Runs a {@link RaftNode} on a simulated disk, clock and timer. It uses the same {@link EffectPump}
  * as the real host, so effects have the same order in both. A crash between the write and the sync
  * of a batch loses the batch.
+ *
+ * <p>With {@link ElectionRules#ETCD} it drops ticks as SwarmKit's loop does; see {@link
+ * TickerClock}.
  */
 final class RaftHost implements EffectPump.Hands {
   /** The manager's callbacks for the member's effects. */
@@ -47,6 +51,7 @@ final class RaftHost implements EffectPump.Hands {
   private final DaemonProcess process;
   private final Application application;
   private final DeadlineTimer timer;
+  private final TickerClock clock;
   private boolean stopped;
   private long pendingWrite;
   private boolean syncing;
@@ -63,6 +68,8 @@ final class RaftHost implements EffectPump.Hands {
     this.process = process;
     this.application = application;
     this.timer = new DeadlineTimer(process, () -> input(new Input.Woken()));
+    this.clock = new TickerClock(process::nowNanos, raft.config().tickNanos());
+    process.onPause(this::blockLoop, this::unblockLoop);
     timer.set(raft.deadlineNanos());
   }
 
@@ -83,7 +90,7 @@ final class RaftHost implements EffectPump.Hands {
 
   @Override
   public long nowNanos() {
-    return process.nowNanos();
+    return clock.nowNanos();
   }
 
   @Override
@@ -114,6 +121,7 @@ final class RaftHost implements EffectPump.Hands {
     }
     long number = pendingWrite;
     syncing = true;
+    blockLoop();
     process.afterVirtual(disk.syncNanos(), () -> syncEnds(number));
     disk.faults().onSlowdownEnd(() -> process.run(() -> syncEnds(number)));
   }
@@ -140,6 +148,7 @@ final class RaftHost implements EffectPump.Hands {
       fail(e);
       return;
     }
+    unblockLoop();
     application.synced(pendingWrite);
     if (!passes(NodeFault.Point.AFTER_SYNC)) {
       pump.written();
@@ -180,6 +189,23 @@ final class RaftHost implements EffectPump.Hands {
 
   @Override
   public void wakeAt(long deadlineNanos) {
-    timer.set(deadlineNanos);
+    timer.set(clock.monotonicAt(deadlineNanos));
+  }
+
+  private void blockLoop() {
+    if (dropsTicks()) {
+      clock.block();
+    }
+  }
+
+  private void unblockLoop() {
+    if (dropsTicks()) {
+      clock.unblock();
+      wakeAt(raft().deadlineNanos());
+    }
+  }
+
+  private boolean dropsTicks() {
+    return !stopped && raft().config().electionRules() == ElectionRules.ETCD;
   }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Schedules all work of one daemon process, so that it waits while the process is paused and is
- * dropped when the process is killed. Times refer to the machine's clock.
+ * dropped when the process is killed. Times refer to the machine's monotonic clock.
  */
 public final class DaemonProcess implements VirtualClock {
   private final EventQueue queue;
@@ -31,11 +31,16 @@ public final class DaemonProcess implements VirtualClock {
 
   @Override
   public long wallNanos() {
-    return clock.nowNanos();
+    return clock.wallNanos();
   }
 
   public boolean paused() {
     return gate.paused();
+  }
+
+  /** Registers callbacks for the start and end of each pause. */
+  public void onPause(Runnable onStart, Runnable onEnd) {
+    gate.onPause(onStart, onEnd);
   }
 
   /** Schedules a task at a time; it runs only if the process still exists. */
@@ -53,7 +58,7 @@ public final class DaemonProcess implements VirtualClock {
     timers.add(timer);
   }
 
-  /** Reschedules the timers after the machine's clock has jumped or changed speed. */
+  /** Reschedules the timers after the machine's clock has changed speed. */
   public void clockChanged() {
     gate.clockChanged();
     timers.forEach(DeadlineTimer::clockChanged);

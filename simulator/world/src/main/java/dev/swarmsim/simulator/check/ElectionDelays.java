@@ -1,0 +1,74 @@
+package dev.swarmsim.simulator.check;
+
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.ElectionRules;
+import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.RaftNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Tracks the legitimate reasons why a connected majority takes long to elect a leader. */
+final class ElectionDelays {
+  /**
+   * The unfinished writes of a manager.
+   *
+   * @param number the last of them
+   * @param slowNanos the time from which the current sync counts as slow: one tick after its start
+   */
+  private record Writes(long number, long slowNanos) {}
+
+  private final Map<String, Writes> unfinished = new TreeMap<>();
+  private long diskWaitNanos = -1;
+  private long timerRestartedNanos = -1;
+
+  void started(String node) {
+    unfinished.remove(node);
+  }
+
+  void stepped(MemberStep step) {
+    RaftNode raft = step.raft();
+    long slowNanos = step.timeNanos() + raft.config().tickNanos();
+    if (step.input() instanceof Input.Persisted(long number)) {
+      Writes writes = unfinished.remove(step.node());
+      if (writes != null && writes.slowNanos() < step.timeNanos()) {
+        diskWaitNanos = step.timeNanos();
+      }
+      if (writes != null && writes.number() > number) {
+        unfinished.put(step.node(), new Writes(writes.number(), slowNanos));
+      }
+    }
+    if (!step.effects().isEmpty()
+        && step.effects().getFirst() instanceof Effect.Persist write
+        && write.sync()) {
+      unfinished.merge(
+          step.node(),
+          new Writes(write.number(), slowNanos),
+          (first, last) -> new Writes(last.number(), first.slowNanos()));
+    }
+    if (raft.config().electionRules() == ElectionRules.ETCD
+        && step.input() instanceof Input.Received(var from, Message.VoteRequest request)
+        && request.term() == raft.term()
+        && request.tip().compareTo(raft.log().last()) < 0) {
+      timerRestartedNanos = step.timeNanos();
+    }
+  }
+
+  /** Returns when a manager last waited for a slow or stalled disk; -1 if none did. */
+  long lastDiskWaitNanos(long nowNanos, List<String> liveManagers) {
+    boolean waiting =
+        liveManagers.stream()
+            .map(unfinished::get)
+            .anyMatch(writes -> writes != null && writes.slowNanos() < nowNanos);
+    if (waiting) {
+      diskWaitNanos = nowNanos;
+    }
+    return diskWaitNanos;
+  }
+
+  /** Returns whether a candidate with an outdated log has restarted a voter's timer since then. */
+  boolean disruptedSince(long timeNanos) {
+    return timerRestartedNanos >= timeNanos;
+  }
+}
