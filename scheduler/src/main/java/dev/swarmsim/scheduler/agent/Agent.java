@@ -14,6 +14,7 @@ import dev.swarmsim.scheduler.model.SwarmMessage.TaskStatusReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -44,6 +45,16 @@ public final class Agent {
   /** Whether the tasks saved on disk have been resumed. */
   private boolean resumed;
 
+  /** Starts or restarts an agent whose wall clock equals its monotonic clock. */
+  public Agent(
+      String nodeId,
+      NodeDescription description,
+      AgentState state,
+      OptionalInt lostContainersExit,
+      RandomGenerator random) {
+    this(nodeId, description, state, lostContainersExit, random, () -> 0);
+  }
+
   /**
    * Starts or restarts the agent.
    *
@@ -51,20 +62,22 @@ public final class Agent {
    * @param lostContainersExit the exit code of containers that were running when the process ended:
    *     255 after a machine crash, 137 after the daemon was killed; empty if they kept running
    * @param random chooses managers and back-offs
+   * @param wallOffset how far the node's wall clock is ahead of its monotonic one, in nanoseconds
    */
   public Agent(
       String nodeId,
       NodeDescription description,
       AgentState state,
       OptionalInt lostContainersExit,
-      RandomGenerator random) {
+      RandomGenerator random,
+      LongSupplier wallOffset) {
     this.nodeId = nodeId;
     this.lostContainersExit = lostContainersExit;
     this.role = state.role();
     this.description = description;
     this.session =
         new DispatcherClient(nodeId, description, state.managers(), random, this::effect);
-    this.tasks = new NodeTasks(state.tasks(), this::effect, reporter::changed);
+    this.tasks = new NodeTasks(state.tasks(), this::effect, reporter::changed, wallOffset);
   }
 
   /** Returns the state that would be on disk if the process ended now. */
@@ -95,7 +108,7 @@ public final class Agent {
   /**
    * Processes one input.
    *
-   * @param nowNanos the node's time; must not decrease
+   * @param nowNanos the node's monotonic time; must not decrease
    * @return the effects to execute, in order
    */
   public List<AgentEffect> step(long nowNanos, AgentInput input) {

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Manages a node's tasks, with or without a connection to a manager (SwarmKit, {@code
@@ -20,6 +21,7 @@ final class NodeTasks {
   private final TreeMap<String, TaskDriver> drivers = new TreeMap<>();
   private final Consumer<AgentEffect> effects;
   private final Reports reports;
+  private final LongSupplier wallOffset;
 
   /** Callback for task status changes. */
   @FunctionalInterface
@@ -32,10 +34,12 @@ final class NodeTasks {
    *
    * @param effects receives the container commands
    */
-  NodeTasks(List<Task> saved, Consumer<AgentEffect> effects, Reports reports) {
+  NodeTasks(
+      List<Task> saved, Consumer<AgentEffect> effects, Reports reports, LongSupplier wallOffset) {
+    this.wallOffset = wallOffset;
     this.effects = effects;
     this.reports = reports;
-    saved.forEach(task -> drivers.put(task.getId(), new TaskDriver(task, effects)));
+    saved.forEach(task -> drivers.put(task.getId(), new TaskDriver(task, effects, wallOffset)));
   }
 
   /** Returns all tasks, ordered by id. */
@@ -90,7 +94,7 @@ final class NodeTasks {
       change(nowNanos, known, () -> known.assigned(nowNanos, task));
       return;
     }
-    var driver = new TaskDriver(task, effects);
+    var driver = new TaskDriver(task, effects, wallOffset);
     drivers.put(task.getId(), driver);
     change(nowNanos, driver, () -> begin(nowNanos, driver));
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ final class TaskDriver {
   static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Consumer<AgentEffect> effects;
+  private final LongSupplier wallOffset;
   private Task task;
 
   /** Whether a stop is in progress. */
@@ -36,8 +38,11 @@ final class TaskDriver {
    * Creates a driver for a task in any state. It does nothing until {@link #advance} is called.
    *
    * @param effects receives the container commands
+   * @param wallOffset how far the wall clock, which dates each status, is ahead of the monotonic
+   *     one
    */
-  TaskDriver(Task task, Consumer<AgentEffect> effects) {
+  TaskDriver(Task task, Consumer<AgentEffect> effects, LongSupplier wallOffset) {
+    this.wallOffset = wallOffset;
     this.task = task;
     this.effects = effects;
   }
@@ -236,7 +241,11 @@ final class TaskDriver {
   }
 
   private void put(TaskStatus.Builder status, long nowNanos, TaskState state) {
-    status.clearAppliedAt().clearAppliedBy().setTimestamp(nowNanos).setState(state);
+    status
+        .clearAppliedAt()
+        .clearAppliedBy()
+        .setTimestamp(nowNanos + wallOffset.getAsLong())
+        .setState(state);
     task = task.toBuilder().setStatus(status).build();
   }
 }

@@ -22,8 +22,8 @@ final class AllocationBatch {
     return transaction;
   }
 
-  long nowNanos() {
-    return transaction.nowNanos();
+  long wallNanos() {
+    return transaction.wallNanos();
   }
 
   <T> Optional<T> get(ObjectKind<T> kind, String id) {

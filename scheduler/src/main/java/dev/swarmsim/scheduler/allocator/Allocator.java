@@ -293,7 +293,7 @@ public final class Allocator implements ControlLoop {
     pending
         .getStatusBuilder()
         .setState(TaskState.PENDING)
-        .setTimestamp(batch.nowNanos())
+        .setTimestamp(batch.wallNanos())
         .setMessage("pending task scheduling");
     return pending.build();
   }

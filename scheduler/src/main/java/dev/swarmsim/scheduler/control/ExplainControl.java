@@ -29,7 +29,7 @@ final class ExplainControl {
               tx.get(ObjectKind.TASK, request.getId())
                   .orElseThrow(
                       () -> ControlException.notFound("task " + request.getId() + " not found"));
-          PlacementExplanation explanation = PlacementExplainer.explain(tx, task, tx.nowNanos());
+          PlacementExplanation explanation = PlacementExplainer.explain(tx, task, tx.wallNanos());
           reply.setTaskExplanation(message(task, explanation));
         },
         view -> reply.build());

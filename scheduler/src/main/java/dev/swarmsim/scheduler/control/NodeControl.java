@@ -98,7 +98,7 @@ final class NodeControl {
     if (task.getStatus().getState().getNumber() < TaskState.COMPLETE_VALUE) {
       var status =
           TaskStatus.newBuilder()
-              .setTimestamp(tx.nowNanos())
+              .setTimestamp(tx.wallNanos())
               .setState(TaskState.ORPHANED)
               .setMessage("Task belonged to a node that has been deleted");
       tx.update(ObjectKind.TASK, task.toBuilder().setStatus(status).build());

@@ -44,7 +44,7 @@ final class ServiceControl {
           ServiceSpec spec = ServiceNetworks.resolve(tx, request.getSpec());
           var service = Service.newBuilder().setId(id).setSpec(spec);
           if (ServiceSpecRules.isJob(request.getSpec())) {
-            service.setJobStatus(JobStatus.newBuilder().setLastExecution(tx.nowNanos()));
+            service.setJobStatus(JobStatus.newBuilder().setLastExecution(tx.wallNanos()));
           }
           tx.create(ObjectKind.SERVICE, service.build());
         },
@@ -66,9 +66,9 @@ final class ServiceControl {
           Service stored = stored(tx, id);
           var changed =
               request.getRollback()
-                  ? rolledBack(stored, tx.nowNanos())
+                  ? rolledBack(stored, tx.wallNanos())
                   : updated(tx, stored, request.getSpec(), request.getVersion());
-          runAgain(changed, tx.nowNanos());
+          runAgain(changed, tx.wallNanos());
           tx.update(ObjectKind.SERVICE, withVersion(changed, request.getVersion()));
         },
         view -> service(view, id));
@@ -115,7 +115,7 @@ final class ServiceControl {
         .clearUpdateStatus();
   }
 
-  private static Service.Builder rolledBack(Service stored, long nowNanos) {
+  private static Service.Builder rolledBack(Service stored, long wallNanos) {
     if (!stored.hasPreviousSpec()) {
       throw ControlException.precondition(
           "service " + stored.getId() + " does not have a previous spec");
@@ -128,17 +128,17 @@ final class ServiceControl {
         .setUpdateStatus(
             UpdateStatus.newBuilder()
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)
-                .setStartedAt(nowNanos)
+                .setStartedAt(wallNanos)
                 .setMessage("manually requested rollback"));
   }
 
   /** Starts the next iteration of a job; every write reruns it. */
-  private static void runAgain(Service.Builder service, long nowNanos) {
+  private static void runAgain(Service.Builder service, long wallNanos) {
     if (service.hasJobStatus()) {
       service
           .getJobStatusBuilder()
           .setIteration(service.getJobStatus().getIteration() + 1)
-          .setLastExecution(nowNanos);
+          .setLastExecution(wallNanos);
     }
   }
 

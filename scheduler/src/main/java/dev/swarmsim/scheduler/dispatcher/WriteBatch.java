@@ -149,7 +149,8 @@ final class WriteBatch {
       return;
     }
     var task = found.get();
-    var stamped = status.toBuilder().setAppliedAt(tx.nowNanos()).setAppliedBy(leaderNodeId).build();
+    var stamped =
+        status.toBuilder().setAppliedAt(tx.wallNanos()).setAppliedBy(leaderNodeId).build();
     boolean backwards = status.getState().getNumber() < task.getStatus().getState().getNumber();
     if (!backwards && !sameReport(task.getStatus(), stamped)) {
       tx.update(ObjectKind.TASK, task.toBuilder().setStatus(stamped).build());

@@ -74,10 +74,24 @@ public final class Leader {
       Surroundings context,
       RequestDesk.Factory handlerFactory,
       List<LoopFactory> factories) {
+    this(settings, context, handlerFactory, factories, () -> 0);
+  }
+
+  /**
+   * Creates a leader whose wall clock can be stepped. All times passed to it stay monotonic.
+   *
+   * @param wallOffset how far the wall clock is ahead of the monotonic one, in nanoseconds
+   */
+  public Leader(
+      Incumbent settings,
+      Surroundings context,
+      RequestDesk.Factory handlerFactory,
+      List<LoopFactory> factories,
+      LongSupplier wallOffset) {
     var random = context.random();
     var members = context.members();
     this.settings = settings;
-    this.queue = new TransactionQueue(context.store(), context.commitIndex());
+    this.queue = new TransactionQueue(context.store(), context.commitIndex(), wallOffset);
     this.membership = new MembershipTracker(effects::add);
     this.bootstrap = new LeaderBootstrap(settings, split(random));
     this.admission = new Admission(queue, members, membership, split(random));

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 final class TransactionQueue implements Transactor {
   private final Store store;
   private final LongSupplier commitIndex;
+  private final LongSupplier wallOffset;
   private final Queue<Pending> waiting = new ArrayDeque<>();
   private Optional<Pending> inFlight = Optional.empty();
   private long lastProposal;
@@ -26,9 +27,15 @@ final class TransactionQueue implements Transactor {
 
   private record Pending(String name, Consumer<Transaction> body, Consumer<Outcome> done) {}
 
-  TransactionQueue(Store store, LongSupplier commitIndex) {
+  TransactionQueue(Store store, LongSupplier commitIndex, LongSupplier wallOffset) {
     this.store = store;
     this.commitIndex = commitIndex;
+    this.wallOffset = wallOffset;
+  }
+
+  @Override
+  public long wallOffsetNanos() {
+    return wallOffset.getAsLong();
   }
 
   @Override
@@ -56,7 +63,9 @@ final class TransactionQueue implements Transactor {
       Pending next = waiting.remove();
       StoreActions actions;
       try {
-        actions = store.transact(nowNanos, commitIndex.getAsLong(), next.body());
+        actions =
+            store.transact(
+                nowNanos, nowNanos + wallOffsetNanos(), commitIndex.getAsLong(), next.body());
         requireSmallEnough(actions);
       } catch (RuntimeException cause) {
         next.done().accept(new Outcome.Failed(cause));

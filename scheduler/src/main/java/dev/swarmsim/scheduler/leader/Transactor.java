@@ -12,6 +12,11 @@ public interface Transactor {
   /** Returns the committed state of the store. */
   StoreView view();
 
+  /** Returns how far the leader's wall clock is ahead of its monotonic clock. */
+  default long wallOffsetNanos() {
+    return 0;
+  }
+
   /**
    * Queues a transaction. The body sees the store as it is when it runs; an exception aborts the
    * whole transaction.

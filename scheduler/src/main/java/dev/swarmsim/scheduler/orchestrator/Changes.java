@@ -69,6 +69,10 @@ final class Changes {
     return transaction.nowNanos();
   }
 
+  long wallNanos() {
+    return transaction.wallNanos();
+  }
+
   Optional<Task> task(String id) {
     return transaction.get(ObjectKind.TASK, id);
   }

@@ -76,7 +76,7 @@ public final class ConstraintEnforcer implements ControlLoop {
       rejected
           .getStatusBuilder()
           .setState(TaskState.REJECTED)
-          .setTimestamp(changes.nowNanos())
+          .setTimestamp(changes.wallNanos())
           .setMessage("task rejected by constraint enforcer")
           .setErr("assigned node no longer meets constraints");
       changes.update(rejected.build());

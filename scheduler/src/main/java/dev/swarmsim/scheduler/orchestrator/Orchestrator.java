@@ -77,7 +77,8 @@ final class Orchestrator implements ControlLoop {
 
   @Override
   public void start(long nowNanos) {
-    TaskInit.resume(transactor.view(), restarts, mode::covers, nowNanos);
+    TaskInit.resume(
+        transactor.view(), restarts, mode::covers, nowNanos, transactor.wallOffsetNanos());
     Changes.submit(
         transactor, mode.noun() + ": delete tasks of deleted services", TaskInit::deleteOrphans);
     for (Service service : transactor.view().all(ObjectKind.SERVICE)) {

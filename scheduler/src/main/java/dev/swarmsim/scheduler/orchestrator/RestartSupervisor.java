@@ -56,7 +56,7 @@ final class RestartSupervisor {
     long now = changes.nowNanos();
     String nodeId = Tasks.isPerNode(service) ? task.getNodeId() : "";
     Task replacement = taskFactory.createWaiting(changes, service, task.getSlot(), nodeId);
-    history.record(service, replacement, now);
+    history.record(service, replacement, changes.wallNanos());
     Optional<Node> node = changes.node(task.getNodeId());
     boolean drained = node.filter(Tasks::isDrained).isPresent();
     long notBefore = now + (drained ? 0 : Defaults.restartDelayNanos(task.getSpec()));
@@ -133,7 +133,7 @@ final class RestartSupervisor {
    * Restores a slot's restart state after a leader change. All tasks with the newest spec except
    * the oldest count as restarts, and waiting tasks wait for the rest of their delay.
    */
-  void resume(Service service, List<Task> slot, long nowNanos) {
+  void resume(Service service, List<Task> slot, long nowNanos, long wallOffsetNanos) {
     long newest = slot.stream().mapToLong(Task::getSpecVersion).max().orElse(0);
     slot.stream()
         .filter(task -> task.getSpecVersion() == newest)
@@ -146,7 +146,7 @@ final class RestartSupervisor {
       if (task.getDesiredState() == TaskState.PREPARED
           && task.getStatus().getStateValue() <= TaskState.COMPLETE_VALUE) {
         // The previous leader's clock may have been ahead; never wait longer than the delay.
-        long since = Math.min(nowNanos, Tasks.statusNanos(task));
+        long since = Math.min(nowNanos, Tasks.statusNanos(task) - wallOffsetNanos);
         starts.add(task.getId(), since + Defaults.restartDelayNanos(task.getSpec()));
       }
     }

@@ -37,7 +37,7 @@ final class TaskFactory {
 
   private Task create(
       Changes changes, Service service, long slot, String nodeId, TaskState desired) {
-    Task task = make(service, changes.view().cluster(), slot, nodeId, desired, changes.nowNanos());
+    Task task = make(service, changes.view().cluster(), slot, nodeId, desired, changes.wallNanos());
     changes.create(task);
     return task;
   }
@@ -48,7 +48,7 @@ final class TaskFactory {
    * @param cluster provides the default log driver
    * @param slot from 1 for replicated services, from 0 for replicated jobs; 0 for global ones
    * @param nodeId the preassigned node; empty to let the scheduler choose
-   * @param nowNanos the virtual time of its creation
+   * @param wallNanos the virtual time of its creation
    */
   Task make(
       Service service,
@@ -56,7 +56,7 @@ final class TaskFactory {
       long slot,
       String nodeId,
       TaskState desired,
-      long nowNanos) {
+      long wallNanos) {
     Task.Builder task =
         Task.newBuilder()
             .setId(Ids.next(ids))
@@ -70,7 +70,7 @@ final class TaskFactory {
             .setStatus(
                 TaskStatus.newBuilder()
                     .setState(TaskState.NEW)
-                    .setTimestamp(nowNanos)
+                    .setTimestamp(wallNanos)
                     .setMessage("created"));
     if (service.getSpec().hasEndpoint()) {
       EndpointSpec spec = service.getSpec().getEndpoint();

@@ -30,12 +30,16 @@ final class TaskInit {
 
   /** Restores the restart history and the delayed starts of the matching services. */
   static void resume(
-      StoreView view, RestartSupervisor restarts, Predicate<Service> inCharge, long nowNanos) {
+      StoreView view,
+      RestartSupervisor restarts,
+      Predicate<Service> inCharge,
+      long nowNanos,
+      long wallOffsetNanos) {
     for (Service service : view.all(ObjectKind.SERVICE)) {
       if (inCharge.test(service)) {
         slots(service, view.tasksOfService(service.getId()))
             .values()
-            .forEach(slot -> restarts.resume(service, slot, nowNanos));
+            .forEach(slot -> restarts.resume(service, slot, nowNanos, wallOffsetNanos));
       }
     }
   }

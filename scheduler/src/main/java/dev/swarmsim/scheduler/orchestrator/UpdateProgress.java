@@ -102,7 +102,7 @@ final class UpdateProgress {
         changes ->
             changes
                 .service(serviceId)
-                .flatMap(service -> change.apply(service, changes.nowNanos()))
+                .flatMap(service -> change.apply(service, changes.wallNanos()))
                 .ifPresent(changes::update));
   }
 }

@@ -102,7 +102,7 @@ final class DecisionWriter {
         assigned =
             TaskStatus.newBuilder()
                 .setState(TaskState.ASSIGNED)
-                .setTimestamp(transaction.nowNanos())
+                .setTimestamp(transaction.wallNanos())
                 .setMessage(message)
                 .build();
       }
@@ -115,7 +115,7 @@ final class DecisionWriter {
 
     void keepPending(Task task, String reason) {
       Task.Builder pending = task.toBuilder();
-      pending.getStatusBuilder().setTimestamp(transaction.nowNanos()).setErr(reason);
+      pending.getStatusBuilder().setTimestamp(transaction.wallNanos()).setErr(reason);
       transaction.update(ObjectKind.TASK, pending.build());
     }
 
@@ -124,7 +124,7 @@ final class DecisionWriter {
       ended
           .getStatusBuilder()
           .setState(TaskState.SHUTDOWN)
-          .setTimestamp(transaction.nowNanos())
+          .setTimestamp(transaction.wallNanos())
           .clearErr();
       transaction.update(ObjectKind.TASK, ended.build());
     }

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 final class Overlay implements Transaction {
   private final StoreTables base;
   private final long nowNanos;
+  private final long wallNanos;
   private final long commitIndex;
 
   /** Writes by kind position, then by id. The maps are created lazily. */
@@ -57,9 +58,10 @@ final class Overlay implements Transaction {
     }
   }
 
-  Overlay(StoreTables base, long nowNanos, long commitIndex) {
+  Overlay(StoreTables base, long nowNanos, long wallNanos, long commitIndex) {
     this.base = base;
     this.nowNanos = nowNanos;
+    this.wallNanos = wallNanos;
     this.commitIndex = commitIndex;
     ObjectKind.ALL.forEach(kind -> byKind.add(Map.of()));
   }
@@ -67,6 +69,11 @@ final class Overlay implements Transaction {
   @Override
   public long nowNanos() {
     return nowNanos;
+  }
+
+  @Override
+  public long wallNanos() {
+    return wallNanos;
   }
 
   @Override
@@ -124,7 +131,7 @@ final class Overlay implements Transaction {
       throw new StoreException(Reason.EXISTS, "object already exists: " + kind.noun() + " " + id);
     }
     requireFreeName(kind, object);
-    write(kind, object, nowNanos);
+    write(kind, object, wallNanos);
   }
 
   @Override
@@ -176,14 +183,14 @@ final class Overlay implements Transaction {
   }
 
   private <T> void write(ObjectKind<T> kind, T object, long createdAt) {
-    if (stamp.getUpdatedAt() != nowNanos
+    if (stamp.getUpdatedAt() != wallNanos
         || stamp.getCreatedAt() != createdAt
         || stamp.getVersion() != commitIndex) {
       stamp =
           Meta.newBuilder()
               .setVersion(commitIndex)
               .setCreatedAt(createdAt)
-              .setUpdatedAt(nowNanos)
+              .setUpdatedAt(wallNanos)
               .build();
     }
     T stamped = kind.withMeta(object, stamp);

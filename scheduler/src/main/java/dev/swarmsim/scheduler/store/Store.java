@@ -56,7 +56,15 @@ public final class Store implements StoreView {
    * @return the changes, one for each object, in the order of first writes; empty if none
    */
   public StoreActions transact(long nowNanos, long commitIndex, Consumer<Transaction> body) {
-    var overlay = new Overlay(tables, nowNanos, commitIndex);
+    return transact(nowNanos, nowNanos, commitIndex, body);
+  }
+
+  /**
+   * Like {@link #transact(long, long, Consumer)}, but takes timestamps from a separate wall clock.
+   */
+  public StoreActions transact(
+      long nowNanos, long wallNanos, long commitIndex, Consumer<Transaction> body) {
+    var overlay = new Overlay(tables, nowNanos, wallNanos, commitIndex);
     body.accept(overlay);
     return overlay.actions();
   }

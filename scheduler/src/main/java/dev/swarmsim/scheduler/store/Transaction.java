@@ -5,8 +5,13 @@ package dev.swarmsim.scheduler.store;
  * single Raft entry. The store sets versions and timestamps.
  */
 public interface Transaction extends StoreView {
-  /** Returns the virtual time of this transaction. */
+  /** Returns the time of this transaction on the leader's monotonic clock, for deadlines. */
   long nowNanos();
+
+  /** Returns the time of this transaction on the leader's wall clock, for stored timestamps. */
+  default long wallNanos() {
+    return nowNanos();
+  }
 
   /**
    * Returns whether the transaction has reached the batch limits of {@link StoreLimits}. This is

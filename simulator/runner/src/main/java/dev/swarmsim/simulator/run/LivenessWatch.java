@@ -150,7 +150,14 @@ final class LivenessWatch {
     if (!stores.stream().allMatch(store -> objects(store).equals(objects(stores.getFirst())))) {
       return Optional.of("the managers' objects differ");
     }
-    return ServiceConvergence.problem(stores.getFirst(), world.nowNanos());
+    // Any of these managers may have dated a task; the clock furthest behind makes none look too
+    // old.
+    long wallNanos =
+        managers.stream()
+            .mapToLong(name -> world.network().clock(name).wallNanos())
+            .min()
+            .orElseThrow();
+    return ServiceConvergence.problem(stores.getFirst(), wallNanos);
   }
 
   private void write() {

@@ -27,7 +27,7 @@ final class ServiceConvergence {
   /**
    * Describes the first service that has not converged; empty if all have.
    *
-   * @param nowNanos virtual time, which approximates the managers' clocks
+   * @param nowNanos the time on the managers' wall clocks
    */
   static Optional<String> problem(StoreView store, long nowNanos) {
     return store.all(ObjectKind.SERVICE).stream()

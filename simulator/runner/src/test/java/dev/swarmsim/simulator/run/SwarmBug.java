@@ -126,6 +126,11 @@ class SwarmBug {
     }
 
     @Override
+    public long wallNanos() {
+      return honest.wallNanos();
+    }
+
+    @Override
     public long nowNanos() {
       return honest.nowNanos();
     }

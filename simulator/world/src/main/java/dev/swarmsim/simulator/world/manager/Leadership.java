@@ -96,7 +96,8 @@ public final class Leadership {
             new Leader.Surroundings(
                 manager.store(), () -> manager.raft().commitIndex(), manager, stream),
             ControlApi::new,
-            loops);
+            loops,
+            daemon.process()::wallOffsetNanos);
   }
 
   void start() {

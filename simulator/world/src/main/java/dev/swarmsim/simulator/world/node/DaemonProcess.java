@@ -34,6 +34,11 @@ public final class DaemonProcess implements VirtualClock {
     return clock.wallNanos();
   }
 
+  /** Returns how far the wall clock is ahead of the monotonic one. */
+  public long wallOffsetNanos() {
+    return wallNanos() - nowNanos();
+  }
+
   public boolean paused() {
     return gate.paused();
   }
