@@ -1,8 +1,8 @@
 scenario: 1
 name: clock-runs-away
 about: >-
-  The leader's clock jumps 30 seconds ahead, runs 10% fast, and is then set back. The manager may lose
-  leadership and mark workers as down, but no term has two leaders and the swarm recovers.
+  The leader's wall clock jumps 30 seconds ahead and later back, and a follower's clock runs 10% fast.
+  Timers use the monotonic clock, so only dates change: the leader stays and no node goes down.
 cluster: {managers: 3, workers: 2}
 clocks: {drift: 0..200ppm}
 steps:
@@ -12,5 +12,7 @@ steps:
   - {at: 80s, id: back, clock: m1, jump: -20s}
   - {at: 150s, on: a-live-manager, docker: service ls, shows: 4/4}
 expect:
+  always:
+    - {that: "leader == m1 and node(w1) == ready and node(w2) == ready", from: 30s, to: 150s}
   eventually:
     - {after: 110s, within: 40s, that: "leaders == 1 and running(web) == 4"}

@@ -1,6 +1,7 @@
 package dev.swarmsim.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -44,7 +45,7 @@ class RecordedSessionsTest {
               new ChangedBuild(OTHER_IDS, OTHER_VERSIONS)));
 
   @TestFactory
-  Stream<DynamicTest> aSwarmIsTheSameInThisBuild() {
+  Stream<DynamicTest> everyRequestHasItsRecordedStatusInThisBuild() {
     return SESSIONS.stream()
         .map(
             session ->
@@ -52,8 +53,8 @@ class RecordedSessionsTest {
                     session,
                     () ->
                         assertEquals(
-                            "same true, other status []",
-                            new SessionSummary().apply(journal(session)).getFirst())));
+                            "other status []",
+                            new SessionSummary().apply(journal(session)).get(1))));
   }
 
   @TestFactory
@@ -76,8 +77,9 @@ class RecordedSessionsTest {
 
     List<String> other = there.apply(journal(session));
 
-    assertTrue(here.size() > 5, here.toString());
-    assertEquals("same false, other status []", other.getFirst());
+    assertTrue(here.size() > 6, here.toString());
+    assertNotEquals(here.getFirst(), other.getFirst());
+    assertEquals("other status []", other.get(1));
     assertEquals(here.subList(1, here.size()), other.subList(1, other.size()));
   }
 

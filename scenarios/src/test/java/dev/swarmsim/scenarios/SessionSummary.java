@@ -24,7 +24,7 @@ import java.util.function.Function;
 /**
  * Replays a recorded session and tells in lines what is in the swarm then: the specs of all
  * objects, and how many tasks of each service run where. Ids are replaced by names. The first line
- * tells whether the world is the recorded one, and which responses have another status.
+ * is the trace hash; the second lists the responses that have another status.
  */
 public final class SessionSummary implements Function<String, List<String>> {
   private final Map<String, String> names = new TreeMap<>();
@@ -44,7 +44,8 @@ public final class SessionSummary implements Function<String, List<String>> {
               Journal.NONE);
       RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
       var lines = new ArrayList<String>();
-      lines.add("same %s, other status %s".formatted(relived.same(), relived.differingResponses()));
+      lines.add("trace " + world.stage().look().traceHash());
+      lines.add("other status " + relived.differingResponses());
       lines.addAll(objects(world.stage()));
       return lines;
     } catch (Exception e) {

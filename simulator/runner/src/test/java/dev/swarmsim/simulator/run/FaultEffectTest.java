@@ -193,7 +193,7 @@ final class FaultEffectTest {
         Told.of(
             "{at: 20s, id: clog, clog: m1, spells: {exp: 300ms}, every: {exp: 1s}, for: 10s}",
             "{at: 40s, id: swizzle, swizzle: managers, for: 12s}",
-            "{at: 70s, on: m2, docker: node ls}");
+            "{at: 150s, on: m2, docker: node ls}");
 
     assertTrue(told.effect("clog").contains("held up"), told.toString());
     assertTrue(told.effect("swizzle").contains("held up"), told.toString());

@@ -23,7 +23,7 @@ final class MarksTest {
 
   @Test
   void aQuietSwarmReachesNothingButItsElection() {
-    var told = Told.with(SHORT_LOG, "{at: 60s, on: m1, docker: node ls}");
+    var told = Told.with("settings: {snapshot-every: 10}\n", "{at: 60s, on: m1, docker: node ls}");
 
     assertEquals(new TreeSet<>(List.of("election")), told.result().marks().keySet());
   }

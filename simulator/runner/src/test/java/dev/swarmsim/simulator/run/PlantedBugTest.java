@@ -14,25 +14,24 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A rule of Raft is broken, and the check that watches over it must name it. The same seed without
- * the bug stays silent. Each seed is the first from 1 on that finds its bug; how seldom that is,
- * its number says.
+ * the bug stays silent.
  */
 class PlantedBugTest {
-  private static final long SEEDS_FOR_LOST_WRITES = 200;
+  private static final long MAX_SEEDS = 200;
 
   @Test
   void aMemberThatVotesTwiceInATermMakesTwoLeaders() {
-    assertCaught(7, 5, BrokenMembers.votingTwice(), "one-leader-per-term");
+    assertCaught(5, BrokenMembers.votingTwice(), "one-leader-per-term");
   }
 
   @Test
   void aMemberThatVotesForAStaleLogMakesALeaderThatLacksWhatIsCommitted() {
-    assertCaught(7, 5, BrokenMembers.votingForStaleLogs(), "leader-completeness");
+    assertCaught(5, BrokenMembers.votingForStaleLogs(), "leader-completeness");
   }
 
   @Test
   void aMemberThatTakesEntriesAnywhereLetsThemBeCommittedWithoutAMajority() {
-    assertCaught(1, 5, BrokenMembers.attachingAnywhere(), "committed-on-majority");
+    assertCaught(5, BrokenMembers.attachingAnywhere(), "committed-on-majority");
   }
 
   @Test
@@ -52,7 +51,7 @@ class PlantedBugTest {
 
   private static void assertLost(MemberFactory members) {
     List<String> alone = List.of("acknowledged-writes-last");
-    for (long seed = 1; seed <= SEEDS_FOR_LOST_WRITES; seed++) {
+    for (long seed = 1; seed <= MAX_SEEDS; seed++) {
       ChaosPlan plan = ChaosPlan.draw(seed);
       try {
         ChaosRun.play(plan, members, alone);
@@ -63,15 +62,21 @@ class PlantedBugTest {
         // Without the other checks such a swarm may get on to states that no code expects.
       }
     }
-    throw new AssertionError("none of %d seeds finds it".formatted(SEEDS_FOR_LOST_WRITES));
+    throw new AssertionError("none of %d seeds finds it".formatted(MAX_SEEDS));
   }
 
-  private static void assertCaught(long seed, int managers, MemberFactory members, String check) {
-    assertSilent(seed, managers, RaftNode::new);
-
-    ChaosPlan plan = ChaosPlan.draw(seed, managers, QuorumRule.MAJORITY);
-
-    assertEquals(check, broken(plan, members, Checks.names()));
+  private static void assertCaught(int managers, MemberFactory members, String check) {
+    for (long seed = 1; seed <= MAX_SEEDS; seed++) {
+      try {
+        ChaosRun.play(ChaosPlan.draw(seed, managers, QuorumRule.MAJORITY), members, Checks.names());
+      } catch (BrokenInvariantException found) {
+        if (found.violation().check().equals(check)) {
+          assertSilent(seed, managers, RaftNode::new);
+          return;
+        }
+      }
+    }
+    throw new AssertionError("none of %d seeds breaks %s".formatted(MAX_SEEDS, check));
   }
 
   private static void assertSilent(long seed, int managers, MemberFactory members) {

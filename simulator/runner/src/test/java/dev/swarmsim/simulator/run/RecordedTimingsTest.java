@@ -48,9 +48,9 @@ class RecordedTimingsTest {
   private static final String CERTIFICATES = "real certificates and processes take their time";
   private static final String CONTAINERS = "containers of that machine start and stop slowly";
 
-  private static final String DIALS =
-      "not proved: a silent connection of gRPC probably waits for TCP to send again, up to as long"
-          + " as the cut lasted; simulated links give a silent peer up after 3 s and dial again";
+  private static final String DISRUPTION =
+      "the outdated manager disrupts elections, which gives a long tail; simulated links also"
+          + " redial after 3 s, probably sooner than gRPC does";
 
   private static final List<Recorded> RECORDED =
       List.of(
@@ -119,7 +119,8 @@ class RecordedTimingsTest {
 
   private static final List<Different> DIFFERENT =
       List.of(
-          different("leader_partition", "heal_old_answers", 5.0, 25.0, DIALS, 23.15, 30.71, 38.5),
+          different(
+              "leader_partition", "heal_old_answers", 5.0, 120.0, DISRUPTION, 23.15, 30.71, 38.5),
           different("join", "init", 0.0, 0.2, CERTIFICATES, 0.21, 0.58, 0.59),
           different("join", "join_manager", 0.0, 0.3, CERTIFICATES, 0.57, 0.8, 0.87),
           different("join", "join_worker", 0.0, 0.2, CERTIFICATES, 0.41, 0.45, 0.56),

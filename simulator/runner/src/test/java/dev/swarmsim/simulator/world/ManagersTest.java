@@ -127,13 +127,13 @@ class ManagersTest {
           - {at: 62s, resume: w1}
           - {at: 66s, on: w1, docker: node ls, shows: Leader}
           - {at: 67s, crash: m1}
-          - {at: 67s, heal: all}
-          - {at: 3m, on: w1, docker: node demote m1}
-          - {at: 190s, crash: m2}
+          - {at: 2m, heal: all}
+          - {at: 5m, on: w1, docker: node demote m1}
+          - {at: 310s, crash: m2}
         expect:
           at:
             - {time: 2m, that: "leader == m2 or leader == m3"}
-            - {time: 5m, that: "leader == m3 or leader == w1"}
+            - {time: 7m, that: "leader == m3 or leader == w1"}
         """);
   }
 
