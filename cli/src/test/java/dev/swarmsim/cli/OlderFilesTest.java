@@ -39,7 +39,7 @@ class OlderFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"run", "until", "failed"})
+  @ValueSource(strings = {"run", "until"})
   void aRecordedRunIsReplayed(String run) {
     var said = shell.type("replay", at(run));
 
@@ -51,7 +51,7 @@ class OlderFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"run", "until", "failed"})
-  void otherCommandsSayThatTheyShowANewRunWithTheSameTrace(String run) {
+  void otherCommandsSayThatTheyShowANewRunAndCompareItsTrace(String run) {
     String page = at("page.html");
     var commands =
         List.of(
@@ -66,7 +66,9 @@ class OlderFilesTest {
 
       assertTrue(said.exitCode() <= ExitCode.CHECK_FAILED, command + said.err());
       assertTrue(said.err().startsWith(NEW_RUN), command + said.err());
-      assertTrue(said.err().contains("\nthe new run matches the recorded trace "), said.err());
+      String comparison =
+          run.equals("failed") ? "differs from the recording" : "matches the recorded trace ";
+      assertTrue(said.err().contains("\nthe new run " + comparison), said.err());
     }
   }
 
@@ -88,10 +90,22 @@ class OlderFilesTest {
     var ran = shell.type("run", lock);
     var valid = shell.type("validate", lock);
 
-    assertEquals(
-        run.equals("failed") ? ExitCode.CHECK_FAILED : ExitCode.HELD, ran.exitCode(), ran.err());
+    assertEquals(ExitCode.HELD, ran.exitCode(), ran.err());
     assertEquals("", ran.err());
     assertEquals("valid    " + lock + "\n", valid.out());
+  }
+
+  @Test
+  void aRunWithAnElectionDiffersButFailsAgainUnderThePapersRules() throws IOException {
+    var replayed = shell.type("replay", at("failed"));
+    Path lock = folder.resolve("failed/run.lock.yaml");
+    Files.writeString(lock, Files.readString(lock) + "settings: {election-rules: paper}\n");
+    var ran = shell.type("run", lock.toString());
+
+    assertEquals(ExitCode.REPLAY_DIFFERED, replayed.exitCode(), replayed.err());
+    assertTrue(replayed.out().contains("first difference: event "), replayed.out());
+    assertEquals(ExitCode.CHECK_FAILED, ran.exitCode(), ran.err());
+    assertTrue(ran.out().contains("trace f7e706df7ff0e848"), ran.out());
   }
 
   /** The recorded hash stands for a version that behaves otherwise. */
@@ -122,11 +136,11 @@ class OlderFilesTest {
 
     assertEquals(ExitCode.CHECK_FAILED, said.exitCode(), said.err());
     assertEquals("", said.err());
-    assertTrue(said.out().contains("including 3 earlier runs: held 2, broken 6"));
+    assertTrue(said.out().contains("including 3 earlier runs: held 4, broken 4"), said.out());
     assertTrue(
         said.out().contains("runs by build: 3 by swarmsim 0.1.0-SNAPSHOT; 5 by "), said.out());
     assertEquals(10, Files.readAllLines(Path.of(at("killed"), "results.jsonl")).size());
-    assertTrue(merged.out().contains("\nheld 2, broken 6"), merged.out());
+    assertTrue(merged.out().contains("\nheld 4, broken 4"), merged.out());
   }
 
   @Test

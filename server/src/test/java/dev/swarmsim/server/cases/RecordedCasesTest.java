@@ -40,10 +40,10 @@ class RecordedCasesTest {
     "21-stack, 3, 16",
     "30-leader-crash, 5, 1",
     "31-quorum-loss, 5, 1",
-    "32-force-new-cluster, 5, 34",
-    "34-four-managers, 4, 1",
+    "32-force-new-cluster, 5, 1 2 4",
+    "34-four-managers, 4, 2",
     "36-worker-down, 4, 5",
-    "39-seven-managers, 7, 1",
+    "39-seven-managers, 7, 2",
     "40-events, 3, 1"
   })
   void theSimulationAnswersAsTheRealSwarmDid(String name, int machines, String seeds)

@@ -122,9 +122,11 @@ final class DiskFaultTest {
   @Test
   void noNodeIsCutOffWhileItsReportWaitsForASlowQuorum() {
     // Each write takes 3 s. All five tasks are written down as running at 90 s; a node whose
-    // connection were given up meanwhile would be 9 s late.
+    // connection were given up meanwhile would be 9 s late. The paper's rules let all disks sync at
+    // once.
     var told =
-        Told.of(
+        Told.with(
+            "settings: {election-rules: paper}\n",
             "{at: 20s, slow-disk: managers, factor: 2400}",
             "{at: 30s, kill: [w1, w2], for: 20s}",
             "{at: 60s, on: m1, docker: service create -d --name web --mode global nginx}",

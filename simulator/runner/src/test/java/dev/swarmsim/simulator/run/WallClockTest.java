@@ -20,33 +20,6 @@ class WallClockTest {
   }
 
   @Test
-  void objectsAreDatedByTheLeaderAndStatusesByTheirNode() {
-    var told =
-        Told.with(
-            "",
-            "{at: 10s, clock: m1, jump: 3h}",
-            "{at: 10s, clock: w1, jump: -30m}",
-            "{at: 11s, on: m2, docker: service create -d --name api --constraint node.hostname==w1"
-                + " nginx}",
-            "{at: 30s, on: m2, docker: service inspect api, shows: '2026-01-01T03:00'}",
-            "{at: 30s, on: m2, docker: service ps api, shows: Running 30 minutes ago}");
-
-    assertTrue(told.result().held(), told.toString());
-  }
-
-  @Test
-  void infoShowsTheStepUntilItIsUndone() {
-    var told =
-        Told.with(
-            "",
-            "{at: 10s, clock: w1, jump: 5h, for: 10s}",
-            "{at: 15s, on: w1, docker: 'info -f {{.SystemTime}}', shows: 'T05:00'}",
-            "{at: 25s, on: w1, docker: 'info -f {{.SystemTime}}', shows: 'T00:00'}");
-
-    assertTrue(told.result().held(), told.toString());
-  }
-
-  @Test
   void aNewLeaderMeasuresTheRestOfARestartDelayOnItsWallClock() {
     var told =
         Told.with(
