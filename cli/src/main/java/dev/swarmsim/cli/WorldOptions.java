@@ -118,6 +118,12 @@ final class WorldOptions {
     int managerCount = onlyNodes ? 0 : managers.orElse(3);
     int workerCount = onlyNodes ? 0 : workers.orElse(2);
     int nodeCount = nodes.orElse(0);
+    if (managerCount > ClusterPlan.MAX_MANAGERS) {
+      throw error(
+          "--managers must be at most "
+              + ClusterPlan.MAX_MANAGERS
+              + "; use --workers for the other nodes");
+    }
     check(managerCount, onlyNodes ? 0 : 1, "--managers");
     check(workerCount, 0, "--workers");
     check(nodeCount, onlyNodes ? 1 : 0, "--nodes");

@@ -90,7 +90,7 @@ final class InitialSwarm {
             "%,d of %,d nodes were ready after %s of virtual time; %s",
             ready,
             managers.size() + workers.size(),
-            Durations.format(nanos),
+            Durations.format(TimeUnit.MILLISECONDS.toNanos(TimeUnit.NANOSECONDS.toMillis(nanos))),
             ADVICE));
   }
 

@@ -45,6 +45,7 @@ public final class ScenarioRunner {
   private final boolean counts;
   private final long lastExpectationNanos;
   private Optional<LivenessWatch> liveness = Optional.empty();
+  private Optional<InitialSwarm> forming = Optional.empty();
   private boolean broken;
 
   private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> log) {
@@ -127,14 +128,16 @@ public final class ScenarioRunner {
   private void begin() {
     List<NodePlan> nodes = scenario.cluster().nodes();
     world.boot();
+    if (scenario.cluster().managers().count() > 0) {
+      forming = Optional.of(new InitialSwarm(world, scenario.settings(), nodes));
+    }
     CompletableFuture<Void> formed =
-        scenario.cluster().managers().count() == 0
-            ? CompletableFuture.completedFuture(null)
-            : new InitialSwarm(world, scenario.settings(), nodes).form();
+        forming.map(InitialSwarm::form).orElseGet(() -> CompletableFuture.completedFuture(null));
     CompletableFuture<?> unused =
         formed.whenComplete(
             (done, failure) -> {
               marks.formed();
+              forming = Optional.empty();
               if (failure != null
                   && failure.getCause() instanceof SwarmFormationException unformed) {
                 giveUp("cluster", unformed.getMessage());
@@ -228,6 +231,7 @@ public final class ScenarioRunner {
   /** Ends the run at the current time and returns its result. Later checks get no verdict. */
   public RunResult end() {
     world.changed();
+    logUnformedSwarm();
     steps.close();
     close();
     return new RunResult(
@@ -240,6 +244,15 @@ public final class ScenarioRunner {
         ledger.results(),
         world.faults().ongoing().findings(),
         marks.counts());
+  }
+
+  /** Logs that nodes are still joining. The verdict stays, since faults may keep a node out. */
+  private void logUnformedSwarm() {
+    if (forming.isPresent() && !broken && !stoppedEarly()) {
+      stage
+          .observers()
+          .log(StoryLine.Kind.NODE, "", forming.get().timedOut(world.nowNanos()).getMessage());
+    }
   }
 
   /** Fails and ends a run that cannot continue. */

@@ -46,6 +46,16 @@ class RunLimitsTest {
     assertTrue(result.checks().toString().contains("the swarm did not form"));
   }
 
+  @Test
+  void runThatEndsWhileNodesAreJoiningSaysSo() throws ScenarioException {
+    Scenario slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}\nends: 90s");
+    var log = new StringBuilder();
+
+    var unused = ScenarioRunner.run(slow, RunOptions.DEFAULT, line -> log.append(line.text()));
+
+    assertTrue(log.toString().contains("did not form: 1 of 3 nodes were ready"), log::toString);
+  }
+
   private static Scenario read(String rest) throws ScenarioException {
     return ScenarioRunner.reader().read("test", "scenario: 1\nname: test\n" + rest);
   }

@@ -12,6 +12,8 @@ import java.util.Map;
  * @param spares n1, n2, ...: in no swarm yet
  */
 public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spares) {
+  /** The largest number of managers that a scenario file or a session can have. */
+  public static final int MAX_MANAGERS = 99;
 
   /** Returns every machine: managers, workers, spare ones. */
   public List<NodePlan> nodes() {

@@ -19,7 +19,6 @@ final class ClusterReader {
               Stream.of("count", "cpu", "memory", "zones", "labels", "engine-labels"),
               HostSetupReader.KEYS.stream())
           .toList();
-  private static final int MAX_MANAGERS = 99;
   private static final int MAX_WORKERS = 10_000;
 
   private final Problems problems;
@@ -57,7 +56,7 @@ final class ClusterReader {
     Optional<NodeGroup> managers =
         section
             .need("managers", "cluster", problems)
-            .flatMap(n -> group(n, "managers", least, MAX_MANAGERS));
+            .flatMap(n -> group(n, "managers", least, ClusterPlan.MAX_MANAGERS));
     Optional<NodeGroup> workers = optionalGroup(section, "workers");
     Optional<NodeGroup> spares = optionalGroup(section, "spare");
     return managers.isPresent() && workers.isPresent() && spares.isPresent()

@@ -8,7 +8,6 @@ import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Platform;
-import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.host.TaskContainers;
@@ -80,11 +79,10 @@ public final class AgentHost {
     return NodeDescription.newBuilder()
         .setHostname(plan.name())
         .setPlatform(Platform.newBuilder().setArchitecture("x86_64").setOs("linux"))
-        .setResources(
-            Resources.newBuilder().setNanoCpus(plan.nanoCpus()).setMemoryBytes(plan.memoryBytes()))
+        .setResources(EngineResources.of(plan))
         .setEngineVersion(EngineInfo.SERVER_VERSION)
         .putAllEngineLabels(plan.engineLabels())
-        .addAllPlugins(EnginePlugins.builtIn())
+        .addAllPlugins(EnginePlugins.of(plan.host()))
         .build();
   }
 

@@ -1,10 +1,13 @@
 package dev.swarmsim.simulator.world.daemon;
 
 import dev.swarmsim.scheduler.model.NodeDescription.Plugin;
+import dev.swarmsim.simulator.scenario.HostSetup;
+import dev.swarmsim.simulator.scenario.InstalledPlugin;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The built-in drivers of an Engine, as Docker 20.10 reports them. */
+/** The built-in drivers and installed plugins of an Engine, as Docker 20.10 reports them. */
 final class EnginePlugins {
   private static final List<String> LOG =
       List.of(
@@ -24,11 +27,25 @@ final class EnginePlugins {
 
   private EnginePlugins() {}
 
-  /** Returns all built-in drivers, sorted by type and then by name. */
-  static List<Plugin> builtIn() {
-    return Stream.of(plugins("Log", LOG), plugins("Network", NETWORK), plugins("Volume", VOLUME))
+  /** Returns all drivers, sorted by type and then by name. */
+  static List<Plugin> of(HostSetup host) {
+    List<Plugin> installed = host.plugins().stream().map(EnginePlugins::described).toList();
+    return Stream.of(
+            plugins("Log", LOG), plugins("Network", NETWORK), plugins("Volume", VOLUME), installed)
         .flatMap(List::stream)
+        .distinct()
+        .sorted(Comparator.comparing(Plugin::getType).thenComparing(Plugin::getName))
         .toList();
+  }
+
+  private static Plugin described(InstalledPlugin plugin) {
+    String type =
+        switch (plugin.kind()) {
+          case LOG -> "Log";
+          case NETWORK -> "Network";
+          case VOLUME -> "Volume";
+        };
+    return Plugin.newBuilder().setType(type).setName(InstalledPlugin.tagged(plugin.name())).build();
   }
 
   private static List<Plugin> plugins(String type, List<String> names) {
