@@ -20,13 +20,9 @@ final class ServiceSpecRules {
     checkMode(spec);
     if (isJob(spec)) {
       checkJob(spec);
-    } else {
-      if (spec.hasUpdate()) {
-        checkUpdate(spec.getUpdate());
-      }
-      if (spec.hasRollback()) {
-        checkUpdate(spec.getRollback());
-      }
+    } else if (spec.hasUpdate()) {
+      // SwarmKit does not validate the rollback config.
+      checkUpdate(spec.getUpdate());
     }
     checkEndpoint(spec.getEndpoint());
   }

@@ -11,7 +11,6 @@ final class UnsimulatedFlags {
   private static final SortedMap<String, SortedSet<String>> FLAGS = new TreeMap<>();
 
   static {
-    put("docker stack deploy", List.of("--with-registry-auth"));
     put("docker swarm ca", List.of("--ca-cert", "--ca-key", "--external-ca"));
     put(
         "docker network create",

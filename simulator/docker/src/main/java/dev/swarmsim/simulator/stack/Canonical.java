@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.opts.CommandWords;
+import dev.swarmsim.simulator.opts.ExtraHost;
+import dev.swarmsim.simulator.opts.ResourceAmounts;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
@@ -8,6 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Normalizes a service to long forms: {@code KEY=VALUE} lists become mappings, single strings
@@ -15,23 +19,17 @@ import java.util.Map;
  * configs are expanded.
  */
 final class Canonical {
-  private static final List<String> WORDS = List.of("command", "entrypoint");
+
   private static final List<String> LISTS = List.of("dns", "dns_search", "env_file", "tmpfs");
 
-  private final Map<String, String> environment;
-  private final EnvFiles envFiles;
+  private final ServiceEnvironment environment;
   private final VolumeForms volumes;
+  private final Consumer<String> log;
 
-  /** Reads the files that {@code env_file} names. */
-  interface EnvFiles {
-    /** Returns the variables of a file. */
-    Map<String, String> read(String path, Place place) throws ComposeException;
-  }
-
-  Canonical(Map<String, String> environment, EnvFiles envFiles, VolumeForms volumes) {
+  Canonical(ServiceEnvironment environment, VolumeForms volumes, Consumer<String> log) {
     this.environment = environment;
-    this.envFiles = envFiles;
     this.volumes = volumes;
+    this.log = log;
   }
 
   /** Normalizes a service. */
@@ -39,32 +37,34 @@ final class Canonical {
     Map<String, ComposeValue> out = new LinkedHashMap<>();
     for (var entry : service.entries().entrySet()) {
       String key = entry.getKey();
-      if (!ComposeValue.isNull(entry.getValue()) && !key.equals("env_file")) {
+      if (!ComposeValue.isNull(entry.getValue())) {
         out.put(key, value(key, entry.getValue()));
       }
     }
-    Mapping environment = environment(service);
-    if (!environment.entries().isEmpty()) {
-      out.put("environment", environment);
-    }
-    return new Mapping(out, service.place());
+    var normalized = new Mapping(out, service.place());
+    return normalized.with("environment", environment.resolve(normalized));
   }
 
   private ComposeValue value(String key, ComposeValue value) throws ComposeException {
-    if (WORDS.contains(key)) {
-      return words(value);
-    }
+
     if (LISTS.contains(key)) {
       return value instanceof Scalar one ? new Sequence(List.of(one), value.place()) : value;
     }
     return switch (key) {
-      case "labels", "sysctls" -> pairs(value, "=");
+      case "command" -> words("Command", value);
+      case "entrypoint" -> words("Entrypoint", value);
+      case "build" ->
+          value instanceof Scalar ? new Mapping(Map.of("context", value), value.place()) : value;
+      case "expose" ->
+          Sequence.ofStrings(
+              ((Sequence) value).items().stream().map(ComposeValue::text).toList(), value.place());
+      case "environment", "labels", "sysctls" -> pairs(value, "=");
       case "extra_hosts" -> hosts(value);
-      case "ports" -> PortForms.longForms(value);
+      case "ports" -> PortForms.longForms(value, log);
       case "volumes" -> volumes.longForms(value);
       case "networks" -> networks(value);
       case "secrets", "configs" -> references(value);
-      case "ulimits" -> ulimits(value);
+
       case "healthcheck" -> health((Mapping) value);
       case "deploy" -> deploy((Mapping) value);
       default -> value;
@@ -72,14 +72,14 @@ final class Canonical {
   }
 
   /** Splits a command line like a shell. */
-  private static ComposeValue words(ComposeValue value) throws ComposeException {
+  private static ComposeValue words(String field, ComposeValue value) throws ComposeException {
     if (!(value instanceof Scalar line)) {
       return value;
     }
     try {
-      return Sequence.ofStrings(DockerCommandLine.parse(line.text()), line.place());
+      return Sequence.ofStrings(CommandWords.split(line.text()), line.place());
     } catch (IllegalArgumentException e) {
-      throw new ComposeException(value.place(), "invalid command line string");
+      throw decodingError(value, "error decoding '" + field + "': " + e.getMessage());
     }
   }
 
@@ -110,42 +110,22 @@ final class Canonical {
     return new Mapping(pairs, value.place());
   }
 
-  private Mapping environment(Mapping service) throws ComposeException {
-    Map<String, ComposeValue> all = new LinkedHashMap<>();
-    if (service.get("env_file").isPresent()) {
-      ComposeValue named = service.get("env_file").get();
-      List<ComposeValue> files = named instanceof Sequence list ? list.items() : List.of(named);
-      for (ComposeValue file : files) {
-        envFiles
-            .read(ComposeValue.text(file), file.place())
-            .forEach((key, text) -> all.put(key, Scalar.string(text, file.place())));
-      }
-    }
-    if (service.get("environment").isPresent()) {
-      pairs(service.get("environment").get(), "=")
-          .entries()
-          .forEach(
-              (key, text) -> {
-                if (!ComposeValue.isNull(text)) {
-                  all.put(key, text);
-                } else if (environment.containsKey(key)) {
-                  all.put(key, Scalar.string(environment.get(key), text.place()));
-                }
-              });
-    }
-    return new Mapping(all, service.place());
-  }
-
-  /** {@code host:address} each. */
+  /** Normalizes hosts to {@code NAME:ADDRESS}, dropping malformed entries as docker does. */
   private static Sequence hosts(ComposeValue value) {
-    if (value instanceof Sequence list) {
-      return list;
-    }
-    var hosts = new ArrayList<String>();
-    pairs(value, ":")
-        .entries()
-        .forEach((host, ip) -> hosts.add(host + ":" + ComposeValue.text(ip)));
-    return Sequence.ofStrings(hosts.stream().sorted().toList(), value.place());
+    Stream<String> entries =
+        value instanceof Sequence list
+            ? list.items().stream().map(ComposeValue::text)
+            : ((Mapping) value)
+                .entries().entrySet().stream()
+                    .filter(host -> !ComposeValue.isNull(host.getValue()))
+                    .map(host -> host.getKey() + ":" + ComposeValue.text(host.getValue()))
+                    .sorted();
+    return Sequence.ofStrings(
+        entries
+            .flatMap(entry -> ExtraHost.parse(entry).stream())
+            .map(host -> host.name() + ":" + host.address())
+            .toList(),
+        value.place());
   }
 
   private static ComposeValue networks(ComposeValue value) {
@@ -167,20 +147,6 @@ final class Canonical {
     return new Sequence(references, value.place());
   }
 
-  private static ComposeValue ulimits(ComposeValue value) {
-    Map<String, ComposeValue> limits = new LinkedHashMap<>();
-    ((Mapping) value)
-        .entries()
-        .forEach(
-            (name, limit) -> {
-              Map<String, ComposeValue> both = new LinkedHashMap<>();
-              both.put("soft", limit);
-              both.put("hard", limit);
-              limits.put(name, limit instanceof Scalar ? new Mapping(both, limit.place()) : limit);
-            });
-    return new Mapping(limits, value.place());
-  }
-
   private static ComposeValue health(Mapping check) {
     return check.get("test").orElse(null) instanceof Scalar line
         ? check.with("test", Sequence.ofStrings(List.of("CMD-SHELL", line.text()), line.place()))
@@ -188,6 +154,10 @@ final class Canonical {
   }
 
   private static ComposeValue deploy(Mapping deploy) throws ComposeException {
+    if (deploy.number("replicas") < 0) {
+      throw decodingError(
+          deploy, "cannot parse 'Deploy.Replicas', " + deploy.text("replicas") + " overflows uint");
+    }
     Mapping out = deploy;
     if (deploy.has("labels")) {
       out = out.with("labels", pairs(deploy.get("labels").get(), "="));
@@ -198,13 +168,7 @@ final class Canonical {
         Mapping amounts = resources.mapping(kind);
         if (amounts.has("memory")) {
           ComposeValue memory = amounts.get("memory").get();
-          long bytes =
-              Numbers.bytes(ComposeValue.text(memory))
-                  .orElseThrow(
-                      () ->
-                          new ComposeException(
-                              memory.place(),
-                              "invalid size: '%s'".formatted(ComposeValue.text(memory))));
+          long bytes = bytes(kind.equals("limits") ? "Limits" : "Reservations", memory);
           amounts = amounts.with("memory", Scalar.string(Long.toString(bytes), memory.place()));
           resources = resources.with(kind, amounts);
         }
@@ -212,5 +176,19 @@ final class Canonical {
       out = out.with("resources", resources);
     }
     return out;
+  }
+
+  private static long bytes(String field, ComposeValue size) throws ComposeException {
+    try {
+      return ResourceAmounts.bytes(ComposeValue.text(size));
+    } catch (IllegalArgumentException e) {
+      throw decodingError(
+          size, "error decoding 'Deploy.Resources." + field + ".memory': " + e.getMessage());
+    }
+  }
+
+  private static ComposeException decodingError(ComposeValue value, String reason) {
+    return new ComposeException(
+        value.place(), "decoding failed due to the following error(s):\n\n" + reason);
   }
 }

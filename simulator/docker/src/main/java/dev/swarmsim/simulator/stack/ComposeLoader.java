@@ -8,8 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -17,23 +16,28 @@ import java.util.function.Function;
  * the directory of the first.
  */
 public final class ComposeLoader {
-  /** Working directory of the simulated user, for resolving host paths. */
-  private static final String HOME = "/root";
 
   private static final List<String> SECTIONS =
       List.of("services", "networks", "volumes", "secrets", "configs");
 
   private final Function<String, Optional<String>> files;
-  private final SortedMap<String, String> environment;
+  private final Function<String, Optional<String>> environment;
+  private final Consumer<String> log;
 
   /**
-   * @param files gives the text of a file; empty if there is none
-   * @param environment the values of variables
+   * Creates a loader.
+   *
+   * @param files returns the text of a file; empty if it is missing
+   * @param environment returns the value of a variable; empty if it is unset
+   * @param log receives the warnings that docker logs while loading
    */
   public ComposeLoader(
-      Function<String, Optional<String>> files, SortedMap<String, String> environment) {
+      Function<String, Optional<String>> files,
+      Function<String, Optional<String>> environment,
+      Consumer<String> log) {
     this.files = files;
-    this.environment = new TreeMap<>(environment);
+    this.environment = environment;
+    this.log = log;
   }
 
   /**
@@ -43,6 +47,11 @@ public final class ComposeLoader {
    * @throws ComposeException if one cannot be read or docker refuses it
    */
   public Compose load(List<String> names) throws ComposeException {
+    return load(names, true);
+  }
+
+  /** Like {@link #load(List)}, but substitutes variables only if requested. */
+  public Compose load(List<String> names, boolean interpolate) throws ComposeException {
     var read = new ArrayList<Mapping>();
     for (String name : names) {
       String text =
@@ -58,7 +67,12 @@ public final class ComposeLoader {
     String directory = Paths.directory(names.getFirst());
     Mapping merged = null;
     for (Mapping file : read) {
-      Mapping done = checked(file, directory);
+      checkSameVersion(read.getFirst(), file);
+      Properties.refuseForbidden(file);
+      Mapping filled = interpolate ? new Interpolation(environment).apply(file) : file;
+      FormatVersion version = FormatVersion.of(file);
+      SchemaCheck.check(filled, version);
+      Mapping done = normalize(filled, version, directory);
       merged = merged == null ? done : Merge.files(merged, done);
     }
     return new Compose(merged, Properties.warnings(read));
@@ -81,96 +95,38 @@ public final class ComposeLoader {
     }
   }
 
-  private Mapping checked(Mapping file, String directory) throws ComposeException {
-    Properties.refuseForbidden(file);
-    Mapping filled = new Interpolation(environment).apply(file);
-    SchemaCheck.check(filled);
-    var volumes = new VolumeForms(Paths.join(HOME, directory), HOME);
-    var canonical =
-        new Canonical(environment, (path, place) -> envFile(directory, path, place), volumes);
-    Map<String, ComposeValue> top = new LinkedHashMap<>();
-    if (filled.has("version")) {
-      top.put("version", filled.get("version").orElseThrow());
-    }
+  private Mapping normalize(Mapping file, FormatVersion version, String directory)
+      throws ComposeException {
+    var services =
+        new Canonical(
+            new ServiceEnvironment(files, directory, environment),
+            new VolumeForms(Paths.resolve(Paths.HOME, directory), Paths.HOME),
+            log);
+    var definitions = new Definitions(version, directory, log);
+    Mapping top = file.with("version", Scalar.string(FormatVersion.declared(file), file.place()));
     for (String name : SECTIONS) {
-      if (filled.has(name)) {
-        top.put(name, section(name, filled.mapping(name), canonical, directory));
+      Mapping section = file.mapping(name);
+      Map<String, ComposeValue> entries = new LinkedHashMap<>();
+      for (String key : section.entries().keySet()) {
+        entries.put(
+            key,
+            name.equals("services")
+                ? ZeroValues.drop(
+                    services.service(section.mapping(key)), KeyPath.ROOT.child(name).child(key))
+                : definitions.normalize(name, key, section.mapping(key)));
       }
+      top = top.with(name, new Mapping(entries, section.place()));
     }
-    return new Mapping(top, file.place());
+    return top;
   }
 
-  private static Mapping section(
-      String name, Mapping section, Canonical canonical, String directory) throws ComposeException {
-    Map<String, ComposeValue> out = new LinkedHashMap<>();
-    for (var entry : section.entries().entrySet()) {
-      if (entry.getKey().startsWith("x-")) {
-        continue;
-      }
-      Mapping value =
-          entry.getValue() instanceof Mapping mapping
-              ? mapping
-              : Mapping.empty(entry.getValue().place());
-      out.put(
-          entry.getKey(),
-          name.equals("services")
-              ? canonical.service(value)
-              : definition(entry.getKey(), value, directory));
+  private static void checkSameVersion(Mapping first, Mapping file) throws ComposeException {
+    String expected = FormatVersion.declared(first);
+    String actual = FormatVersion.declared(file);
+    if (!expected.equals(actual)) {
+      throw new ComposeException(
+          file.place(),
+          "version mismatched between two composefiles : " + expected + " and " + actual);
     }
-    return new Mapping(out, section.place());
-  }
-
-  /** A network, volume, secret or config: labels as a mapping, {@code external} with a name. */
-  private static Mapping definition(String key, Mapping value, String directory)
-      throws ComposeException {
-    Mapping out = value;
-    if (value.has("labels")) {
-      out = out.with("labels", Canonical.pairs(value.get("labels").orElseThrow(), "="));
-    }
-    if (value.has("external")) {
-      String named = value.mapping("external").text("name");
-      boolean external = value.flag("external") || !value.mapping("external").entries().isEmpty();
-      if (external && value.has("name") && !named.isEmpty()) {
-        throw new ComposeException(
-            value.place(), "%s: external.name and name conflict; only use name".formatted(key));
-      }
-      out = out.with("external", Scalar.flag(external, value.place()));
-      if (external && !value.has("name")) {
-        String name = named.isEmpty() ? key : named;
-        out = out.with("name", Scalar.string(name, value.place()));
-      }
-    }
-    if (value.has("file")) {
-      String path = value.text("file");
-      String whole = path.startsWith("/") ? path : Paths.join(directory, path);
-      out = out.with("file", Scalar.string(whole, value.get("file").orElseThrow().place()));
-    }
-    return out;
-  }
-
-  /** Parses lines of {@code KEY=VALUE}; a key alone takes its value from the environment. */
-  private Map<String, String> envFile(String directory, String path, Place place)
-      throws ComposeException {
-    String whole = path.startsWith("/") ? path : Paths.join(directory, path);
-    String text =
-        files
-            .apply(whole)
-            .orElseThrow(
-                () ->
-                    new ComposeException(
-                        place, "open %s: no such file or directory".formatted(whole)));
-    Map<String, String> variables = new LinkedHashMap<>();
-    for (String line : text.lines().map(String::stripLeading).toList()) {
-      if (line.isEmpty() || line.startsWith("#")) {
-        continue;
-      }
-      String[] pair = line.split("=", 2);
-      if (pair.length == 2) {
-        variables.put(pair[0], pair[1]);
-      } else if (environment.containsKey(line)) {
-        variables.put(line, environment.get(line));
-      }
-    }
-    return variables;
   }
 }

@@ -4,11 +4,10 @@ import dev.swarmsim.simulator.scenario.text.GoDuration;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /**
  * Writes a compose file as {@code docker stack config} does: keys sorted, except for those whose
@@ -39,6 +38,7 @@ final class ComposePrinter {
                   "placement",
                   "endpoint_mode")),
           Map.entry("update_config", UPDATE),
+          Map.entry("ipam", List.of("driver", "config")),
           Map.entry("rollback_config", UPDATE),
           Map.entry("limits", AMOUNTS),
           Map.entry("reservations", AMOUNTS),
@@ -80,10 +80,17 @@ final class ComposePrinter {
           "start_period",
           "start_interval");
 
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./$(=<>+^\\\\-][^\\n\\t]*");
-  private static final Pattern CLASHES =
-      Pattern.compile(
-          "-|- .*|.*: .*|.*:|.* #.*|.* |[=<].*|y|n|yes|no|on|off", Pattern.CASE_INSENSITIVE);
+  private static final List<String> DEFINITION =
+      List.of(
+          "name",
+          "file",
+          "driver",
+          "driver_opts",
+          "ipam",
+          "external",
+          "internal",
+          "attachable",
+          "labels");
 
   private final StringBuilder out = new StringBuilder();
 
@@ -91,36 +98,57 @@ final class ComposePrinter {
 
   static String print(Mapping top) {
     var printer = new ComposePrinter();
-    printer.mapping("", top, 0);
+    printer.mapping(KeyPath.ROOT, top, 0);
     return printer.out.toString();
   }
 
-  private void mapping(String name, Mapping mapping, int indent) {
-    for (String key : order(name, mapping)) {
+  private void mapping(KeyPath path, Mapping mapping, int indent) {
+    for (String key : order(path, mapping)) {
       ComposeValue value = mapping.entries().get(key);
-      out.append(" ".repeat(indent)).append(quoted(key)).append(':');
-      value(key, value, indent);
+      if (path.equals(KeyPath.ROOT)
+          && !key.equals("services")
+          && value instanceof Mapping section
+          && section.entries().isEmpty()) {
+        continue;
+      }
+      out.append(" ".repeat(indent)).append(GoYamlStyle.inline(key)).append(':');
+      value(path.child(key), path.isStruct() ? field(path.child(key), value) : value, indent);
     }
   }
 
-  private static List<String> order(String name, Mapping mapping) {
-    var keys = new ArrayList<>(mapping.entries().keySet());
-    List<String> fixed = ORDERS.getOrDefault(name, List.of());
-    keys.sort(
-        Comparator.comparingInt((String key) -> fixed.contains(key) ? fixed.indexOf(key) : 99)
-            .thenComparing(Comparator.naturalOrder()));
-    return keys;
+  private static List<String> order(KeyPath path, Mapping mapping) {
+    List<String> fixed = path.isStruct() ? fieldOrder(path) : List.of();
+    // In docker's structs, environment precedes env_file.
+    Function<String, String> sortKey =
+        path.isStruct() ? key -> key.replace("_", "~") : GoYamlStyle::sortKey;
+    return mapping.entries().keySet().stream()
+        .sorted(
+            Comparator.comparingInt(
+                    (String key) -> fixed.contains(key) ? fixed.indexOf(key) : fixed.size())
+                .thenComparing(sortKey))
+        .toList();
   }
 
-  private void value(String key, ComposeValue value, int indent) {
+  private static List<String> fieldOrder(KeyPath path) {
+    if (path.matches("*.*")) {
+      return path.matches("services.*") ? List.of() : DEFINITION;
+    }
+    if (path.matches("services.*.ulimits.*")) {
+      return List.of("soft", "hard");
+    }
+    return ORDERS.getOrDefault(
+        path.matches("services.*.*.[]") ? "- " + path.keys().get(2) : path.last(), List.of());
+  }
+
+  private void value(KeyPath path, ComposeValue value, int indent) {
     switch (value) {
-      case Scalar scalar -> out.append(' ').append(single(key, scalar)).append('\n');
+      case Scalar scalar -> out.append(' ').append(scalar(scalar, indent)).append('\n');
       case Mapping mapping -> {
         if (mapping.entries().isEmpty()) {
           out.append(" {}\n");
         } else {
           out.append('\n');
-          mapping(key, mapping, indent + 2);
+          mapping(path, mapping, indent + 2);
         }
       }
       case Sequence sequence -> {
@@ -128,47 +156,40 @@ final class ComposePrinter {
           out.append(" []\n");
         } else {
           out.append('\n');
-          sequence.items().forEach(item -> item(key, item, indent + 2));
+          sequence.items().forEach(item -> item(path.item(), item, indent + 2));
         }
       }
     }
   }
 
-  private void item(String key, ComposeValue item, int indent) {
+  private void item(KeyPath path, ComposeValue item, int indent) {
     if (item instanceof Mapping mapping && !mapping.entries().isEmpty()) {
       int begin = out.length();
-      mapping("- " + key, mapping, indent + 2);
+      mapping(path, mapping, indent + 2);
       out.setCharAt(begin + indent, '-');
       return;
     }
     out.append(" ".repeat(indent)).append('-');
-    value("", item, indent);
+    value(path, item, indent);
   }
 
-  private static String single(String key, Scalar scalar) {
-    if (DURATIONS.contains(key)) {
-      return GoDuration.parse(scalar.text()).map(GoDuration::format).orElse(scalar.text());
-    }
+  private static String scalar(Scalar scalar, int indent) {
     return switch (scalar.type()) {
       case NULL -> "null";
-      case STRING -> quoted(scalar.text());
+      case STRING -> GoYamlStyle.value(scalar.text(), indent + 2);
       case INTEGER, NUMBER, BOOLEAN -> scalar.text();
     };
   }
 
-  private static String quoted(String text) {
-    if (ComposeYaml.resolve(text, Place.NOWHERE).type() != ComposeValue.Type.STRING) {
-      return '"' + text + '"';
+  /** Formats the durations and file names in docker's structs. */
+  private static ComposeValue field(KeyPath path, ComposeValue value) {
+    String text = ComposeValue.text(value);
+    if (DURATIONS.contains(path.last())) {
+      return Scalar.string(
+          GoDuration.parse(text).map(GoDuration::format).orElse(text), value.place());
     }
-    if (text.contains("\n") || text.contains("\t")) {
-      return '"'
-          + text.replace("\\", "\\\\")
-              .replace("\"", "\\\"")
-              .replace("\n", "\\n")
-              .replace("\t", "\\t")
-          + '"';
-    }
-    boolean plain = PLAIN.matcher(text).matches() && !CLASHES.matcher(text).matches();
-    return plain ? text : "'" + text.replace("'", "''") + "'";
+    return path.matches("*.*.file")
+        ? Scalar.string(Paths.resolve(Paths.HOME, text), value.place())
+        : value;
   }
 }

@@ -4,159 +4,219 @@ import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Reads YAML into values. Aliases and {@code <<} are followed; numbers with a leading 0 are octal,
- * as in the YAML 1.1 that docker reads, so that {@code mode: 0440} means what it seems to.
+ * Parses the first YAML document of a file, with the rules of Go's yaml.v3 for aliases, merge keys
+ * and duplicate keys.
  */
 final class ComposeYaml {
-  private static final int DEEPEST_NESTING = 50;
-  private static final Pattern DECIMAL = Pattern.compile("[-+]?(0|[1-9][0-9_]*)");
-  private static final Pattern OCTAL = Pattern.compile("0o?[0-7]+");
-  private static final Pattern HEX = Pattern.compile("0x[0-9a-fA-F]+");
-  private static final Pattern FLOAT =
-      Pattern.compile("[-+]?([0-9]+\\.[0-9]*|\\.[0-9]+|[0-9]+)([eE][-+]?[0-9]+)?");
+  private static final int MAX_DEPTH = 50;
+
+  /** Maximum number of values that aliases may expand to. */
+  private static final int MAX_ALIASED_VALUES = 400_000;
+
+  /** A string counts as one more aliased value for each run of this many characters. */
+  private static final int CHARACTERS_PER_VALUE = 100;
 
   private final String file;
+  private final Iterator<Event> events;
 
-  private ComposeYaml(String file) {
+  /** Values by anchor; empty while the value is still being parsed. */
+  private final Map<String, Optional<ComposeValue>> anchors = new TreeMap<>();
+
+  private final List<String> duplicates = new ArrayList<>();
+  private Place firstDuplicate = Place.NOWHERE;
+  private int aliasedValues;
+
+  private ComposeYaml(String file, String text) {
     this.file = file;
+    LoadSettings settings = LoadSettings.builder().setLabel(file).setUseMarks(true).build();
+    this.events = new Parse(settings).parseString(text).iterator();
   }
 
   /**
-   * Reads a compose file.
+   * Parses a compose file.
    *
-   * @throws ComposeException if it is no YAML, or no mapping
+   * @throws ComposeException if it is not a valid YAML mapping
    */
   static Mapping read(String file, String text) throws ComposeException {
-    return new ComposeYaml(file).read(text);
-  }
-
-  private Mapping read(String text) throws ComposeException {
-    LoadSettings settings = LoadSettings.builder().setLabel(file).setUseMarks(true).build();
     try {
-      Optional<Node> tree = new Compose(settings).composeString(text);
-      if (tree.isEmpty()) {
-        throw new ComposeException(new Place(file, 1, 1), "empty compose file");
-      }
-      if (value(tree.get(), 0) instanceof Mapping top) {
-        return top;
-      }
-      throw new ComposeException(place(tree.get()), "top-level object must be a mapping");
+      return new ComposeYaml(file, text).document();
     } catch (MarkedYamlEngineException e) {
-      Mark mark = e.getProblemMark().orElse(null);
-      int line = mark == null ? 1 : mark.getLine() + 1;
-      int column = mark == null ? 1 : mark.getColumn() + 1;
-      throw new ComposeException(
-          new Place(file, line, column),
-          String.format(Locale.ROOT, "yaml: line %d: %s", line, e.getProblem()));
+      Place place = place(file, e.getProblemMark());
+      throw new ComposeException(place, "yaml: line " + place.line() + ": " + e.getProblem());
     } catch (YamlEngineException e) {
       throw new ComposeException(new Place(file, 1, 1), "yaml: " + e.getMessage());
     }
   }
 
-  private ComposeValue value(Node node, int depth) throws ComposeException {
-    if (depth > DEEPEST_NESTING) {
+  private Mapping document() throws ComposeException {
+    Event first = events.next();
+    while (!(first instanceof NodeEvent) && events.hasNext()) {
+      first = events.next();
+    }
+    if (!(first instanceof NodeEvent && value(first, 0) instanceof Mapping top)) {
+      throw notMapping(place(first));
+    }
+    if (!duplicates.isEmpty()) {
       throw new ComposeException(
-          place(node), "yaml: nested more than " + DEEPEST_NESTING + " deep");
+          firstDuplicate, "yaml: unmarshal errors:\n  " + String.join("\n  ", duplicates));
     }
-    return switch (node) {
-      case ScalarNode scalar -> scalar(scalar);
-      case SequenceNode sequence -> {
-        List<ComposeValue> items = new ArrayList<>();
-        for (Node item : sequence.getValue()) {
-          items.add(value(item, depth + 1));
-        }
-        yield new Sequence(items, place(node));
-      }
-      case MappingNode mapping -> mapping(mapping, depth);
-      default -> throw new ComposeException(place(node), "yaml: unknown kind of node");
-    };
+    return top;
   }
 
-  private Mapping mapping(MappingNode node, int depth) throws ComposeException {
-    Map<String, ComposeValue> own = new LinkedHashMap<>();
-    Map<String, ComposeValue> inherited = new LinkedHashMap<>();
-    for (NodeTuple entry : node.getValue()) {
-      if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-        throw new ComposeException(place(entry.getKeyNode()), "Non-string key in a mapping");
+  private ComposeValue value(Event event, int depth) throws ComposeException {
+    Place place = place(event);
+    checkDepth(depth, place);
+    if (event instanceof AliasEvent alias) {
+      return alias(alias.getAlias().getValue(), depth, place);
+    }
+    var anchor = ((NodeEvent) event).getAnchor();
+    anchor.ifPresent(name -> anchors.put(name.getValue(), Optional.empty()));
+    ComposeValue value =
+        switch (event) {
+          case ScalarEvent scalar -> scalar(scalar, place);
+          case SequenceStartEvent start -> sequence(depth, place);
+          default -> mapping(depth, place);
+        };
+    anchor.ifPresent(name -> anchors.put(name.getValue(), Optional.of(value)));
+    return value;
+  }
+
+  private ComposeValue alias(String name, int depth, Place place) throws ComposeException {
+    if (!anchors.containsKey(name)) {
+      throw new ComposeException(place, "yaml: unknown anchor '" + name + "' referenced");
+    }
+    ComposeValue value =
+        anchors
+            .get(name)
+            .orElseThrow(
+                () ->
+                    new ComposeException(
+                        place, "yaml: anchor '" + name + "' value contains itself"));
+    countExpansion(value, depth, place);
+    return value;
+  }
+
+  /** Bounds the expanded size, which nested aliases increase exponentially. */
+  private void countExpansion(ComposeValue value, int depth, Place place) throws ComposeException {
+    checkDepth(depth, place);
+    aliasedValues += 1 + ComposeValue.text(value).length() / CHARACTERS_PER_VALUE;
+    if (aliasedValues > MAX_ALIASED_VALUES) {
+      throw new ComposeException(place, "yaml: document contains excessive aliasing");
+    }
+    Collection<ComposeValue> children =
+        switch (value) {
+          case Scalar scalar -> List.of();
+          case Sequence sequence -> sequence.items();
+          case Mapping mapping -> mapping.entries().values();
+        };
+    for (ComposeValue child : children) {
+      countExpansion(child, depth + 1, place);
+    }
+  }
+
+  private static void checkDepth(int depth, Place place) throws ComposeException {
+    if (depth > MAX_DEPTH) {
+      throw new ComposeException(place, "yaml: nested more than " + MAX_DEPTH + " deep");
+    }
+  }
+
+  private static Scalar scalar(ScalarEvent event, Place place) {
+    boolean typed =
+        event
+            .getTag()
+            .map(tag -> tag.matches("tag:yaml.org,2002:(int|float|bool|null|timestamp)"))
+            .orElse(event.isPlain());
+    return typed
+        ? PlainScalars.resolve(event.getValue(), place)
+        : Scalar.string(event.getValue(), place);
+  }
+
+  private Sequence sequence(int depth, Place place) throws ComposeException {
+    List<ComposeValue> items = new ArrayList<>();
+    for (Event next = events.next(); next instanceof NodeEvent; next = events.next()) {
+      items.add(value(next, depth + 1));
+    }
+    return new Sequence(items, place);
+  }
+
+  private Mapping mapping(int depth, Place place) throws ComposeException {
+    Map<String, ComposeValue> entries = new LinkedHashMap<>();
+    Map<String, Place> seen = new TreeMap<>();
+    for (Event next = events.next(); next instanceof NodeEvent; next = events.next()) {
+      String key = key(next, depth);
+      Place earlier = seen.putIfAbsent(key, place(next));
+      if (earlier != null) {
+        addDuplicate(key, place(next), earlier);
       }
-      ComposeValue value = value(entry.getValueNode(), depth + 1);
-      if (key.getValue().equals("<<") && key.getScalarStyle() == ScalarStyle.PLAIN) {
-        inherit(value, inherited);
+      ComposeValue value = value(events.next(), depth + 1);
+      if (key.equals("<<") && next instanceof ScalarEvent scalar && scalar.isPlain()) {
+        inherit(value, entries);
       } else {
-        own.put(key.getValue(), value);
+        entries.put(key, value);
       }
     }
-    inherited.forEach(own::putIfAbsent);
-    return new Mapping(own, place(node));
+    return new Mapping(entries, place);
   }
 
-  private static void inherit(ComposeValue from, Map<String, ComposeValue> inherited) {
-    switch (from) {
-      case Mapping mapping -> mapping.entries().forEach(inherited::putIfAbsent);
-      case Sequence sequence -> sequence.items().forEach(item -> inherit(item, inherited));
-      case Scalar scalar -> {
-        // Nothing is inherited from a scalar.
+  private String key(Event event, int depth) throws ComposeException {
+    if (value(event, depth + 1) instanceof Scalar key && key.type() == ComposeValue.Type.STRING) {
+      return key.text();
+    }
+    throw depth == 0
+        ? notMapping(place(event))
+        : new ComposeException(
+            place(event), "json: unsupported type: map[interface {}]interface {}");
+  }
+
+  private void addDuplicate(String key, Place place, Place earlier) {
+    if (duplicates.isEmpty()) {
+      firstDuplicate = place;
+    }
+    duplicates.add(
+        "line %s: mapping key \"%s\" already defined at line %s"
+            .formatted(place.line(), key, earlier.line()));
+  }
+
+  private static void inherit(ComposeValue from, Map<String, ComposeValue> entries)
+      throws ComposeException {
+    for (ComposeValue source : from instanceof Sequence list ? list.items() : List.of(from)) {
+      if (!(source instanceof Mapping mapping)) {
+        throw new ComposeException(
+            source.place(), "yaml: map merge requires map or sequence of maps as the value");
       }
+      mapping.entries().forEach(entries::putIfAbsent);
     }
   }
 
-  private Scalar scalar(ScalarNode node) {
-    boolean text = node.getScalarStyle() != ScalarStyle.PLAIN;
-    return text
-        ? Scalar.string(node.getValue(), place(node))
-        : resolve(node.getValue(), place(node));
+  private static ComposeException notMapping(Place place) {
+    return new ComposeException(place, "top-level object must be a mapping");
   }
 
-  /** Resolves the type of an unquoted scalar. */
-  static Scalar resolve(String text, Place place) {
-    return switch (text) {
-      case "", "~", "null", "Null", "NULL" -> Scalar.nothing(place);
-      case "true", "True", "TRUE" -> Scalar.flag(true, place);
-      case "false", "False", "FALSE" -> Scalar.flag(false, place);
-      default -> number(text, place);
-    };
+  private Place place(Event event) {
+    return place(file, event.getStartMark());
   }
 
-  private static Scalar number(String text, Place place) {
-    if (text.length() > 18) {
-      return Scalar.string(text, place);
-    }
-    if (DECIMAL.matcher(text).matches()) {
-      return Scalar.integer(Long.parseLong(text.replace("_", "")), place);
-    }
-    if (OCTAL.matcher(text).matches()) {
-      return Scalar.integer(Long.parseLong(text.replace("o", ""), 8), place);
-    }
-    if (HEX.matcher(text).matches()) {
-      return Scalar.integer(Long.parseLong(text.substring(2), 16), place);
-    }
-    return FLOAT.matcher(text).matches()
-        ? new Scalar(text, ComposeValue.Type.NUMBER, place)
-        : Scalar.string(text, place);
-  }
-
-  private Place place(Node node) {
-    return node.getStartMark()
-        .map(mark -> new Place(file, mark.getLine() + 1, mark.getColumn() + 1))
+  private static Place place(String file, Optional<Mark> mark) {
+    return mark.map(at -> new Place(file, at.getLine() + 1, at.getColumn() + 1))
         .orElse(new Place(file, 1, 1));
   }
 }

@@ -6,11 +6,12 @@ import dev.swarmsim.scheduler.model.FileTarget;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Privileges;
 import dev.swarmsim.scheduler.model.SecretReference;
+import dev.swarmsim.simulator.opts.CapabilityLists;
+import dev.swarmsim.simulator.opts.ExtraHost;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,6 +42,7 @@ final class ContainerConverter {
   }
 
   ContainerSpec container(Mapping service) throws ComposeException {
+    var capabilities = CapabilityLists.of(service.texts("cap_add"), service.texts("cap_drop"));
     var spec =
         ContainerSpec.newBuilder()
             .setImage(service.text("image"))
@@ -56,12 +58,15 @@ final class ContainerConverter {
             .setStopSignal(service.text("stop_signal"))
             .setIsolation(service.text("isolation"))
             .putAllSysctls(new TreeMap<>(service.mapping("sysctls").strings()))
-            .addAllCapabilityAdd(capabilities(service.texts("cap_add")))
-            .addAllCapabilityDrop(capabilities(service.texts("cap_drop")))
+            .addAllCapabilityAdd(capabilities.add())
+            .addAllCapabilityDrop(capabilities.drop())
             .setOomScoreAdj(service.number("oom_score_adj"))
             .setPrivileges(privileges(service.mapping("credential_spec")));
-    new TreeMap<>(service.mapping("environment").strings())
-        .forEach((name, value) -> spec.addEnv(name + "=" + value));
+    Mapping environment = service.mapping("environment");
+    environment.entries().keySet().stream()
+        .map(name -> environment.has(name) ? name + "=" + environment.text(name) : name)
+        .sorted()
+        .forEach(spec::addEnv);
     service.duration("stop_grace_period").ifPresent(spec::setStopGracePeriod);
     if (service.has("init")) {
       spec.setInit(service.flag("init"));
@@ -75,16 +80,6 @@ final class ContainerConverter {
       spec.addMounts(mounts.mount((Mapping) volume));
     }
     return addFiles(service, spec).build();
-  }
-
-  /** Normalizes capabilities to sorted, distinct API names such as {@code CAP_NET_ADMIN}. */
-  private static List<String> capabilities(List<String> named) {
-    var capabilities = new TreeSet<String>();
-    for (String name : named) {
-      String upper = name.toUpperCase(Locale.ROOT);
-      capabilities.add(upper.startsWith("CAP_") || upper.equals("ALL") ? upper : "CAP_" + upper);
-    }
-    return List.copyOf(capabilities);
   }
 
   private static Privileges privileges(Mapping credentials) {
@@ -101,10 +96,7 @@ final class ContainerConverter {
 
   private static void addHosts(Mapping service, ContainerSpec.Builder spec) {
     for (String entry : service.texts("extra_hosts")) {
-      String[] hostAndAddress = entry.split(":", 2);
-      if (hostAndAddress.length == 2) {
-        spec.addHosts(hostAndAddress[1] + " " + hostAndAddress[0]);
-      }
+      ExtraHost.parse(entry).ifPresent(host -> spec.addHosts(host.line()));
     }
     List<String> servers = service.texts("dns");
     List<String> search = service.texts("dns_search");
@@ -116,10 +108,11 @@ final class ContainerConverter {
   private static void addUlimits(Mapping limits, ContainerSpec.Builder spec) {
     for (String name : new TreeSet<>(limits.entries().keySet())) {
       Mapping limit = limits.mapping(name);
+      long single = limits.number(name);
       spec.addUlimitsBuilder()
           .setName(name)
-          .setSoft(limit.number("soft"))
-          .setHard(limit.number("hard"));
+          .setSoft(single != 0 ? single : limit.number("soft"))
+          .setHard(single != 0 ? single : limit.number("hard"));
     }
   }
 

@@ -6,12 +6,11 @@ import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
+import dev.swarmsim.simulator.opts.ResourceAmounts;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
-import java.math.BigDecimal;
 
 /** Converts the {@code deploy:} section of a service. */
 final class DeployConverter {
-  private static final BigDecimal NANOS_PER_CPU = BigDecimal.valueOf(1_000_000_000L);
 
   private DeployConverter() {}
 
@@ -84,14 +83,10 @@ final class DeployConverter {
   }
 
   private static long cpus(Mapping named) throws ComposeException {
-    String text = named.text("cpus");
     try {
-      return new BigDecimal(text).multiply(NANOS_PER_CPU).longValueExact();
-    } catch (NumberFormatException e) {
-      throw new ComposeException(
-          named.place(), "failed to parse value as a rational number: " + text);
-    } catch (ArithmeticException e) {
-      throw new ComposeException(named.place(), "value is too precise");
+      return ResourceAmounts.nanoCpus(named.text("cpus"));
+    } catch (IllegalArgumentException e) {
+      throw new ComposeException(named.place(), e.getMessage());
     }
   }
 
@@ -113,7 +108,7 @@ final class DeployConverter {
       case "any" -> restart.setCondition(RestartPolicy.Condition.ANY);
       default ->
           throw new ComposeException(
-              policy.place(), "invalid RestartCondition: " + policy.text("condition"));
+              policy.place(), "invalid RestartCondition: \"" + policy.text("condition") + "\"");
     }
     policy.duration("delay").ifPresent(restart::setDelay);
     restart.setMaxAttempts(policy.number("max_attempts"));
@@ -123,6 +118,10 @@ final class DeployConverter {
 
   private static void byRestart(Mapping service, TaskSpec.Builder task) throws ComposeException {
     String[] words = service.text("restart").split(":", 2);
+    if (words.length == 2 && !words[1].matches("([-+]?\\d+)?")) {
+      throw new ComposeException(
+          service.place(), "invalid restart policy format: maximum retry count must be an integer");
+    }
     switch (words[0]) {
       case "", "no" -> {
         // No policy is requested.

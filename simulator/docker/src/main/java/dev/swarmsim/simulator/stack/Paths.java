@@ -4,7 +4,15 @@ import java.util.ArrayDeque;
 
 /** Paths of the simulated hosts, which are Linux. */
 final class Paths {
+  /** Home and working directory of the simulated user. */
+  static final String HOME = "/root";
+
   private Paths() {}
+
+  /** Resolves a path against a directory, unless it is absolute. */
+  static String resolve(String directory, String path) {
+    return path.startsWith("/") ? path : join(directory, path);
+  }
 
   /** Resolves a path against a directory, removing {@code .} and {@code ..}. */
   static String join(String directory, String path) {

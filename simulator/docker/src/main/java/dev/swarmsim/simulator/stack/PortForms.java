@@ -4,10 +4,12 @@ import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -27,11 +29,11 @@ final class PortForms {
 
   private PortForms() {}
 
-  static Sequence longForms(ComposeValue value) throws ComposeException {
+  static Sequence longForms(ComposeValue value, Consumer<String> log) throws ComposeException {
     var ports = new ArrayList<ComposeValue>();
     for (ComposeValue item : ((Sequence) value).items()) {
       if (item instanceof Scalar text) {
-        ports.addAll(shortForm(text.text(), text.place()));
+        ports.addAll(shortForm(text.text(), text.place(), log));
       } else {
         ports.add(item);
       }
@@ -42,13 +44,14 @@ final class PortForms {
   /** Returns whether the text is a valid short port specification. */
   static boolean isShortForm(Scalar port) {
     try {
-      return !shortForm(port.text(), port.place()).isEmpty();
+      return !shortForm(port.text(), port.place(), warning -> {}).isEmpty();
     } catch (ComposeException unreadable) {
       return false;
     }
   }
 
-  private static List<ComposeValue> shortForm(String text, Place place) throws ComposeException {
+  private static List<Mapping> shortForm(String text, Place place, Consumer<String> log)
+      throws ComposeException {
     int slash = text.lastIndexOf('/');
     String protocol = slash < 0 ? "tcp" : text.substring(slash + 1).toLowerCase(Locale.ROOT);
     if (!List.of("tcp", "udp", "sctp").contains(protocol)) {
@@ -70,7 +73,7 @@ final class PortForms {
           "invalid ranges specified for container and host Ports: %s and %s"
               .formatted(numbers.substring(target + 1), published));
     }
-    var ports = new ArrayList<ComposeValue>();
+    var ports = new ArrayList<Mapping>();
     int count = publishes == null ? targets.size() : publishes.size();
     for (int i = 0; i < count; i++) {
       Map<String, ComposeValue> port = new LinkedHashMap<>();
@@ -82,7 +85,22 @@ final class PortForms {
       port.put("protocol", Scalar.string(protocol, place));
       ports.add(new Mapping(port, place));
     }
+    // Docker sorts a range by the text of its target ports.
+    ports.sort(Comparator.comparing(port -> port.text("target")));
+    warnAboutAddress(before.substring(0, Math.max(colon, 0)), ports, log);
     return ports;
+  }
+
+  private static void warnAboutAddress(String address, List<Mapping> ports, Consumer<String> log) {
+    if (List.of("", "0.0.0.0", "[::]").contains(address)) {
+      return;
+    }
+    for (Mapping port : ports) {
+      log.accept(
+          "ignoring IP-address (%s:%s:%s/%s) service will listen on '0.0.0.0'"
+              .formatted(
+                  address, port.text("published"), port.text("target"), port.text("protocol")));
+    }
   }
 
   private static Range range(String text, String what, String whole, Place place)

@@ -21,13 +21,12 @@ import java.util.regex.Pattern;
 final class SchemaCheck {
   private static final String RESOURCE = "config_schema_v3.13.json";
   private static final String NO_SCHEMA = "Must validate one and only one schema (oneOf)";
-  private static final Pattern VERSION = Pattern.compile("3\\.([0-9]|1[0-3])");
-  private static final SchemaCheck SCHEMA = new SchemaCheck(read());
+  private static final Mapping SCHEMA = read();
 
-  private final Mapping schema;
+  private final FormatVersion version;
 
-  private SchemaCheck(Mapping schema) {
-    this.schema = schema;
+  private SchemaCheck(FormatVersion version) {
+    this.version = version;
   }
 
   /** A schema violation. */
@@ -57,13 +56,9 @@ final class SchemaCheck {
    *
    * @throws ComposeException with docker's message
    */
-  static void check(Mapping file) throws ComposeException {
-    String version = version(file);
-    if (!VERSION.matcher(version).matches()) {
-      throw new ComposeException(file.place(), "unsupported Compose file version: " + version);
-    }
+  static void check(Mapping file, FormatVersion version) throws ComposeException {
     var flaws = new ArrayList<Flaw>();
-    SCHEMA.check(file, SCHEMA.schema, "", flaws);
+    new SchemaCheck(version).check(file, SCHEMA, KeyPath.ROOT, flaws);
     if (!flaws.isEmpty()) {
       int worst = 0;
       for (int i = 1; i < flaws.size(); i++) {
@@ -77,20 +72,19 @@ final class SchemaCheck {
     }
   }
 
-  /** Returns the declared version, or the latest if there is none. */
-  static String version(Mapping file) {
-    String version = file.text("version");
-    return switch (version) {
-      case "" -> "3.13";
-      case "3" -> "3.0";
-      default -> version;
-    };
-  }
-
-  private void check(ComposeValue value, Mapping schema, String path, List<Flaw> flaws) {
+  private void check(ComposeValue value, Mapping schema, KeyPath path, List<Flaw> flaws) {
     if (schema.has("$ref")) {
       String name = schema.text("$ref").substring("#/definitions/".length());
-      check(value, this.schema.mapping("definitions").mapping(name), path, flaws);
+      check(value, SCHEMA.mapping("definitions").mapping(name), path, flaws);
+      return;
+    }
+    if (value instanceof Mapping && version.requiresShortForm(path)) {
+      flaw(
+          flaws,
+          path,
+          true,
+          path.matches("services.*.ports.*") ? "must be a string or number" : "must be a string",
+          value);
       return;
     }
     if (!schema.items("oneOf").isEmpty()) {
@@ -110,7 +104,7 @@ final class SchemaCheck {
   }
 
   private void oneOf(
-      ComposeValue value, List<ComposeValue> branches, String path, List<Flaw> flaws) {
+      ComposeValue value, List<ComposeValue> branches, KeyPath path, List<Flaw> flaws) {
     List<Flaw> best = null;
     for (ComposeValue branch : branches) {
       var found = new ArrayList<Flaw>();
@@ -128,7 +122,7 @@ final class SchemaCheck {
     flaws.addAll(best == null ? List.of() : best);
   }
 
-  private static void single(Scalar value, Mapping schema, String path, List<Flaw> flaws) {
+  private static void single(Scalar value, Mapping schema, KeyPath path, List<Flaw> flaws) {
     List<String> allowed = schema.texts("enum");
     if (!allowed.isEmpty() && !allowed.contains(value.text())) {
       String list = String.join(", ", allowed.stream().map(word -> '"' + word + '"').toList());
@@ -155,11 +149,11 @@ final class SchemaCheck {
     }
   }
 
-  private void list(Sequence value, Mapping schema, String path, List<Flaw> flaws) {
+  private void list(Sequence value, Mapping schema, KeyPath path, List<Flaw> flaws) {
     Optional<ComposeValue> items = schema.get("items");
     for (int i = 0; i < value.items().size(); i++) {
       if (items.orElse(null) instanceof Mapping of) {
-        check(value.items().get(i), of, at(path, Integer.toString(i)), flaws);
+        check(value.items().get(i), of, path.child(Integer.toString(i)), flaws);
       }
       for (int j = 0; schema.flag("uniqueItems") && j < i; j++) {
         if (plain(value.items().get(i)).equals(plain(value.items().get(j)))) {
@@ -187,7 +181,7 @@ final class SchemaCheck {
     };
   }
 
-  private void mapping(Mapping value, Mapping schema, String path, List<Flaw> flaws) {
+  private void mapping(Mapping value, Mapping schema, KeyPath path, List<Flaw> flaws) {
     for (String key : schema.texts("required")) {
       if (!value.entries().containsKey(key)) {
         flaw(flaws, path, false, key + " is required", value);
@@ -195,8 +189,8 @@ final class SchemaCheck {
     }
     for (var entry : value.entries().entrySet()) {
       Optional<Mapping> of = schemaOf(entry.getKey(), schema);
-      if (of.isPresent()) {
-        check(entry.getValue(), of.get(), at(path, entry.getKey()), flaws);
+      if (of.isPresent() && !version.predates(path, entry.getKey())) {
+        check(entry.getValue(), of.get(), path.child(entry.getKey()), flaws);
       } else if (schema.text("additionalProperties").equals("false")) {
         flaw(
             flaws,
@@ -253,16 +247,12 @@ final class SchemaCheck {
         : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
   }
 
-  private static String at(String path, String key) {
-    return path.isEmpty() ? key : path + "." + key;
-  }
-
-  private static String field(String path) {
-    return path.isEmpty() ? "(root)" : path;
+  private static String field(KeyPath path) {
+    return path.keys().isEmpty() ? "(root)" : path.toString();
   }
 
   private static void flaw(
-      List<Flaw> flaws, String path, boolean aboutType, String text, ComposeValue at) {
+      List<Flaw> flaws, KeyPath path, boolean aboutType, String text, ComposeValue at) {
     flaws.add(new Flaw(field(path), aboutType, text, at.place()));
   }
 }

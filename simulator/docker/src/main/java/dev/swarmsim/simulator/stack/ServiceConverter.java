@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -93,12 +94,12 @@ final class ServiceConverter {
 
   private static EndpointSpec endpoint(Mapping service, Mapping deploy) throws ComposeException {
     var endpoint = EndpointSpec.newBuilder();
-    switch (deploy.text("endpoint_mode")) {
+    switch (deploy.text("endpoint_mode").toLowerCase(Locale.ROOT)) {
       case "", "vip" -> endpoint.setMode(EndpointSpec.Mode.VIP);
       case "dnsrr" -> endpoint.setMode(EndpointSpec.Mode.DNSRR);
       default ->
           throw new ComposeException(
-              deploy.place(), "invalid endpoint_mode: " + deploy.text("endpoint_mode"));
+              deploy.place(), "invalid resolution mode: \"" + deploy.text("endpoint_mode") + "\"");
     }
     var ports = new ArrayList<PortConfig>();
     for (ComposeValue item : service.items("ports")) {
@@ -113,14 +114,14 @@ final class ServiceConverter {
         PortConfig.newBuilder()
             .setTargetPort((int) port.number("target"))
             .setPublishedPort((int) port.number("published"));
-    switch (port.text("protocol")) {
+    switch (port.text("protocol").toLowerCase(Locale.ROOT)) {
       case "", "tcp" -> config.setProtocol(PortConfig.Protocol.TCP);
       case "udp" -> config.setProtocol(PortConfig.Protocol.UDP);
       case "sctp" -> config.setProtocol(PortConfig.Protocol.SCTP);
       default ->
           throw new ComposeException(port.place(), "invalid protocol: " + port.text("protocol"));
     }
-    switch (port.text("mode")) {
+    switch (port.text("mode").toLowerCase(Locale.ROOT)) {
       case "", "ingress" -> config.setPublishMode(PortConfig.PublishMode.INGRESS);
       case "host" -> config.setPublishMode(PortConfig.PublishMode.HOST);
       default ->

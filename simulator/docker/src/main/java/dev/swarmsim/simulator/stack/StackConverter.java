@@ -25,7 +25,6 @@ import java.util.function.Function;
  */
 public final class StackConverter {
   private static final String DEFAULT_NETWORK = "default";
-  private static final String HOME = "/root";
 
   private final Compose compose;
   private final Namespace namespace;
@@ -165,7 +164,7 @@ public final class StackConverter {
     String path = definition.text("file");
     Optional<String> text = files.apply(path);
     if (text.isEmpty()) {
-      String whole = path.startsWith("/") ? path : Paths.join(HOME, path);
+      String whole = Paths.resolve(Paths.HOME, path);
       throw new ComposeException(
           definition.place(), "open %s: no such file or directory".formatted(whole));
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Volumes in their long form. Short ones are {@code [SOURCE:]TARGET[:OPTIONS]}; a source that
@@ -19,7 +20,9 @@ import java.util.Map;
 record VolumeForms(String directory, String home) {
   private static final List<String> PROPAGATIONS =
       List.of("private", "rprivate", "rshared", "rslave", "shared", "slave");
-  private static final List<String> CONSISTENCIES = List.of("consistent", "cached", "delegated");
+
+  /** A colon separates fields unless it follows a single letter, which is a Windows drive. */
+  private static final Pattern SEPARATOR = Pattern.compile("(?<!(?:^|:)[a-zA-Z]):");
 
   Sequence longForms(ComposeValue value) throws ComposeException {
     var volumes = new ArrayList<ComposeValue>();
@@ -40,7 +43,7 @@ record VolumeForms(String directory, String home) {
 
   private Mapping shortForm(Scalar spec) throws ComposeException {
     String text = spec.text();
-    List<String> parts = List.of(text.split(":", -1));
+    List<String> parts = List.of(SEPARATOR.split(text, -1));
     if (text.isEmpty()) {
       throw new ComposeException(spec.place(), "invalid empty volume spec");
     }
@@ -53,7 +56,11 @@ record VolumeForms(String directory, String home) {
     }
     Map<String, ComposeValue> form = new LinkedHashMap<>();
     String source = parts.size() == 1 ? "" : parts.getFirst();
-    boolean path = source.startsWith("/") || source.startsWith(".") || source.startsWith("~");
+    boolean path =
+        source.startsWith("/")
+            || source.startsWith(".")
+            || source.startsWith("~")
+            || source.contains(":");
     form.put("type", Scalar.string(path ? "bind" : "volume", spec.place()));
     if (!source.isEmpty()) {
       form.put("source", Scalar.string(source, spec.place()));
@@ -69,14 +76,12 @@ record VolumeForms(String directory, String home) {
 
   /** Applies an option; unknown ones are ignored, as in docker. */
   private static void option(String option, Map<String, ComposeValue> form, Place place) {
-    if (option.equals("ro")) {
-      form.put("read_only", Scalar.flag(true, place));
+    if (option.equals("ro") || option.equals("rw")) {
+      form.put("read_only", Scalar.flag(option.equals("ro"), place));
     } else if (option.equals("nocopy")) {
       form.put("volume", new Mapping(Map.of("nocopy", Scalar.flag(true, place)), place));
     } else if (PROPAGATIONS.contains(option)) {
       form.put("bind", new Mapping(Map.of("propagation", Scalar.string(option, place)), place));
-    } else if (CONSISTENCIES.contains(option)) {
-      form.put("consistency", Scalar.string(option, place));
     }
   }
 
@@ -84,6 +89,6 @@ record VolumeForms(String directory, String home) {
     if (path.equals("~") || path.startsWith("~/")) {
       return Paths.join(home, path.substring(1));
     }
-    return path.startsWith("/") ? path : Paths.join(directory, path);
+    return path.matches("[a-zA-Z]:[/\\\\].*") ? path : Paths.resolve(directory, path);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +73,8 @@ final class ComposeLoaderTest {
   @Test
   void optionsThatAStackIgnoresAreTold() throws ComposeException {
     Compose compose =
-        new ComposeLoader(Files::recorded, new TreeMap<>()).load(List.of("compose/bad3.yml"));
+        new ComposeLoader(Files::recorded, name -> Optional.empty(), warning -> {})
+            .load(List.of("compose/bad3.yml"));
 
     assertEquals(
         List.of(
@@ -93,7 +95,10 @@ final class ComposeLoaderTest {
             + " deploy: {replicas: '${N}'}}}";
 
     Compose compose =
-        new ComposeLoader(Files.of(Map.of("stack.yml", text)), environment)
+        new ComposeLoader(
+                Files.of(Map.of("stack.yml", text)),
+                name -> Optional.ofNullable(environment.get(name)),
+                warning -> {})
             .load(List.of("stack.yml"));
 
     assertEquals("app:2", compose.section("services").get("a").text("image"));
@@ -140,7 +145,7 @@ final class ComposeLoaderTest {
         assertThrows(
             ComposeException.class,
             () ->
-                new ComposeLoader(Files.of(Map.of()), new TreeMap<>())
+                new ComposeLoader(Files.of(Map.of()), name -> Optional.empty(), warning -> {})
                     .load(List.of("/no/such/file.yml")));
 
     assertEquals("open /no/such/file.yml: no such file or directory", refused.getMessage());

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Files for compose tests: the recorded ones, and texts. */
@@ -31,7 +30,7 @@ final class Files {
 
   /** Loads one text as {@code stack.yml}. */
   static Compose load(String text) throws ComposeException {
-    return new ComposeLoader(of(Map.of("stack.yml", text)), new TreeMap<>())
+    return new ComposeLoader(of(Map.of("stack.yml", text)), name -> Optional.empty(), warning -> {})
         .load(List.of("stack.yml"));
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Compose files give what the real command sent to the real Engine (recordings, case 21). */
@@ -88,7 +88,7 @@ final class RecordedStackTest {
   }
 
   private static ComposeLoader loader() {
-    return new ComposeLoader(Files::recorded, new TreeMap<>());
+    return new ComposeLoader(Files::recorded, name -> Optional.empty(), warning -> {});
   }
 
   private static List<Object> recorded(String name) {

@@ -11,6 +11,7 @@ public final class CommandContext {
   private final Dockerd daemon;
   private final VirtualClock clock;
   private final UserFiles files;
+  private final UserEnvironment environment;
   private final StringBuilder out = new StringBuilder();
   private final StringBuilder err = new StringBuilder();
   private final Optional<String> stdin;
@@ -24,7 +25,12 @@ public final class CommandContext {
    * @param stdin what the command finds on its standard input
    */
   public CommandContext(
-      Engine engine, VirtualClock clock, UserFiles files, Optional<String> stdin) {
+      Engine engine,
+      VirtualClock clock,
+      UserFiles files,
+      UserEnvironment environment,
+      Optional<String> stdin) {
+    this.environment = environment;
     this.stdin = stdin;
     this.engine = engine;
     this.daemon = new Dockerd(engine, clock);
@@ -34,6 +40,10 @@ public final class CommandContext {
 
   public Engine engine() {
     return engine;
+  }
+
+  public UserEnvironment environment() {
+    return environment;
   }
 
   public Dockerd daemon() {

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.ImageNames;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,10 +23,7 @@ final class ContainerCreation {
         .thenCompose(ignored -> image(context, words.getFirst()))
         .thenCompose(
             ignored ->
-                context
-                    .daemon()
-                    .containers()
-                    .create(options.name(), options.body(words, context.files())))
+                context.daemon().containers().create(options.name(), options.body(words, context)))
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(runError(failure)));
   }
 
@@ -33,6 +31,10 @@ final class ContainerCreation {
     var images = context.engine().images();
     if (images.find(image).isPresent()) {
       return Futures.done();
+    }
+    String invalid = ImageNames.complaint(image);
+    if (!invalid.isEmpty()) {
+      throw usageError(invalid);
     }
     boolean tagged = image.lastIndexOf(':') > image.lastIndexOf('/');
     String name = tagged ? image : image + ":latest";
@@ -57,9 +59,11 @@ final class ContainerCreation {
 
           case Throwable other -> "";
         };
-    return text.isEmpty()
-        ? Futures.cause(failure)
-        : new DockerException(
-            CREATE_FAILED, "docker: " + text + "\n\nRun 'docker run --help' for more information");
+    return text.isEmpty() ? Futures.cause(failure) : usageError(text);
+  }
+
+  private static DockerException usageError(String text) {
+    return new DockerException(
+        CREATE_FAILED, "docker: " + text + "\n\nRun 'docker run --help' for more information");
   }
 }

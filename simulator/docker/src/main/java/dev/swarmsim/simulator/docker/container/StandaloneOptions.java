@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.UserFiles;
+import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.EnvironmentOptions;
+import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.docker.output.DisplayText;
@@ -48,6 +49,13 @@ final class StandaloneOptions {
       paramLabel = "SOURCE:TARGET",
       description = "Volume or directory that is mounted.")
   private List<String> volumes = new ArrayList<>();
+
+  @Option(
+      names = "--mount",
+      paramLabel = "MOUNT",
+      converter = MountSpec.class,
+      description = "A mount, e.g. type=volume,source=data,target=/data.")
+  private List<MountSpec.Given> mounts = new ArrayList<>();
 
   @Option(
       names = "--restart",
@@ -122,14 +130,13 @@ final class StandaloneOptions {
    * Returns the body of {@code POST /containers/create}.
    *
    * @param words the image and the command
-   * @param files the user's files
    */
-  Map<String, Object> body(List<String> words, UserFiles files) {
+  Map<String, Object> body(List<String> words, CommandContext context) {
     var config =
         new JsonObject()
             .put("Image", words.getFirst())
             .put("Cmd", words.subList(1, words.size()))
-            .put("Env", environment.read(files))
+            .put("Env", environment.read(context))
             .put("Labels", SpecEdits.labels(labels))
             .put("Hostname", hostname)
             .put("WorkingDir", directory)
@@ -155,13 +162,16 @@ final class StandaloneOptions {
 
     var host =
         new JsonObject()
-            .put("Binds", volumes)
+            .put("Binds", volumes.stream().map(MountSpec::source).toList())
             .put("NetworkMode", networks.isEmpty() ? "default" : networks.getFirst())
             .put("PortBindings", bindings())
             .put("RestartPolicy", RestartFlag.json(restart))
             .put("AutoRemove", remove)
             .put("Memory", memory == null ? 0L : memory)
             .put("NanoCpus", nanoCpus == null ? 0L : nanoCpus);
+    if (!mounts.isEmpty()) {
+      host.put("Mounts", mounts.stream().map(StandaloneOptions::mountJson).toList());
+    }
     if (init) {
       host.put("Init", true);
     }
@@ -185,5 +195,14 @@ final class StandaloneOptions {
                                   : Integer.toString(port.getPublishedPort())))));
     }
     return bindings;
+  }
+
+  private static Map<String, Object> mountJson(MountSpec.Given given) {
+    return new JsonObject()
+        .put("Type", given.type())
+        .put("Source", given.mount().getSource())
+        .put("Target", given.mount().getTarget())
+        .put("ReadOnly", given.mount().getReadOnly())
+        .build();
   }
 }

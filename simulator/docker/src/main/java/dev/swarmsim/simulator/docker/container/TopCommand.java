@@ -4,9 +4,8 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
-import dev.swarmsim.simulator.docker.output.ListFormatter;
+import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.json.ProcessTable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
@@ -17,6 +16,8 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker top CONTAINER [ps OPTIONS]",
     description = "Display the running processes of a container")
 final class TopCommand extends Subcommand {
+  private static final int MIN_COLUMN_WIDTH = 20;
+
   @Override
   public ArgumentCount argumentCount() {
     return ArgumentCount.atLeast(1);
@@ -31,16 +32,10 @@ final class TopCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     List<String> options = arguments().subList(1, arguments().size());
     var processes = ProcessTable.of(context.engine().life(), arguments().getFirst(), options);
-    context.printText(listing(processes.titles()).print(processes.rows(), ""));
+    var table = new TabWriter(MIN_COLUMN_WIDTH);
+    table.add(processes.titles());
+    processes.rows().forEach(table::add);
+    context.printText(table.render());
     return Futures.done();
-  }
-
-  private static ListFormatter<List<String>> listing(List<String> titles) {
-    var columns = new ArrayList<ListFormatter.Column<List<String>>>();
-    for (String title : titles) {
-      int place = columns.size();
-      columns.add(ListFormatter.Column.of(title, title, row -> row.get(place)));
-    }
-    return new ListFormatter<>("formatter.topContext", columns, List.of());
   }
 }

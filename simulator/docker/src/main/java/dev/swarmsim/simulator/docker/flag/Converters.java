@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker.flag;
 
+import dev.swarmsim.simulator.opts.ResourceAmounts;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,21 +27,21 @@ public final class Converters {
   public static final class Ratio implements ITypeConverter<Float> {
     @Override
     public Float convert(String text) {
-      return Values.ratio(text);
+      return (float) ResourceAmounts.decimal(text);
     }
   }
 
   public static final class Cpus implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-      return Values.nanoCpus(text);
+      return ResourceAmounts.nanoCpus(text);
     }
   }
 
   public static final class Bytes implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-      return Values.bytes(text);
+      return ResourceAmounts.bytes(text);
     }
   }
 

@@ -1,7 +1,8 @@
 package dev.swarmsim.simulator.docker.flag;
 
+import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.docker.command.UserFiles;
+import dev.swarmsim.simulator.opts.EnvFile;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -26,35 +27,22 @@ public final class EnvironmentOptions {
    *
    * @throws DockerException if a file is missing or malformed
    */
-  public List<String> read(UserFiles workspace) {
+  public List<String> read(CommandContext context) {
     List<String> all = new ArrayList<>();
     for (String file : files) {
       String text =
-          workspace
+          context
+              .files()
               .read(file)
               .orElseThrow(
                   () -> DockerException.refusal("open " + file + ": no such file or directory"));
-      text.lines()
-          .map(String::stripLeading)
-          .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-          .forEach(line -> all.add(variable(line)));
+      try {
+        all.addAll(EnvFile.parse(file, text, context.environment()::lookup));
+      } catch (IllegalArgumentException invalid) {
+        throw DockerException.refusal(invalid.getMessage());
+      }
     }
     all.addAll(variables);
-    return UserEnvironment.filled(all);
-  }
-
-  /** Parses a line. Trailing spaces are dropped after a bare name and kept in a value. */
-  private static String variable(String line) {
-    int equals = line.indexOf('=');
-    if (equals == 0) {
-      throw DockerException.refusal(
-          "poorly formatted environment: no variable name on line '" + line + "'");
-    }
-    String name = equals < 0 ? line : line.substring(0, equals);
-    if (name.matches(".*[ \t].*")) {
-      throw DockerException.refusal(
-          "poorly formatted environment: variable '" + name + "' contains whitespaces");
-    }
-    return line;
+    return context.environment().complete(all);
   }
 }

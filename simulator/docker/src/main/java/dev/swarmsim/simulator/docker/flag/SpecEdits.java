@@ -3,9 +3,10 @@ package dev.swarmsim.simulator.docker.flag;
 import dev.swarmsim.scheduler.model.EndpointSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.docker.output.Ports;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,25 +68,44 @@ public final class SpecEdits {
   /**
    * Returns ports after adding and removing; one that is already there is not added twice.
    *
-   * @param remove target ports, {@code 80} or {@code 80/tcp}
+   * @param remove ports to remove, matched by target, protocol and mode
    */
   public static void ports(
-      EndpointSpec.Builder endpoint, List<PortConfig> add, List<String> remove) {
+      EndpointSpec.Builder endpoint, List<PortConfig> add, List<PortConfig> remove) {
     List<PortConfig> ports = new ArrayList<>(endpoint.getPortsList());
-    ports.removeIf(port -> remove.stream().anyMatch(target -> hasTarget(port, target)));
+    ports.removeIf(port -> remove.stream().anyMatch(target -> sameTarget(port, target)));
     for (PortConfig port : add) {
       if (!ports.contains(port)) {
         ports.add(port);
       }
     }
+    ports.sort(Comparator.comparing(SpecEdits::sortKey));
     endpoint.clearPorts().addAllPorts(ports);
   }
 
-  private static boolean hasTarget(PortConfig port, String target) {
-    String[] parts = target.split("/", 2);
-    String protocol = parts.length == 2 ? parts[1] : "tcp";
-    return parts[0].equals(Integer.toString(port.getTargetPort()))
-        && protocol.equals(Ports.protocol(port));
+  private static boolean sameTarget(PortConfig a, PortConfig b) {
+    return a.getTargetPort() == b.getTargetPort()
+        && a.getProtocol() == b.getProtocol()
+        && a.getPublishMode() == b.getPublishMode();
+  }
+
+  private static String sortKey(PortConfig port) {
+    return "%s/%s/%s/%s"
+        .formatted(
+            port.getPublishedPort(),
+            port.getTargetPort(),
+            port.getProtocol(),
+            port.getPublishMode());
+  }
+
+  /** Returns the variables of a new service: a later value replaces an earlier, different one. */
+  public static List<String> lastValues(List<String> variables) {
+    List<String> kept = new ArrayList<>();
+    for (String variable : variables) {
+      kept.removeIf(earlier -> key(earlier).equals(key(variable)) && !earlier.equals(variable));
+      kept.add(variable);
+    }
+    return kept;
   }
 
   public static List<PortConfig> flatten(List<PortSpec.Ports> flags) {
@@ -104,7 +124,7 @@ public final class SpecEdits {
    * @throws DockerException if Docker knows no such mode
    */
   public static EndpointSpec.Mode endpointMode(String text) {
-    return switch (text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
       case "vip" -> EndpointSpec.Mode.VIP;
       case "dnsrr" -> EndpointSpec.Mode.DNSRR;
       default -> throw DockerException.daemon("invalid resolution mode: \"" + text + "\"");

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.flag;
 
 import java.math.BigDecimal;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,9 +11,6 @@ import java.util.regex.Pattern;
 public final class Values {
   private static final Pattern DURATION_PART =
       Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)([^0-9.]*)");
-  private static final Pattern SIZE =
-      Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kKmMgGtTpP]?)(?:[iI]?[bB])?");
-  private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d+(\\.\\d*)?|\\.\\d+)(/\\d+)?");
 
   private Values() {}
 
@@ -40,44 +36,6 @@ public final class Values {
       throw new IllegalArgumentException(
           "strconv.ParseInt: parsing " + quoted(text) + ": invalid syntax", malformed);
     }
-  }
-
-  /** Parses a fraction such as a failure ratio. */
-  static float ratio(String text) {
-    try {
-      return Float.parseFloat(text);
-    } catch (NumberFormatException malformed) {
-      throw new IllegalArgumentException(
-          "strconv.ParseFloat: parsing " + quoted(text) + ": invalid syntax", malformed);
-    }
-  }
-
-  /** Parses a number of processors in billionths: {@code 0.5} is 500,000,000. */
-  static long nanoCpus(String text) {
-    if (!DECIMAL.matcher(text).matches()) {
-      throw new IllegalArgumentException("failed to parse " + text + " as a rational number");
-    }
-    try {
-      String[] fraction = text.split("/", 2);
-      var value = new BigDecimal(fraction[0]).movePointRight(9);
-      if (fraction.length == 2) {
-        value = value.divide(new BigDecimal(fraction[1]));
-      }
-      return value.longValueExact();
-    } catch (ArithmeticException imprecise) {
-      throw new IllegalArgumentException("value is too precise", imprecise);
-    }
-  }
-
-  /** Parses a size in bytes: {@code 64m}, {@code 1.5GiB}; units are powers of 1024. */
-  public static long bytes(String text) {
-    Matcher matcher = SIZE.matcher(text);
-    if (!matcher.matches()) {
-      throw new IllegalArgumentException("invalid size: '" + text + "'");
-    }
-    int power = " kmgtp".indexOf(matcher.group(2).isEmpty() ? " " : lower(matcher.group(2)));
-    var unit = BigDecimal.valueOf(1L << (10 * power));
-    return new BigDecimal(matcher.group(1)).multiply(unit).longValue();
   }
 
   /** Parses a duration in nanoseconds: {@code 1m30s}, {@code 500ms}, {@code 0}. */
@@ -128,9 +86,5 @@ public final class Values {
 
   private static String quoted(String text) {
     return '"' + text + '"';
-  }
-
-  private static String lower(String text) {
-    return text.toLowerCase(Locale.ROOT);
   }
 }

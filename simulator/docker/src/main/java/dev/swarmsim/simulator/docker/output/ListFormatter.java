@@ -59,7 +59,7 @@ public record ListFormatter<R>(
   /** Formats the rows; an empty format means the default table. */
   public String print(List<R> rows, String format) {
     if (isJson(format)) {
-      return lines(rows, row -> Json.compact(tree(row)));
+      return lines(rows, row -> Json.escaped(tree(row)));
     }
     if (isPlainTable(format)) {
       return table(rows);

@@ -7,14 +7,24 @@ import java.util.List;
  * A table as docker prints it: columns at least ten wide, three blanks between them, the last one
  * not padded (Go's text/tabwriter as the docker command sets it up).
  */
-final class TabWriter {
+public final class TabWriter {
   private static final int MIN_WIDTH = 10;
   private static final int PADDING = 3;
 
   private final List<List<String>> rows = new ArrayList<>();
+  private final int minWidth;
+
+  public TabWriter() {
+    this(MIN_WIDTH);
+  }
+
+  /** Creates a table with another minimum column width. */
+  public TabWriter(int minWidth) {
+    this.minWidth = minWidth;
+  }
 
   /** Adds a row. */
-  void add(List<String> cells) {
+  public void add(List<String> cells) {
     rows.add(List.copyOf(cells));
   }
 
@@ -26,7 +36,7 @@ final class TabWriter {
   }
 
   /** Returns the lines, each ended by a newline. */
-  String render() {
+  public String render() {
     var text = new StringBuilder();
     if (rows.isEmpty()) {
       return "";
@@ -50,7 +60,7 @@ final class TabWriter {
     for (List<String> row : rows) {
       // Text after the last tab belongs to no column.
       for (int i = 0; i + 1 < row.size(); i++) {
-        widths[i] = Math.max(widths[i], Math.max(MIN_WIDTH, length(row.get(i)) + PADDING));
+        widths[i] = Math.max(widths[i], Math.max(minWidth, length(row.get(i)) + PADDING));
       }
     }
     return widths;

@@ -4,7 +4,9 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.DnsConfig;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Ulimit;
+import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
+import dev.swarmsim.simulator.opts.CapabilityLists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -135,9 +137,7 @@ final class ContainerListEdits {
   }
 
   private void applyMounts(ContainerSpec.Builder container) {
-    if (!changed(mountAdd, mountRm)) {
-      return;
-    }
+    // Docker sorts the mounts in every update, which replaces the tasks if the order changes.
     TreeMap<String, Mount> byTarget = new TreeMap<>();
     container.getMountsList().forEach(mount -> byTarget.put(mount.getTarget(), mount));
     mountRm.forEach(byTarget::remove);
@@ -172,21 +172,10 @@ final class ContainerListEdits {
     if (!changed(capAdd, capDrop)) {
       return;
     }
-    var add = new TreeSet<String>(container.getCapabilityAddList());
-    var drop = new TreeSet<String>(container.getCapabilityDropList());
-    for (String word : capDrop) {
-      String capability = ContainerValues.capability(word);
-      if (!add.remove(capability)) {
-        drop.add(capability);
-      }
-    }
-    for (String word : capAdd) {
-      String capability = ContainerValues.capability(word);
-      if (!drop.remove(capability)) {
-        add.add(capability);
-      }
-    }
-    container.clearCapabilityAdd().addAllCapabilityAdd(add);
-    container.clearCapabilityDrop().addAllCapabilityDrop(drop);
+    var capabilities =
+        new CapabilityLists(container.getCapabilityAddList(), container.getCapabilityDropList())
+            .update(capAdd, capDrop);
+    container.clearCapabilityAdd().addAllCapabilityAdd(capabilities.add());
+    container.clearCapabilityDrop().addAllCapabilityDrop(capabilities.drop());
   }
 }

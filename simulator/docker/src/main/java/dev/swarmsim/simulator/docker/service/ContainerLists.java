@@ -1,13 +1,14 @@
 package dev.swarmsim.simulator.docker.service;
 
-import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.Ulimit;
+import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
+import dev.swarmsim.simulator.opts.CapabilityLists;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** Repeatable flags of {@code service create}. */
@@ -84,40 +85,31 @@ final class ContainerLists {
 
   /** Applies the flags to the spec of a new service. */
   void applyTo(TaskSpec.Builder task) {
+    var limits = new TreeMap<String, Ulimit>();
+    ulimits.forEach(limit -> limits.put(limit.getName(), limit));
     var container = task.getContainerBuilder();
     container
         .addAllGroups(groups)
         .addAllHosts(hosts)
         .putAllSysctls(SpecEdits.labels(sysctls))
-        .addAllUlimits(ulimits);
+        .addAllUlimits(limits.values());
     container
         .getDnsBuilder()
         .addAllNameservers(dns)
         .addAllSearch(dnsSearch)
         .addAllOptions(dnsOptions);
     mounts.forEach(mount -> container.addMounts(mount.checked()));
-    applyCapabilities(container);
+    var capabilities = CapabilityLists.of(capAdd, capDrop);
+    container.addAllCapabilityAdd(capabilities.add()).addAllCapabilityDrop(capabilities.drop());
     for (FileReference.Given secret : secrets) {
       container.addSecretsBuilder().setSecretName(secret.source()).setFile(secret.file());
     }
     for (FileReference.Given config : configs) {
       container.addConfigsBuilder().setConfigName(config.source()).setFile(config.file());
     }
-    networks.stream()
-        .sorted(java.util.Comparator.comparing(NetworkAttachmentConfig::getTarget))
-        .forEach(task::addNetworks);
+    task.addAllNetworks(networks);
     if (task.hasLogDriver()) {
       task.getLogDriverBuilder().putAllOptions(SpecEdits.labels(logOptions));
     }
-  }
-
-  private void applyCapabilities(ContainerSpec.Builder container) {
-    var add = new TreeSet<String>();
-    capAdd.forEach(capability -> add.add(ContainerValues.capability(capability)));
-    var drop = new TreeSet<String>();
-    capDrop.forEach(capability -> drop.add(ContainerValues.capability(capability)));
-    // What is both dropped and added is added.
-    drop.removeAll(add);
-    container.addAllCapabilityAdd(add).addAllCapabilityDrop(drop);
   }
 }

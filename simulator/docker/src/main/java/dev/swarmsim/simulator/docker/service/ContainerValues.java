@@ -2,29 +2,32 @@ package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.docker.flag.Values;
+import dev.swarmsim.simulator.opts.ExtraHost;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 
 /** Value parsers for container flags. */
 final class ContainerValues {
-  private static final String ADDRESS = "[0-9a-fA-F:]*:[0-9a-fA-F:.]*|\\d{1,3}(\\.\\d{1,3}){3}";
+  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+  private static final String ADDRESS =
+      "[0-9a-fA-F:]*:[0-9a-fA-F:.]*|" + OCTET + "(\\." + OCTET + "){3}";
 
   private ContainerValues() {}
 
-  /** Parses {@code --host}: {@code NAME:ADDRESS}; gives a line of a hosts file. */
+  /** Parses {@code --host} into a line of a hosts file. */
   static final class Host implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      int colon = text.indexOf(':');
-      if (colon <= 0 || colon == text.length() - 1) {
-        throw new IllegalArgumentException("bad format for add-host: \"" + text + "\"");
-      }
-      String address = text.substring(colon + 1);
+      ExtraHost host =
+          ExtraHost.parse(text)
+              .filter(entry -> entry.name().matches("[^:]+"))
+              .orElseThrow(
+                  () -> new IllegalArgumentException("bad format for add-host: \"" + text + "\""));
+      String address = host.address();
       if (!address.matches(ADDRESS) && !address.equals("host-gateway")) {
         throw new IllegalArgumentException("invalid IP address in add-host: \"" + address + "\"");
       }
-      return address + " " + text.substring(0, colon);
+      return host.line();
     }
   }
 
@@ -83,13 +86,5 @@ final class ContainerValues {
       }
       return Ulimit.newBuilder().setName(pair[0]).setSoft(soft).setHard(hard).build();
     }
-  }
-
-  /** Returns a capability's full name: {@code net_admin} is {@code CAP_NET_ADMIN}. */
-  static String capability(String text) {
-    String name = text.strip().toUpperCase(Locale.ROOT);
-    return name.equals("ALL") || name.equals("RESET") || name.startsWith("CAP_")
-        ? name
-        : "CAP_" + name;
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.FileTarget;
+import dev.swarmsim.simulator.docker.flag.CsvFields;
 import picocli.CommandLine.ITypeConverter;
 
 /**

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
+import dev.swarmsim.simulator.docker.flag.CsvFields;
 import picocli.CommandLine.ITypeConverter;
 
 /** Parses {@code --network}: a name, or {@code name=NAME,alias=A,driver-opt=K=V}. */

@@ -64,7 +64,7 @@ final class ReferenceEdits {
     if (!genericAdd.isEmpty() || !genericRm.isEmpty()) {
       applyGeneric(edited.getReservationsBuilder());
     }
-    if (networkAdd.isEmpty() && networkRm.isEmpty()) {
+    if (!changesNetworks()) {
       return CompletableFuture.completedFuture(edited.build());
     }
     return context
@@ -85,6 +85,10 @@ final class ReferenceEdits {
               kept.addAll(networkAdd);
               return edited.clearNetworks().addAllNetworks(kept).build();
             });
+  }
+
+  boolean changesNetworks() {
+    return !networkAdd.isEmpty() || !networkRm.isEmpty();
   }
 
   private void applySecrets(ContainerSpec.Builder container) {

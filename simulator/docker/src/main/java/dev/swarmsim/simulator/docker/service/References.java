@@ -2,12 +2,14 @@ package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigReference;
+import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -87,5 +89,18 @@ final class References {
         .map(Config::getId)
         .findFirst()
         .orElseThrow(() -> DockerException.refusal("config not found: " + requested));
+  }
+
+  /** Sorts the resolved networks by id, as docker does whenever flags set them. */
+  static ServiceSpec sortNetworks(ServiceSpec spec) {
+    var sorted = spec.toBuilder();
+    sorted
+        .getTaskBuilder()
+        .clearNetworks()
+        .addAllNetworks(
+            spec.getTask().getNetworksList().stream()
+                .sorted(Comparator.comparing(NetworkAttachmentConfig::getTarget))
+                .toList());
+    return sorted.build();
   }
 }

@@ -8,6 +8,8 @@ import picocli.CommandLine.Option;
 
 /** Restart policy flags. */
 final class RestartOptions {
+  private static final long DEFAULT_DELAY_NANOS = 5_000_000_000L;
+
   @Option(
       names = "--restart-condition",
       paramLabel = "CONDITION",
@@ -44,6 +46,14 @@ final class RestartOptions {
 
   /** Applies the given flags to a spec, keeping its other settings. */
   void applyTo(TaskSpec.Builder task) {
+    boolean given =
+        condition != null || delayNanos != null || maxAttempts != null || windowNanos != null;
+    if (given && !task.hasRestart()) {
+      // One flag makes docker send the whole policy, with defaults for the rest.
+      task.getRestartBuilder()
+          .setCondition(RestartPolicy.Condition.ANY)
+          .setDelay(DEFAULT_DELAY_NANOS);
+    }
     if (condition != null) {
       task.getRestartBuilder().setCondition(condition(condition));
     }

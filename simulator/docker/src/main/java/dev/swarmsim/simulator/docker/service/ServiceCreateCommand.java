@@ -127,12 +127,15 @@ final class ServiceCreateCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     var spec = spec().toBuilder();
-    spec.getTaskBuilder().getContainerBuilder().addAllEnv(environment.read(context.files()));
+    spec.getTaskBuilder()
+        .getContainerBuilder()
+        .addAllEnv(SpecEdits.lastValues(environment.read(context)));
     return context
         .daemon()
         .services()
         .named(spec.build())
         .thenCompose(named -> References.resolve(context, named))
+        .thenApply(References::sortNetworks)
         .thenCompose(context.daemon().services()::create)
         .thenCompose(service -> created(context, service));
   }

@@ -10,10 +10,10 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.docker.flag.UserEnvironment;
 import dev.swarmsim.simulator.docker.progress.Convergence;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +120,7 @@ final class ServiceUpdateCommand extends Subcommand {
         .find(reference)
         .thenCompose(
             service ->
-                resolved(context, edited(service))
+                resolved(context, edited(service, context.environment()))
                     .thenCompose(spec -> daemon.services().update(service, spec)))
         .thenCompose(
             ignored -> {
@@ -134,10 +134,13 @@ final class ServiceUpdateCommand extends Subcommand {
   private CompletableFuture<ServiceSpec> resolved(CommandContext context, ServiceSpec spec) {
     return references
         .applyTo(context, spec.getTask())
-        .thenCompose(task -> References.resolve(context, spec.toBuilder().setTask(task).build()));
+        .thenCompose(task -> References.resolve(context, spec.toBuilder().setTask(task).build()))
+        .thenApply(
+            resolved ->
+                references.changesNetworks() ? References.sortNetworks(resolved) : resolved);
   }
 
-  private ServiceSpec edited(Service service) {
+  private ServiceSpec edited(Service service, UserEnvironment environment) {
     var spec = service.getSpec().toBuilder();
     if (replicas != null) {
       if (!spec.hasReplicated()) {
@@ -155,7 +158,7 @@ final class ServiceUpdateCommand extends Subcommand {
     if (endpointMode != null) {
       spec.getEndpointBuilder().setMode(SpecEdits.endpointMode(endpointMode));
     }
-    lists.applyTo(spec);
+    lists.applyTo(spec, environment);
     return spec.build();
   }
 
@@ -241,27 +244,32 @@ final class ServiceUpdateCommand extends Subcommand {
         description = "Adds a published port.")
     private List<PortSpec.Ports> publishAdd = new ArrayList<>();
 
-    @Option(names = "--publish-rm", paramLabel = "TARGET", description = "Removes one.")
-    private List<String> publishRm = new ArrayList<>();
+    @Option(
+        names = "--publish-rm",
+        paramLabel = "PORT",
+        converter = PortSpec.class,
+        description = "Removes a published port by its target.")
+    private List<PortSpec.Ports> publishRm = new ArrayList<>();
 
-    private void applyTo(ServiceSpec.Builder spec) {
+    private void applyTo(ServiceSpec.Builder spec, UserEnvironment environment) {
       var annotations = spec.getAnnotationsBuilder();
       SortedMap<String, String> labels =
           SpecEdits.labels(annotations.getLabelsMap(), labelAdd, labelRm);
       annotations.clearLabels().putAllLabels(labels);
-      applyTo(spec.getTaskBuilder().getContainerBuilder());
+      applyTo(spec.getTaskBuilder().getContainerBuilder(), environment);
       if (!(constraintAdd.isEmpty() && constraintRm.isEmpty())
           || !(spreadAdd.isEmpty() && spreadRm.isEmpty())) {
         applyTo(spec.getTaskBuilder().getPlacementBuilder());
       }
       if (!(publishAdd.isEmpty() && publishRm.isEmpty())) {
-        SpecEdits.ports(spec.getEndpointBuilder(), SpecEdits.flatten(publishAdd), publishRm);
+        SpecEdits.ports(
+            spec.getEndpointBuilder(), SpecEdits.flatten(publishAdd), SpecEdits.flatten(publishRm));
       }
     }
 
-    private void applyTo(ContainerSpec.Builder container) {
+    private void applyTo(ContainerSpec.Builder container, UserEnvironment environment) {
       List<String> env =
-          SpecEdits.variables(container.getEnvList(), UserEnvironment.filled(envAdd), envRm);
+          SpecEdits.variables(container.getEnvList(), environment.complete(envAdd), envRm);
       SortedMap<String, String> labels =
           SpecEdits.labels(container.getLabelsMap(), containerLabelAdd, containerLabelRm);
       container.clearEnv().addAllEnv(env).clearLabels().putAllLabels(labels);

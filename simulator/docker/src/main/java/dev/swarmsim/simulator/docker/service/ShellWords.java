@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.service;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.opts.CommandWords;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 
@@ -11,6 +11,6 @@ final class ShellWords implements ITypeConverter<ShellWords.Line> {
 
   @Override
   public Line convert(String text) {
-    return new Line(DockerCommandLine.parse(text));
+    return new Line(CommandWords.split(text));
   }
 }

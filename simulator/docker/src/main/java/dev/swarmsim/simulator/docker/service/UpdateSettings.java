@@ -66,12 +66,7 @@ record UpdateSettings(UpdateConfig.Builder config, String kind) {
     return switch (text) {
       case "pause" -> UpdateConfig.FailureAction.PAUSE;
       case "continue" -> UpdateConfig.FailureAction.CONTINUE;
-      case "rollback" -> {
-        if (kind.equals("rollback")) {
-          throw unrecognized("failure action", text);
-        }
-        yield UpdateConfig.FailureAction.ROLLBACK;
-      }
+      case "rollback" -> UpdateConfig.FailureAction.ROLLBACK;
       default -> throw unrecognized("failure action", text);
     };
   }

@@ -2,13 +2,14 @@ package dev.swarmsim.simulator.docker.stack;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.stack.Compose;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** The compose files of a command. */
@@ -16,6 +17,7 @@ final class ComposeOptions {
   @Option(
       names = {"-c", "--compose-file"},
       paramLabel = "FILE",
+      split = ",",
       description = "Compose file; later ones override earlier ones.")
   private List<String> files = new ArrayList<>();
 
@@ -27,13 +29,17 @@ final class ComposeOptions {
   }
 
   /**
-   * Returns the files, read and merged. The environment has no variables.
+   * Returns the files, read and merged.
    *
    * @throws DockerException with docker's message
    */
-  Compose load(CommandContext context) {
+  Compose load(CommandContext context, boolean interpolate) {
     try {
-      return new ComposeLoader(path -> open(context, path), new TreeMap<>()).load(files);
+      return new ComposeLoader(
+              path -> open(context, path),
+              context.environment()::lookup,
+              warning -> log(context, warning))
+          .load(files, interpolate);
     } catch (ComposeException rejected) {
       throw DockerException.refusal(rejected.getMessage());
     }
@@ -42,5 +48,11 @@ final class ComposeOptions {
   /** A file; {@code -} is the standard input. */
   private static Optional<String> open(CommandContext context, String path) {
     return path.equals("-") ? context.stdin() : context.files().read(path);
+  }
+
+  /** Prints a warning in the format of docker's logger without a terminal. */
+  private static void log(CommandContext context, String warning) {
+    String time = Rfc3339.text(context.clock().nowNanos()).replaceFirst("\\.\\d+", "");
+    context.printError("time=\"" + time + "\" level=warning msg=" + Json.compact(warning));
   }
 }

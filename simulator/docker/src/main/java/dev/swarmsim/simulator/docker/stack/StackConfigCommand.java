@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Prints the merged and normalized compose files, without contacting the Engine. */
 @Command(
@@ -15,6 +16,9 @@ import picocli.CommandLine.Mixin;
     description = "Outputs the final config file, after doing merges and interpolations")
 final class StackConfigCommand extends Subcommand {
   @Mixin private ComposeOptions compose;
+
+  @Option(names = "--skip-interpolation", description = "Does not substitute variables.")
+  private boolean skipInterpolation;
 
   @Override
   public ArgumentCount argumentCount() {
@@ -28,7 +32,7 @@ final class StackConfigCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    context.printText(compose.load(context).print());
+    context.printText(compose.load(context, !skipInterpolation).print());
     return Futures.done();
   }
 }

@@ -28,6 +28,10 @@ final class StackDeployCommand extends Subcommand {
   @Option(names = "--prune", description = "Removes services that the file no longer has.")
   private boolean prune;
 
+  @SuppressWarnings("unused")
+  @Option(names = "--with-registry-auth", description = "Accepted, but has no effect.")
+  private boolean registryAuth;
+
   @Option(
       names = "--resolve-image",
       paramLabel = "WHEN",
@@ -67,7 +71,7 @@ final class StackDeployCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    Compose loaded = compose.load(context);
+    Compose loaded = compose.load(context, true);
     loaded.warnings().forEach(context::printErrorText);
     try {
       ComposeLoader.checkImages(loaded);

@@ -1,25 +1,25 @@
-package dev.swarmsim.simulator.docker.service;
+package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.docker.flag.Values;
 import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.opts.ResourceAmounts;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.ITypeConverter;
 
 /** Parses {@code --mount}: {@code type=bind,source=/etc,target=/hostetc,readonly}. */
-final class MountSpec implements ITypeConverter<MountSpec.Given> {
+public final class MountSpec implements ITypeConverter<MountSpec.Given> {
   /**
    * A mount as it was given.
    *
    * @param type its type as it was written; only the Engine says whether it exists
    */
-  record Given(Mount mount, String type) {
+  public record Given(Mount mount, String type) {
     /**
      * @throws DockerException if Docker knows no such type
      */
-    Mount checked() {
+    public Mount checked() {
       for (Mount.Type known : Mount.Type.values()) {
         if (known != Mount.Type.UNRECOGNIZED && DisplayText.lower(known).equals(type)) {
           return mount.toBuilder().setType(known).build();
@@ -34,11 +34,14 @@ final class MountSpec implements ITypeConverter<MountSpec.Given> {
     var fields = CsvFields.parse(text);
     var mount = Mount.newBuilder();
     String type = "volume";
+    String recursion = "enabled";
     for (CsvFields.Field field : fields.fields()) {
       if (field.key().equals("type")) {
         type = field.needed().toLowerCase(Locale.ROOT);
+      } else if (field.key().equals("bind-recursive")) {
+        recursion = field.needed();
       } else {
-        apply(field, mount, text);
+        apply(field, mount);
       }
     }
     if (type.isEmpty()) {
@@ -47,6 +50,7 @@ final class MountSpec implements ITypeConverter<MountSpec.Given> {
     if (mount.getTarget().isEmpty()) {
       throw new IllegalArgumentException("target is required");
     }
+    applyRecursion(recursion, mount);
     refuseMixed(mount.hasVolume(), "volume", type);
     refuseMixed(mount.hasBind(), "bind", type);
     refuseMixed(mount.hasTmpfs(), "tmpfs", type);
@@ -60,13 +64,14 @@ final class MountSpec implements ITypeConverter<MountSpec.Given> {
     }
   }
 
-  private static void apply(CsvFields.Field field, Mount.Builder mount, String text) {
+  private static void apply(CsvFields.Field field, Mount.Builder mount) {
     switch (field.key()) {
-      case "source", "src" -> mount.setSource(field.needed());
+      case "source", "src" -> mount.setSource(source(field.needed()));
       case "target", "dst", "destination" -> mount.setTarget(field.needed());
       case "readonly", "ro" -> mount.setReadOnly(field.flag(field.key()));
       case "consistency" -> mount.setConsistency(field.needed().toLowerCase(Locale.ROOT));
-      case "bind-propagation" -> mount.getBindBuilder().setPropagation(field.needed());
+      case "bind-propagation" ->
+          mount.getBindBuilder().setPropagation(field.needed().toLowerCase(Locale.ROOT));
       case "bind-nonrecursive" ->
           mount.getBindBuilder().setNonRecursive(field.flag("bind-nonrecursive"));
       case "volume-nocopy" -> mount.getVolumeBuilder().setNoCopy(field.flag("volume-nocopy"));
@@ -74,11 +79,17 @@ final class MountSpec implements ITypeConverter<MountSpec.Given> {
       case "volume-label" -> pair(field, mount.getVolumeBuilder()::putLabels);
       case "volume-driver" -> mount.getVolumeBuilder().getDriverBuilder().setName(field.needed());
       case "volume-opt" -> pair(field, mount.getVolumeBuilder().getDriverBuilder()::putOptions);
-      case "tmpfs-size" -> mount.getTmpfsBuilder().setSizeBytes(Values.bytes(field.needed()));
+      case "tmpfs-size" -> mount.getTmpfsBuilder().setSizeBytes(size(field.needed()));
       case "tmpfs-mode" -> mount.getTmpfsBuilder().setMode(mode(field.needed()));
       default ->
           throw new IllegalArgumentException(
-              "unexpected key '" + field.key() + "' in '" + text + "'");
+              "unexpected key '"
+                  + field.key()
+                  + "' in '"
+                  + field.key()
+                  + "="
+                  + field.needed()
+                  + "'");
     }
   }
 
@@ -92,6 +103,48 @@ final class MountSpec implements ITypeConverter<MountSpec.Given> {
       return Integer.parseInt(text, 8);
     } catch (NumberFormatException malformed) {
       throw new IllegalArgumentException("invalid value for tmpfs-mode: " + text, malformed);
+    }
+  }
+
+  /** Applies {@code bind-recursive}. The two read-only variants are validated but not stored. */
+  private static void applyRecursion(String value, Mount.Builder mount) {
+    switch (value) {
+      case "enabled" -> {}
+      case "disabled" -> mount.getBindBuilder().setNonRecursive(true);
+      case "writable", "readonly" -> {
+        String propagation = mount.getBindBuilder().getPropagation();
+        require(mount.getReadOnly(), value, "readonly");
+        require(
+            value.equals("writable") || propagation.equals("rprivate"),
+            value,
+            "bind-propagation=rprivate");
+      }
+      default ->
+          throw new IllegalArgumentException(
+              "invalid value for bind-recursive: "
+                  + value
+                  + " (must be \"enabled\", \"disabled\", \"writable\", or \"readonly\")");
+    }
+  }
+
+  private static void require(boolean present, String recursion, String option) {
+    if (!present) {
+      throw new IllegalArgumentException(
+          "option 'bind-recursive=%s' requires '%s' to be specified in conjunction"
+              .formatted(recursion, option));
+    }
+  }
+
+  /** Resolves {@code .} and {@code ./PATH} against the simulated user's working directory. */
+  public static String source(String text) {
+    return text.replaceFirst("^\\.(?=/|:|$)", "/root");
+  }
+
+  private static long size(String text) {
+    try {
+      return ResourceAmounts.bytes(text);
+    } catch (IllegalArgumentException malformed) {
+      throw new IllegalArgumentException("invalid value for tmpfs-size: " + text, malformed);
     }
   }
 }

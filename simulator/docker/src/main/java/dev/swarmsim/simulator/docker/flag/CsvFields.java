@@ -1,20 +1,20 @@
-package dev.swarmsim.simulator.docker.service;
+package dev.swarmsim.simulator.docker.flag;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** The value of a flag that holds fields of its own: {@code type=bind,source=/a,target=/b}. */
-record CsvFields(String text, List<Field> fields) {
+public record CsvFields(String text, List<Field> fields) {
   /**
    * A field.
    *
    * @param key in lower case
    * @param value null if there is none
    */
-  record Field(String key, String value) {
+  public record Field(String key, String value) {
     /** Returns the boolean value; a bare key is true. */
-    boolean flag(String whole) {
+    public boolean flag(String whole) {
       return switch (value == null ? "true" : value) {
         case "1", "t", "T", "true", "True", "TRUE" -> true;
         case "0", "f", "F", "false", "False", "FALSE" -> false;
@@ -22,7 +22,7 @@ record CsvFields(String text, List<Field> fields) {
       };
     }
 
-    String needed() {
+    public String needed() {
       if (value == null) {
         throw new IllegalArgumentException("invalid field '" + key + "' must be a key=value pair");
       }
@@ -31,7 +31,7 @@ record CsvFields(String text, List<Field> fields) {
   }
 
   /** Fields may be quoted, as in lists of comma-separated values. */
-  static CsvFields parse(String text) {
+  public static CsvFields parse(String text) {
     List<Field> fields = new ArrayList<>();
     var field = new StringBuilder();
     boolean quoted = false;
