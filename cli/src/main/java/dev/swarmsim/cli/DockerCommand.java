@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.simulator.docker.StackVariables;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +27,9 @@ import picocli.CommandLine.Parameters;
           + " time, as it does in scenarios. Its output appears when it ends, after at most two"
           + " virtual minutes.",
       "",
+      "A stack file on standard input can use environment variables. Only those that it uses are"
+          + " sent and recorded. To set any other variable, put NAME=VALUE before COMMAND.",
+      "",
       "Exit code: that of the docker command."
     },
     footer = {
@@ -35,7 +40,8 @@ import picocli.CommandLine.Parameters;
     })
 final class DockerCommand extends CliCommand {
   /** Arguments that make docker read standard input. */
-  private static final Set<String> READING = Set.of("-", "-i", "--interactive", "unlock");
+  private static final Set<String> READING =
+      Set.of("-", "-c-", "--compose-file=-", "-i", "--interactive", "unlock");
 
   @Option(
       names = "--on",
@@ -89,11 +95,20 @@ final class DockerCommand extends CliCommand {
             .formatted(file));
   }
 
-  /** Returns the command line, with standard input appended as a here-string if needed. */
+  /** Returns the command line, with standard input and the variables that it uses, if needed. */
   private String line() {
-    String command = words.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
-    boolean reads = !context.inputIsTerminal() && words.stream().anyMatch(READING::contains);
-    return reads ? command + " <<< " + ShellQuoting.quote(input()) : command;
+    if (context.inputIsTerminal() || words.stream().noneMatch(READING::contains)) {
+      return quoted(words.stream());
+    }
+    String input = input();
+    List<String> variables = StackVariables.assignments(words, input, context.environment());
+    return quoted(Stream.concat(variables.stream(), words.stream()))
+        + " <<< "
+        + ShellQuoting.quote(input);
+  }
+
+  private static String quoted(Stream<String> words) {
+    return words.map(ShellQuoting::quote).collect(Collectors.joining(" "));
   }
 
   private String input() {

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * The docker command of one node.
  *
  * <p>Single-threaded, like the simulation: {@link #run} returns immediately, and the result
- * completes on virtual time. Differences from docker: nothing is read from the environment, there
+ * completes on virtual time. Differences from docker: variables come from the command line, there
  * is no terminal (progress is printed as into a pipe), and no registry is asked for digests, so
  * that the warning about them is missing.
  */
@@ -43,8 +44,8 @@ public final class DockerCli {
    * <p>As in docker, waiting for convergence has no timeout; cancel the future to stop it. Changes
    * that were already sent remain.
    *
-   * @param args the words after {@code docker}; the last two may be {@code <<<} and a text for
-   *     standard input
+   * @param args the words after {@code docker}; the first may be {@code NAME=VALUE}, and the last
+   *     two {@code <<<} and a text for standard input
    * @return the result, also for a command that fails. The future itself fails only on a bug
    */
   public CompletableFuture<DockerResult> run(List<String> args) {
@@ -61,8 +62,10 @@ public final class DockerCli {
 
   /** As {@link #run}, with a way to interrupt the command that keeps what it printed by then. */
   public Running start(List<String> args) {
-    var line = HereString.of(args);
-    var context = new CommandContext(engine, clock, files::read, line.text());
+    var line = Invocation.of(args);
+    var context =
+        new CommandContext(
+            engine, clock, files::read, new UserEnvironment(line.variables()), line.stdin());
     var result = new CompletableFuture<DockerResult>();
     Futures.whenEnded(
         Futures.done().thenCompose(ignored -> run(line.words(), context)),
@@ -156,12 +159,12 @@ public final class DockerCli {
    */
   public static Optional<String> validate(List<String> args) {
     try {
-      Commands.parse(HereString.of(args).words()).release();
+      Commands.parse(Invocation.of(args).words()).release();
       return Optional.empty();
     } catch (DockerException rejected) {
       String text = rejected.getMessage().lines().findFirst().orElse("");
       return Optional.of(
-          RefusalAdvice.suggest(args, text)
+          RefusalAdvice.suggest(Invocation.of(args).words(), text)
               .map(word -> text + "; did you mean " + word + "?")
               .orElse(text));
     }
