@@ -37,7 +37,8 @@ final class Canonical {
     Map<String, ComposeValue> out = new LinkedHashMap<>();
     for (var entry : service.entries().entrySet()) {
       String key = entry.getKey();
-      if (!ComposeValue.isNull(entry.getValue())) {
+      // Docker 28.2 validates oom_score_adj but never reads it.
+      if (!ComposeValue.isNull(entry.getValue()) && !key.equals("oom_score_adj")) {
         out.put(key, value(key, entry.getValue()));
       }
     }

@@ -60,7 +60,6 @@ final class ContainerConverter {
             .putAllSysctls(new TreeMap<>(service.mapping("sysctls").strings()))
             .addAllCapabilityAdd(capabilities.add())
             .addAllCapabilityDrop(capabilities.drop())
-            .setOomScoreAdj(service.number("oom_score_adj"))
             .setPrivileges(privileges(service.mapping("credential_spec")));
     Mapping environment = service.mapping("environment");
     environment.entries().keySet().stream()

@@ -67,7 +67,7 @@ class ServiceSpecTest {
   void variablesOfFilesComeFirstAndThoseWithoutAValueAreTheUsers() {
     desk.files.put("web.env", "# colours\n  A=1 \n\nHOME\nNOBODY\n");
 
-    ServiceSpec spec = created("--name web -e A=2 --env-file web.env nginx");
+    ServiceSpec spec = created("--name web -e B=2 --env-file web.env nginx");
 
     assertEquals(
         "[A=1 , HOME=/root, NOBODY, A=2]", spec.getTask().getContainer().getEnvList().toString());
@@ -81,7 +81,7 @@ class ServiceSpecTest {
         "open no.env: no such file or directory\n",
         desk.run("service create --env-file no.env nginx").stderr());
     assertEquals(
-        "poorly formatted environment: variable 'A B' contains whitespaces\n",
+        "invalid env file (broken.env): variable 'A B' contains whitespaces\n",
         desk.run("service create --env-file broken.env nginx").stderr());
   }
 

@@ -111,8 +111,8 @@ final class ComposeLoaderTest {
   void aVariableThatMustBeThereIsMissed() {
     assertRefused(
         "services: {a: {image: '${TAG:?say which}'}}",
-        "error while interpolating services.a.image: required variable TAG is missing a value:"
-            + " say which");
+        "invalid interpolation format for services.a.image: \"required variable TAG is missing a"
+            + " value: say which\"; you may need to escape any $ with another $");
     assertRefused(
         "services: {a: {image: 'a${'}}",
         "invalid interpolation format for services.a.image: \"a${\"; you may need to escape any $"

@@ -133,7 +133,7 @@ final class StackConverterTest {
 
     assertEquals(List.of("/run.sh", "a b"), container.getCommandList());
     assertEquals(List.of("x", "y"), container.getArgsList());
-    assertEquals(List.of("A=1", "B=2"), container.getEnvList());
+    assertEquals(List.of("A=1", "B=2", "NOT_SET"), container.getEnvList());
     assertEquals("1", container.getLabelsOrThrow("l"));
     assertTrue(container.getInit());
     assertEquals(List.of("CAP_NET_ADMIN"), container.getCapabilityAddList());

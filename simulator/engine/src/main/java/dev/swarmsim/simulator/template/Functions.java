@@ -173,7 +173,8 @@ final class Functions {
   }
 
   private static String json(Object value) {
-    return Json.compact(value instanceof Struct struct ? struct.tree() : value);
+    // Rows of lists encode themselves, with HTML escapes; the template function adds none.
+    return value instanceof Struct struct ? Json.escaped(struct.tree()) : Json.compact(value);
   }
 
   private static String title(String text) {

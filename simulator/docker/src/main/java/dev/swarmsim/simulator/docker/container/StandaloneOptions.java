@@ -200,9 +200,9 @@ final class StandaloneOptions {
   private static Map<String, Object> mountJson(MountSpec.Given given) {
     return new JsonObject()
         .put("Type", given.type())
-        .put("Source", given.mount().getSource())
+        .putIfAny("Source", given.mount().getSource())
         .put("Target", given.mount().getTarget())
-        .put("ReadOnly", given.mount().getReadOnly())
+        .putIfAny("ReadOnly", given.mount().getReadOnly())
         .build();
   }
 }

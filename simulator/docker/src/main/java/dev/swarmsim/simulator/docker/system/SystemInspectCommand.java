@@ -62,7 +62,7 @@ final class SystemInspectCommand extends InspectingCommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    String missing = "error: no such " + (type.isEmpty() ? "object" : type) + ": ";
+    String missing = type.isEmpty() ? "Error: No such object: " : "error: no such " + type + ": ";
     return inspectEach(
         context,
         reference ->
