@@ -95,9 +95,11 @@ final class ServiceSpecRulesTest {
     assertEquals(
         invalid("TaskSpec: update-monitor cannot be negative"),
         refusal(spec -> spec.getUpdateBuilder().setMonitor(-1)));
-    assertEquals(
-        invalid("TaskSpec: update-delay cannot be negative"),
-        refusal(spec -> spec.getRollbackBuilder().setDelay(-1)));
+  }
+
+  @Test
+  void theRollbackConfigIsNotValidated() {
+    accepted(spec -> spec.getRollbackBuilder().setDelay(-1).setMaxFailureRatio(5));
   }
 
   @Test

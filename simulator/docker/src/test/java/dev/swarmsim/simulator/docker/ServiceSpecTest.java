@@ -69,8 +69,7 @@ class ServiceSpecTest {
 
     ServiceSpec spec = created("--name web -e B=2 --env-file web.env nginx");
 
-    assertEquals(
-        "[A=1 , HOME=/root, NOBODY, A=2]", spec.getTask().getContainer().getEnvList().toString());
+    assertEquals("[A=1 , HOME=/root, B=2]", spec.getTask().getContainer().getEnvList().toString());
   }
 
   @Test

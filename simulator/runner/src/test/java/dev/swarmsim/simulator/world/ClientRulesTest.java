@@ -31,11 +31,11 @@ class ClientRulesTest {
 
   @Test
   void invalidValuesAreRejected() {
-    swarm.refuses("m1", "service create --limit-memory 1Gi redis", "invalid suffix: 'gi'");
-    swarm.refuses("m1", "service create --host a:300.0.0.1 redis", "invalid IP address");
-    swarm.refuses(
-        "m1", "run --mount type=bind,dst=/a,bind-recursive=writable redis", "requires 'readonly'");
-    swarm.refuses("m1", "run redis:", "docker: invalid reference format");
+    assertUsageError("service create --limit-memory 1Gi redis", "invalid suffix: 'gi'");
+    assertUsageError("service create --host a:300.0.0.1 redis", "invalid IP address");
+    assertUsageError(
+        "run --mount type=bind,dst=/a,bind-recursive=writable redis", "requires 'readonly'");
+    assertUsageError("run redis:", "docker: invalid reference format");
     swarm.refuses(
         "m1", "stack deploy -c - s <<< 'services: {a: {image: REDIS}}'", "must be lowercase");
   }
@@ -83,5 +83,11 @@ class ClientRulesTest {
 
   private String docker(String line) {
     return swarm.docker("m1", line).strip().replace('\n', ' ');
+  }
+
+  private void assertUsageError(String line, String expected) {
+    var printed = swarm.stage().docker("m1", line, 1_000_000_000L);
+    assertEquals(125, printed.exitCode());
+    assertTrue(printed.stderr().contains(expected), printed.stderr());
   }
 }
