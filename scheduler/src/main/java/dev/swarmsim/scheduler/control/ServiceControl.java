@@ -39,6 +39,7 @@ final class ServiceControl {
     return new Write(
         "create service " + name,
         tx -> {
+          ReplicaLimit.check(tx, request.getSpec(), id);
           PortConflicts.check(tx, request.getSpec(), id);
           PayloadReferences.requireStored(tx, request.getSpec());
           ServiceSpec spec = ServiceNetworks.resolve(tx, request.getSpec());
@@ -68,6 +69,7 @@ final class ServiceControl {
               request.getRollback()
                   ? rolledBack(stored, tx.wallNanos())
                   : updated(tx, stored, request.getSpec(), request.getVersion());
+          ReplicaLimit.check(tx, changed.getSpec(), id);
           runAgain(changed, tx.wallNanos());
           tx.update(ObjectKind.SERVICE, withVersion(changed, request.getVersion()));
         },

@@ -1,0 +1,51 @@
+package dev.swarmsim.scheduler.control;
+
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreView;
+import java.util.Locale;
+
+/**
+ * Limits the replicas of all services together. SwarmKit has no such limit; here the orchestrator
+ * creates all tasks of a service in one step, so a mistyped count would block the whole process.
+ */
+final class ReplicaLimit {
+  private static final long MAX_REPLICAS = 250_000;
+
+  private ReplicaLimit() {}
+
+  /** Rejects a new spec for the service with this id if the swarm would exceed the limit. */
+  static void check(StoreView view, ServiceSpec spec, String id) {
+    long elsewhere = 0;
+    for (Service service : view.all(ObjectKind.SERVICE)) {
+      if (!service.getId().equals(id)) {
+        elsewhere += replicas(service.getSpec());
+      }
+    }
+    if (replicas(spec) > Math.max(0, MAX_REPLICAS - elsewhere)) {
+      throw ControlException.invalid(
+          String.format(
+              Locale.ROOT,
+              "swarmsim simulates at most %,d replicas in a swarm; %s requests %,d and the other"
+                  + " services have %,d",
+              MAX_REPLICAS,
+              spec.getAnnotations().getName(),
+              replicas(spec),
+              elsewhere));
+    }
+  }
+
+  /** Returns the number of concurrent tasks; 0 for global modes, which the nodes limit. */
+  private static long replicas(ServiceSpec spec) {
+    return switch (spec.getModeCase()) {
+      case REPLICATED -> spec.getReplicated().getReplicas();
+      case REPLICATED_JOB ->
+          Math.min(
+              Defaults.maxConcurrent(spec.getReplicatedJob()),
+              spec.getReplicatedJob().getTotalCompletions());
+      case GLOBAL, GLOBAL_JOB, MODE_NOT_SET -> 0;
+    };
+  }
+}
