@@ -1,8 +1,8 @@
 scenario: 1
 name: disk-full
 about: >-
-  A manager's disk fills up. A manager that cannot write its log stops, together with its Engine; the
-  other two keep running. Once there is space again, it starts and catches up.
+  A manager's disk fills up. A manager that cannot write its log stops and is restarted with backoff,
+  while its Engine and containers keep running. Once there is space again, it catches up.
 cluster: {managers: 3, workers: 2}
 steps:
   - {at: 20s, id: full, full: m3, for: 30s}

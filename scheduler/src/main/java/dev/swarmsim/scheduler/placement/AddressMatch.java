@@ -6,10 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Matches a node's address against an IP address or subnet, without DNS lookups. If the node's
- * address is a host name, it matches only the same name.
- */
+/** Matches a node's address against an IP address or subnet, without DNS lookups. */
 final class AddressMatch {
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
   // Must be strict: an octet out of range would be treated as a host name and resolved.
@@ -26,9 +23,7 @@ final class AddressMatch {
 
   /** Evaluates a {@code node.ip} constraint. A malformed value never matches. */
   static boolean holds(String requested, String actual, boolean equal) {
-    if (equal && !actual.isEmpty() && requested.equalsIgnoreCase(actual)) {
-      return true;
-    }
+
     Optional<byte[]> own = parse(actual);
     Optional<byte[]> single = parse(requested);
     if (single.isPresent()) {

@@ -88,6 +88,12 @@ final class FaultRunner {
         List<String> names = target.names();
         yield done(faults.kill(names), down(names));
       }
+      case NodeFault.Stop(var target) ->
+          done(faults.stops().stop(target.names(), false), down(target.names()));
+      case NodeFault.Shutdown(var target) ->
+          done(faults.stops().stop(target.names(), true), down(target.names()));
+      case NodeFault.Readdress(var target, var ip) ->
+          done(faults.addresses().change(target.names().getFirst(), ip), FaultRunner::nothing);
       case NodeFault.Pause(var target) -> {
         List<String> names = target.names();
         yield begun(faults.pause(names), hold(fault, names, faults::resume));

@@ -118,6 +118,13 @@ final class LivenessWatch {
           now,
           "after a pending membership change, %s are not a quorum: no progress is expected"
               .formatted(String.join(", ", managers)));
+    } else if (now >= plan.endNanos() && !world.canConnect(managers)) {
+      ledger.decide(
+          number,
+          Outcome.HELD,
+          now,
+          "one of %s has an invalid certificate or a new address: no progress is expected"
+              .formatted(String.join(", ", managers)));
     } else if (now >= plan.endNanos()) {
       ledger.decide(
           number,

@@ -21,7 +21,7 @@ final class DiskFaultTest {
               SERVICE,
               "{at: 80s, on: m1, docker: node ls, lacks: Down}");
 
-      assertTrue(told.says("the Engine on m2 stops: disk: "), told.toString());
+      assertTrue(told.says("the swarm component on m2 stops: disk: "), told.toString());
       assertTrue(told.says("input/output error"), told.toString());
       assertEquals("1 call failed on m2", told.effect("bad"));
       assertTrue(told.says("m2 starts"), told.toString());
@@ -66,7 +66,7 @@ final class DiskFaultTest {
             "{at: 60s, on: m1, docker: swarm init --force-new-cluster, shows: Swarm initialized}",
             "{at: 70s, on: m1, docker: node ls, shows: Leader}");
 
-    assertTrue(told.says("the Engine on m1 stops: disk: "), told.toString());
+    assertTrue(told.says("the swarm component on m1 stops: disk: "), told.toString());
     assertTrue(told.result().held(), told.toString());
   }
 
@@ -80,7 +80,7 @@ final class DiskFaultTest {
             "{at: 60s, on: m1, docker: service ls, shows: web}");
 
     assertTrue(told.effect("rot").matches("bit [0-7] of byte [0-9]+ of raft-.* on m2"));
-    assertTrue(told.says("the Engine on m2 stops: raft-"), told.toString());
+    assertTrue(told.says("the swarm component on m2 stops: raft-"), told.toString());
     assertTrue(told.says(": byte "), told.toString());
     assertTrue(told.result().held(), told.toString());
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Managers listen where they are told. */
 class ListenAddressTest {
   private static final String NO_MANAGER_THERE =
-      "\"transport: Error while dialing dial tcp n1:2377: connect: connection refused\"";
+      "\"transport: Error while dialing dial tcp 192.168.200.1:2377: connect: connection refused\"";
 
   private final Swarm swarm = Swarm.of("managers: 1, spare: 3");
 
@@ -21,8 +21,9 @@ class ListenAddressTest {
   void othersAreToldThePortToJoinAt() {
     String advice = swarm.docker("n1", "swarm init --listen-addr 0.0.0.0:2399");
 
-    assertTrue(advice.contains(" n1:2399\n"), advice);
-    assertTrue(swarm.docker("n1", "info").contains("  Manager Addresses:\n   n1:2399\n"));
+    assertTrue(advice.contains(" 192.168.200.1:2399\n"), advice);
+    assertTrue(
+        swarm.docker("n1", "info").contains("  Manager Addresses:\n   192.168.200.1:2399\n"));
   }
 
   @Test
@@ -44,7 +45,8 @@ class ListenAddressTest {
 
     swarm.docker("n3", "service create --name web --detach nginx");
 
-    assertEquals("n2:2400\n", swarm.docker("n3", "node inspect -f {{.ManagerStatus.Addr}} n2"));
+    assertEquals(
+        "192.168.200.2:2400\n", swarm.docker("n3", "node inspect -f {{.ManagerStatus.Addr}} n2"));
     assertEquals("web\n", swarm.docker("n2", "service ls --format {{.Name}}"));
   }
 
@@ -67,6 +69,6 @@ class ListenAddressTest {
 
     String advice = swarm.docker("n1", "swarm init");
 
-    assertTrue(advice.contains(" n1:2377\n"), advice);
+    assertTrue(advice.contains(" 192.168.200.1:2377\n"), advice);
   }
 }

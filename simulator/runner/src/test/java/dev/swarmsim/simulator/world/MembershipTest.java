@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -48,13 +49,21 @@ class MembershipTest {
     var swarm = Swarm.of("managers: 1, workers: 1, spare: 2");
     String join = "swarm join --token " + token(swarm, "worker");
 
+    var resolved =
+        Map.of(
+            "w1:2377",
+            "192.168.100.1:2377",
+            "n2:2377",
+            "192.168.200.2:2377",
+            "m1:2378",
+            "192.168.99.1:2378");
     for (String remote : List.of("w1:2377", "n2:2377", "m1:2378")) {
       refusedAfterTenSeconds(
           swarm,
           join + " " + remote,
           "Error response from daemon: rpc error: code = Unavailable desc = connection error: desc"
               + " = \"transport: Error while dialing dial tcp "
-              + remote
+              + resolved.get(remote)
               + ": connect: connection refused\"");
     }
     assertTrue(swarm.docker("n1", "info").contains(" Swarm: inactive\n"));

@@ -36,6 +36,8 @@ public sealed interface NodeFault extends Fault {
             "crash the nth time the point is reached");
     var memory = FaultKey.optional("memory", ValueFormats.BYTES, "the machine's new memory");
     var cpu = FaultKey.optional("cpu", ValueFormats.NANO_CPUS, "the machine's new number of CPUs");
+    var machine = FaultKey.subject(ValueFormats.ONE_NODE);
+    var ip = FaultKey.required("ip", ValueFormats.IP, "the machine's new address");
     return List.of(
         FaultKind.of("crash", Crash.class, v -> new Crash(v.get(TARGET), v.get(losing)))
             .key(TARGET, Crash::target)
@@ -66,6 +68,27 @@ public sealed interface NodeFault extends Fault {
             .traits(LASTS, IN_TESTKIT)
             .random("{kill: $NODES}")
             .help("kills the daemon; the machine keeps running and loses no writes", "{kill: w1}"),
+        FaultKind.of("stop", Stop.class, v -> new Stop(v.get(TARGET)))
+            .key(TARGET, Stop::target)
+            .traits(LASTS)
+            .random("{stop: $NODES}")
+            .help(
+                "stops the daemon and its containers, as systemctl stop docker does",
+                "{stop: w1, for: 2s}"),
+        FaultKind.of("shutdown", Shutdown.class, v -> new Shutdown(v.get(TARGET)))
+            .key(TARGET, Shutdown::target)
+            .traits(LASTS)
+            .random("{shutdown: $NODES}")
+            .help(
+                "an orderly stop, then the machine powers off; with a duration, a reboot",
+                "{shutdown: w1, for: 1m}"),
+        FaultKind.of("readdress", Readdress.class, v -> new Readdress(v.get(machine), v.get(ip)))
+            .key(machine, Readdress::target)
+            .key(ip, Readdress::ip)
+            .traits(PERMANENT)
+            .help(
+                "the machine gets another IP address, which makes a manager unreachable",
+                "{readdress: w1, ip: 192.168.7.20}"),
         FaultKind.of("restart", Restart.class, v -> new Restart(v.get(TARGET)))
             .key(TARGET, Restart::target)
             .traits(RECOVERY)
@@ -148,6 +171,34 @@ public sealed interface NodeFault extends Fault {
     @Override
     public String toString() {
       return "kill " + target;
+    }
+  }
+
+  /** Stops the daemon in an orderly way: containers are stopped, and those of tasks removed. */
+  record Stop(Target target) implements NodeFault {
+    @Override
+    public String toString() {
+      return "stop " + target;
+    }
+  }
+
+  /** Like {@link Stop}; then the machine powers off without losing writes. */
+  record Shutdown(Target target) implements NodeFault {
+    @Override
+    public String toString() {
+      return "shut down " + target;
+    }
+  }
+
+  /**
+   * Changes the IP address of one machine, whether it is on or off.
+   *
+   * @param ip the new IPv4 address
+   */
+  record Readdress(Target target, String ip) implements NodeFault {
+    @Override
+    public String toString() {
+      return "readdress " + target + " to " + ip;
     }
   }
 

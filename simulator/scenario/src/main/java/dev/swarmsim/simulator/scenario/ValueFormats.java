@@ -60,6 +60,16 @@ final class ValueFormats {
                   .map(word -> Action.Direction.valueOf(word.toUpperCase(Locale.ROOT))),
           way -> way == Action.Direction.BOTH ? "" : way.name().toLowerCase(Locale.ROOT));
 
+  static final ValueFormat<String> IP =
+      ValueFormat.of(
+          "IPv4 address",
+          field ->
+              field
+                  .scalars()
+                  .text(
+                      field.node(), field.name(), MachineAddresses.SHAPE, MachineAddresses.SYNTAX),
+          ip -> ip);
+
   static final ValueFormat<Long> BYTES =
       ValueFormat.of(
           "size", field -> field.scalars().bytes(field.node(), field.name()), ByteSizes::format);

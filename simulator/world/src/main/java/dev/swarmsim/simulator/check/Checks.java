@@ -224,6 +224,11 @@ public final class Checks {
     }
 
     @Override
+    public long certificateRejectedNanos() {
+      return world.certificateRejectedNanos();
+    }
+
+    @Override
     public List<String> liveManagers() {
       return world.liveManagers().stream()
           .filter(name -> group.equals(groupByNode.get(name)))

@@ -7,6 +7,11 @@ public interface Connectivity {
   /** Returns the current virtual time. */
   long nowNanos();
 
+  /** Returns when a manager last rejected another's certificate, in virtual time; -1 if never. */
+  default long certificateRejectedNanos() {
+    return -1;
+  }
+
   /** Returns the names of the managers whose daemon is running and neither paused nor locked. */
   List<String> liveManagers();
 

@@ -142,7 +142,9 @@ final class WritableIffQuorum implements StepCheck {
     if (majoritySinceNanos < 0) {
       return;
     }
-    long waiting = now - Math.max(majoritySinceNanos, leaderSeenNanos);
+    // Certificates expire without a change of connectivity.
+    long rejectedNanos = world.orElseThrow().certificateRejectedNanos();
+    long waiting = now - Math.max(rejectedNanos, Math.max(majoritySinceNanos, leaderSeenNanos));
     long allowed = delays.disruptedSince(now - waiting) ? DISRUPTED_RECOVERY_NANOS : RECOVERY_NANOS;
     if (waiting > allowed
         && now - delays.lastDiskWaitNanos(now, world.orElseThrow().liveManagers()) > allowed) {

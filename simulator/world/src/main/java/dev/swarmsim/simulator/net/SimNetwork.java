@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.time.RandomStreams;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Simulated network on virtual time, which applies partitions, delays and connection resets.
@@ -28,6 +29,7 @@ public final class SimNetwork {
   private long channelIds;
   private LinkDelay usualDelay = Delay.DEFAULT;
   private boolean cutting;
+  private BiPredicate<String, String> handshake = (from, to) -> true;
 
   /** Creates an empty network. Hosts and links are created on first use. */
   public SimNetwork(EventQueue queue, RandomStreams streams) {
@@ -50,6 +52,11 @@ public final class SimNetwork {
   /** Sets the listener for all later deliveries. */
   public void onDelivery(DeliveryListener listener) {
     deliveries = listener;
+  }
+
+  /** Sets the test, by client and server host, that every new connection must pass. */
+  public void onHandshake(BiPredicate<String, String> test) {
+    handshake = test;
   }
 
   void notifyDelivered(Link link, Object payload) {
@@ -241,7 +248,9 @@ public final class SimNetwork {
     Link back = link(to.host(), there.from);
     if (!target.up) {
       there.silent++;
-    } else if (there.rejecting || target.server(to.port()) == null) {
+    } else if (there.rejecting
+        || target.server(to.port()) == null
+        || !handshake.test(there.from, to.host())) {
       there.rejected++;
       travel(back, () -> connection.end(false, "connection refused: " + to));
     } else {

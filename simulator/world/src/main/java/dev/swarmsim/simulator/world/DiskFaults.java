@@ -131,7 +131,7 @@ public final class DiskFaults {
         "calls failed");
   }
 
-  /** Frees disk space and restarts daemons that a disk failure stopped. */
+  /** Frees disk space and restarts managers that a disk failure stopped. */
   public void empty(List<String> names) {
     cure(names, "has free space again", ills -> ills.removeCapacityLimit());
   }
@@ -153,7 +153,7 @@ public final class DiskFaults {
         "calls failed");
   }
 
-  /** Ends disk errors and restarts daemons that a disk failure stopped. */
+  /** Ends disk errors and restarts managers that a disk failure stopped. */
   public void repair(List<String> names) {
     cure(names, "works again", DiskFaultState::failNothing);
   }

@@ -19,6 +19,8 @@ public final class Faults {
   private final SimWorld world;
   private final LinkStates links;
   private final PowerFaults power;
+  private final OrderlyStops stops;
+  private final AddressFaults addresses;
   private final NetworkFaults network;
   private final DatagramFaults datagrams;
   private final DiskFaults disks;
@@ -33,6 +35,8 @@ public final class Faults {
     this.world = world;
     this.links = new LinkStates(world);
     this.power = new PowerFaults(world);
+    this.stops = new OrderlyStops(world);
+    this.addresses = new AddressFaults(world);
     this.network = new NetworkFaults(world, links);
     this.datagrams = new DatagramFaults(world);
     this.disks = new DiskFaults(world);
@@ -44,6 +48,16 @@ public final class Faults {
   /** Returns the faults of power and daemons. */
   public PowerFaults power() {
     return power;
+  }
+
+  /** Returns the orderly stops of daemons and machines. */
+  public OrderlyStops stops() {
+    return stops;
+  }
+
+  /** Returns the changes of IP addresses. */
+  public AddressFaults addresses() {
+    return addresses;
   }
 
   /** Returns the link faults. */
@@ -246,6 +260,7 @@ public final class Faults {
         resume(List.of(name));
       }
     }
+    power.restartFailed(names);
     world.changed();
   }
 

@@ -9,16 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Crashes, kills, restarts and replaces machines and daemons. */
 public final class PowerFaults {
   private final SimWorld world;
-
-  /** Machines whose daemon stopped with a fatal error. */
-  private final TreeSet<String> failed = new TreeSet<>();
 
   PowerFaults(SimWorld world) {
     this.world = world;
@@ -45,7 +41,7 @@ public final class PowerFaults {
       world.wires().crash(name);
       CrashReport lost = machine.disk().crash(mode(losing), world.faults().random("crash", name));
       world.log().forget(name);
-      failed.remove(name);
+      world.faults().stops().interrupt(name);
       world
           .faults()
           .log("%s%s loses power%s".formatted(name, led ? ", the leader," : "", words(lost)));
@@ -112,7 +108,7 @@ public final class PowerFaults {
         world.faults().miss("no Engine runs on " + name);
         continue;
       }
-      killed(machine);
+      killDaemon(machine);
       world.faults().log("the Engine on " + name + " is killed");
       effects.add("the Engine on " + name + " killed");
     }
@@ -120,43 +116,27 @@ public final class PowerFaults {
     return String.join(", ", effects);
   }
 
-  private void killed(Machine machine) {
+  void killDaemon(Machine machine) {
     world.daemons().kill(machine);
     world.wires().kill(machine.hostname());
     world.log().forget(machine.hostname());
   }
 
-  /** Stops a daemon after a fatal error; containers keep running. */
-  void engineFails(Machine machine, String why) {
-    killed(machine);
-    failed.add(machine.hostname());
-    world.faults().log("the Engine on %s stops: %s".formatted(machine.hostname(), why));
-    world.changed();
-  }
-
-  /** Restarts daemons that stopped with a fatal error. */
+  /** Restarts managers that stopped with a fatal error. */
   void restartFailed(List<String> names) {
-    List<String> stopped = names.stream().filter(failed::contains).toList();
-    if (!stopped.isEmpty()) {
-      restart(stopped);
-    }
+    names.forEach(name -> world.daemon(name).ifPresent(daemon -> daemon.membership().retry()));
   }
 
-  /** Starts stopped machines and daemons; running ones are unaffected. */
+  /** Starts stopped machines and daemons, and failed swarm components. */
   public void restart(List<String> names) {
     boolean any = false;
     for (String name : names) {
       Machine machine = world.machine(name);
-      if (machine.process().isEmpty()) {
-        any = true;
-        failed.remove(name);
-        boolean powerLost = !machine.powered();
-        world.faults().log(name + " starts");
-        if (!powerLost) {
-          // A restarting daemon kills its old containers (recorded: exit code 137).
-          machine.containers().killAll();
-        }
-        world.boot(machine, powerLost ? ContainerRuntime.POWER_LOST : ContainerRuntime.KILLED);
+      any |= machine.process().isEmpty() || world.hasFailed(name);
+      if (machine.process().isPresent()) {
+        restartFailed(List.of(name));
+      } else if (!world.faults().stops().postponeRestart(name)) {
+        start(machine);
       }
     }
     if (!any) {
@@ -169,6 +149,19 @@ public final class PowerFaults {
     world.changed();
   }
 
+  private void start(Machine machine) {
+    world.faults().log(machine.hostname() + " starts");
+    if (world.faults().stops().forget(machine.hostname())) {
+      world.boot(machine, 0);
+    } else if (machine.powered()) {
+      // A restarting daemon kills its old containers (recorded: exit code 137).
+      machine.containers().killAll();
+      world.boot(machine, ContainerRuntime.KILLED);
+    } else {
+      world.boot(machine, ContainerRuntime.POWER_LOST);
+    }
+  }
+
   /** Replaces machines with empty ones of the same name, and starts them. */
   public String replace(List<String> names) {
     world.faults().overlaps().release(NodeFault.Crash.class, names);
@@ -178,7 +171,7 @@ public final class PowerFaults {
       world.daemons().kill(machine);
       String bytes = EffectText.count(machine.disk().usedBytes(), "byte");
       effects.add("%s lost %s".formatted(name, bytes));
-      failed.remove(name);
+      world.faults().stops().forget(name);
       machine.containers().wipe();
       machine.networks().wipe();
       machine.disk().wipe();

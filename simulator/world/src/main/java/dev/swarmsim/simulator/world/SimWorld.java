@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.DaemonListener;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.IssuedCertificates;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.MachineState;
 import dev.swarmsim.simulator.world.node.Machines;
@@ -44,6 +45,7 @@ public class SimWorld implements Connectivity, Environment {
   private final EventQueue queue = new EventQueue();
   private final Machines machines = new Machines();
   private final TransactionCache transactions = new TransactionCache();
+  private final IssuedCertificates issuedCertificates = new IssuedCertificates();
   private final RandomStreams streams;
   private final RaftGroups groups;
   private final Daemons daemons = new Daemons();
@@ -81,6 +83,7 @@ public class SimWorld implements Connectivity, Environment {
       long drift = plan.clocks().drift(streams.stream("clock", node.name()));
       network.clock(node.name()).drift(drift);
     }
+    network.onHandshake(daemons.tls()::handshake);
     network.onDelivery((timeNanos, from, to, bytes) -> events.delivered(timeNanos, from, to));
   }
 
@@ -167,6 +170,11 @@ public class SimWorld implements Connectivity, Environment {
   }
 
   @Override
+  public IssuedCertificates issuedCertificates() {
+    return issuedCertificates;
+  }
+
+  @Override
   public RaftNode newMember(
       MemberId id, DurableState state, RandomGenerator random, long nowNanos) {
     return members.make(id, settings.raft(), state, random, nowNanos);
@@ -178,8 +186,34 @@ public class SimWorld implements Connectivity, Environment {
   }
 
   @Override
-  public void daemonFailed(Machine machine, String reason) {
-    faults.power().engineFails(machine, reason);
+  public void swarmFailed(Machine machine, String reason) {
+    log().forget(machine.hostname());
+    faults.log("the swarm component on %s stops: %s".formatted(machine.hostname(), reason));
+    changed();
+  }
+
+  @Override
+  public void swarmRestarts(Machine machine) {
+    faults.log("the swarm component on " + machine.hostname() + " starts");
+  }
+
+  /** Returns whether the daemon on a machine runs, but its manager and agent have failed. */
+  boolean hasFailed(String name) {
+    return daemon(name).flatMap(daemon -> daemon.membership().error()).isPresent();
+  }
+
+  /** Returns whether addresses and certificates allow these machines to connect to each other. */
+  public boolean canConnect(List<String> group) {
+    return group.stream()
+        .allMatch(
+            one ->
+                !machine(one).hasMoved()
+                    && group.stream().allMatch(other -> daemons.tls().trust(one, other)));
+  }
+
+  @Override
+  public long certificateRejectedNanos() {
+    return daemons.tls().lastRejectionNanos();
   }
 
   Daemons daemons() {
@@ -332,7 +366,7 @@ public class SimWorld implements Connectivity, Environment {
 
   @Override
   public boolean reaches(String from, String to) {
-    return !network.blocked(from, to);
+    return !network.blocked(from, to) && (from.equals(to) || !machine(to).hasMoved());
   }
 
   static String hostOf(String address) {

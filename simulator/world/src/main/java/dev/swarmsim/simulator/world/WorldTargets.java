@@ -42,7 +42,7 @@ final class WorldTargets implements ClusterFacts {
 
   @Override
   public boolean up(String node) {
-    return world.machine(node).up();
+    return world.machine(node).up() && !world.hasFailed(node);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.daemon;
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.scheduler.dispatcher.FollowerReplies;
 import dev.swarmsim.scheduler.leader.Incumbent;
+import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.scheduler.store.ObjectKind;
@@ -39,11 +40,12 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   private final SwarmMembership membership;
   private final NodeEngine engine;
   private final EngineHost host;
+  private final CertificateRenewer renewer;
   private Transport<NodeMessage> transport;
   private Optional<Manager> manager = Optional.empty();
   private Optional<AgentHost> agent = Optional.empty();
 
-  Daemon(Environment world, Machine machine) {
+  Daemon(Environment world, Machine machine, MutualTls tls) {
     this.world = world;
     this.machine = machine;
     this.process =
@@ -51,6 +53,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
             world.queue(),
             world.network().clock(machine.hostname()),
             world.wires().start(machine.hostname()));
+    this.renewer = new CertificateRenewer(this, () -> tls.requestCertificate(this));
     this.gateway = new ControlGateway(this);
     this.membership = new SwarmMembership(this);
     this.host = new DaemonEngineHost(this);
@@ -88,6 +91,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   /** Stops immediately, without a clean shutdown. The caller closes the connections. */
   void kill() {
+    renewer.stop();
     engine.gone();
     manager.ifPresent(Manager::drop);
     manager = Optional.empty();
@@ -97,15 +101,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   @Override
   public void fail(String reason) {
-    world
-        .queue()
-        .after(
-            0,
-            () -> {
-              if (machine.process().equals(Optional.of(process))) {
-                world.daemonFailed(machine, reason);
-              }
-            });
+    process.after(0, () -> membership.fail(reason));
   }
 
   /** Restarts the agent, so that it reports the machine's new resources. */
@@ -163,13 +159,20 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   @Override
   public void startAgent(int lostContainers) {
-    var started = new AgentHost(this, host, membership::roleChanged, lostContainers);
+    var started = new AgentHost(this, host, this::roleChanged, lostContainers);
     agent = Optional.of(started);
+    renewer.start();
     started.start();
+  }
+
+  private void roleChanged(NodeSpec.Role role) {
+    renewer.renew();
+    membership.roleChanged(role);
   }
 
   @Override
   public void stopAgent() {
+    renewer.stop();
     agent.ifPresent(AgentHost::stop);
     agent = Optional.empty();
   }
@@ -192,7 +195,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     if (to.equals(machine.address())) {
       // A message to this node bypasses the network, but waits for the current event to finish.
       process.after(0, () -> received(to, message));
-    } else {
+    } else if (!(message instanceof NodeMessage.Swarm) || !machine.hasMoved()) {
+      // A manager's calls pass through its own Raft member, which knows no leader once it has
+      // moved.
       transport.send(to, message);
     }
   }
@@ -213,6 +218,10 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   @Override
   public void received(String from, NodeMessage message) {
+    if (machine.hasMoved() && elsewhere(from) && !(message instanceof NodeMessage.Removed)) {
+      // Peers call the old address. Only the reply to this member's own call arrives.
+      return;
+    }
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
         membership.onRaftMessage(envelope);
@@ -232,11 +241,19 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
       case SESSION_REQUEST, HEARTBEAT_REQUEST, TASK_STATUS_REQUEST, ASSIGNMENTS_ACK ->
           fromAgent(from, message);
       case SESSION_REPLY, HEARTBEAT_REPLY, ASSIGNMENTS, SESSION_UPDATE, TASK_STATUS_REPLY ->
-          agent.ifPresent(running -> running.fromManager(from, message));
+          agent.ifPresent(running -> toAgent(running, from, message));
       case FORWARDED_REQUEST -> gateway.forwarded(from, message.getForwardedRequest());
       case FORWARDED_REPLY -> gateway.onReply(message.getForwardedReply());
       case BODY_NOT_SET -> throw new IllegalStateException("an empty message from " + from);
     }
+  }
+
+  private void toAgent(AgentHost running, String from, SwarmMessage message) {
+    renewer.rootAnnounced(
+        message.hasSessionReply()
+            ? message.getSessionReply().getRootDigest()
+            : message.getSessionUpdate().getRootDigest());
+    running.fromManager(from, message);
   }
 
   private void fromAgent(String from, SwarmMessage message) {

@@ -9,7 +9,6 @@ import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.engine.EventLog;
 import dev.swarmsim.simulator.world.engine.KnownTask;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
-import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -95,14 +94,14 @@ final class DaemonEngineHost implements EngineHost {
     return daemon.world().machines().all().stream()
         .filter(machine -> machine.up() && machine.networks().overlay(networkId).isPresent())
         .filter(machine -> daemon.world().gossip().connected(daemon.machine(), machine))
-        .map(Machine::hostname)
+        .map(machine -> machine.ip().current())
         .toList();
   }
 
   @Override
   public List<KnownTask> knownTasks() {
     return daemon.world().gossip().known(daemon.machine()).stream()
-        .map(known -> new KnownTask(known.task(), known.owner().hostname()))
+        .map(known -> new KnownTask(known.task(), known.owner().ip().current()))
         .toList();
   }
 }

@@ -17,7 +17,14 @@ final class DaemonInfo {
   private DaemonInfo() {}
 
   static EngineInfo of(Daemon daemon) {
-    return daemon.membership().isLocked() ? locked(daemon) : open(daemon);
+    if (daemon.membership().isLocked()) {
+      return unavailable(daemon, "locked", Refusals.LOCKED);
+    }
+    return daemon
+        .membership()
+        .error()
+        .map(error -> unavailable(daemon, "error", error))
+        .orElseGet(() -> open(daemon));
   }
 
   private static EngineInfo open(Daemon daemon) {
@@ -28,7 +35,7 @@ final class DaemonInfo {
     return new EngineInfo(
         state(daemon),
         saved.map(SavedNode::nodeId).orElse(""),
-        saved.isEmpty() ? "" : daemon.machine().advertised(),
+        saved.isEmpty() ? "" : daemon.machine().ip().current(),
         manager.isPresent(),
         leaderless ? Optional.of(Refusals.noLeader().getMessage()) : Optional.empty(),
         led.flatMap(known -> known.store().cluster())
@@ -61,13 +68,13 @@ final class DaemonInfo {
         .toList();
   }
 
-  private static EngineInfo locked(Daemon daemon) {
+  private static EngineInfo unavailable(Daemon daemon, String state, String error) {
     return new EngineInfo(
-        daemon.machine().saved().isEmpty() ? "inactive" : "locked",
+        state,
         "",
-        daemon.machine().advertised(),
+        daemon.machine().ip().current(),
         false,
-        Optional.of(Refusals.LOCKED),
+        Optional.of(error),
         Optional.empty(),
         0,
         0,

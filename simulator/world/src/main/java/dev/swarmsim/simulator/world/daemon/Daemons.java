@@ -12,6 +12,11 @@ import java.util.TreeMap;
 /** The running daemons, at most one on each machine. */
 public final class Daemons {
   private final Map<String, Daemon> running = new TreeMap<>();
+  private final MutualTls tls = new MutualTls(running);
+
+  public MutualTls tls() {
+    return tls;
+  }
 
   /**
    * Powers a machine on, if it is off, and starts its daemon.
@@ -20,7 +25,7 @@ public final class Daemons {
    */
   public void start(Environment world, Machine machine, int lostContainers) {
     machine.powered(true);
-    var daemon = new Daemon(world, machine);
+    var daemon = new Daemon(world, machine, tls);
     running.put(machine.hostname(), daemon);
     machine.process(Optional.of(daemon.process()));
     daemon.start(lostContainers);
@@ -55,11 +60,11 @@ public final class Daemons {
     return best;
   }
 
-  /** Returns the managers that are neither paused nor locked, sorted by name. */
+  /** Returns the managers that are not paused, locked or failed, sorted by name. */
   public List<String> liveManagers() {
     return running.values().stream()
         .filter(daemon -> daemon.machine().up() && daemon.isManager())
-        .filter(daemon -> !daemon.membership().isLocked())
+        .filter(daemon -> !daemon.membership().isLocked() && daemon.membership().error().isEmpty())
         .map(Daemon::hostname)
         .toList();
   }

@@ -130,17 +130,20 @@ public final class ControlGateway {
 
   /** Substitutes the managers' advertised addresses, which docker prints in join commands. */
   private ControlReply asAdvertised(ControlReply reply) {
-    if (!reply.hasNodes()) {
-      return reply;
-    }
     var rewritten = reply.toBuilder();
-    for (Node.Builder node : rewritten.getNodesBuilder().getNodesBuilderList()) {
-      if (node.hasManagerStatus()) {
-        ManagerStatus.Builder status = node.getManagerStatusBuilder();
-        status.setAddress(daemon.world().machines().asAdvertised(status.getAddress()));
-      }
+    if (reply.hasNodes()) {
+      rewritten.getNodesBuilder().getNodesBuilderList().forEach(this::advertise);
+    } else if (reply.hasNode()) {
+      advertise(rewritten.getNodeBuilder());
     }
     return rewritten.build();
+  }
+
+  private void advertise(Node.Builder node) {
+    if (node.hasManagerStatus()) {
+      ManagerStatus.Builder status = node.getManagerStatusBuilder();
+      status.setAddress(daemon.world().machines().asAdvertised(status.getAddress()));
+    }
   }
 
   private static ControlReply throwIfError(ControlReply reply) {

@@ -161,7 +161,7 @@ public final class Leadership {
     switch (message.getBodyCase()) {
       case SESSION_REQUEST -> {
         talked(message.getSessionRequest().getNodeId(), message);
-        dispatcher.sessionRequested(now, from, message.getSessionRequest());
+        dispatcher.sessionRequested(now, from, sourceIp(from), message.getSessionRequest());
       }
       case HEARTBEAT_REQUEST -> dispatcher.heartbeat(now, from, message.getHeartbeatRequest());
       case TASK_STATUS_REQUEST -> dispatcher.taskStatus(now, from, message.getTaskStatusRequest());
@@ -170,6 +170,12 @@ public final class Leadership {
           throw new IllegalArgumentException(message.getBodyCase() + " is not for a dispatcher");
     }
     settle();
+  }
+
+  private String sourceIp(String from) {
+    return from.equals(daemon.machine().address())
+        ? daemon.machine().ip().local()
+        : daemon.world().machines().at(from).ip().current();
   }
 
   private void talked(String nodeId, SwarmMessage message) {

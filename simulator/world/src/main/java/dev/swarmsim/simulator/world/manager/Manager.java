@@ -12,6 +12,7 @@ import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.leader.Member;
 import dev.swarmsim.scheduler.leader.MemberList;
 import dev.swarmsim.scheduler.model.Peer;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.MemberStep;
@@ -148,8 +149,13 @@ public final class Manager implements RaftHost.Application, MemberList {
                     voter.name(),
                     voter.address(),
                     leader.equals(Optional.of(voter.id())),
-                    voter.id().equals(id) || peerTracker.isReachable(voter.address())))
+                    voter.id().equals(id) || isReachable(voter.address())))
         .toList();
+  }
+
+  /** A member with a new address still sends messages, but cannot be reached. */
+  private boolean isReachable(String address) {
+    return peerTracker.isReachable(address) && !daemon.world().machines().at(address).hasMoved();
   }
 
   /** Returns whether a voter has this address. */
@@ -193,7 +199,8 @@ public final class Manager implements RaftHost.Application, MemberList {
    * the swarm has an invalid certificate and gets no reply.
    */
   private void notifyRemoved(String address, MemberId removed) {
-    if (replica.knowsNodeAt(address)) {
+    Optional<SavedNode> sender = daemon.world().machines().at(address).saved();
+    if (sender.flatMap(node -> store().get(ObjectKind.NODE, node.nodeId())).isPresent()) {
       daemon.send(address, new NodeMessage.Removed(removed));
     }
   }

@@ -47,12 +47,6 @@ final class Replica {
     return store;
   }
 
-  /** Returns whether this is the last known address of a node in the swarm. */
-  boolean knowsNodeAt(String address) {
-    return store.all(ObjectKind.NODE).stream()
-        .anyMatch(node -> node.getStatus().getAddress().equals(address));
-  }
-
   /** Applies a transaction and returns the changes. */
   List<StoreEvent<?>> apply(ByteString entry) {
     List<StoreEvent<?>> events = store.apply(transactions.of(entry));

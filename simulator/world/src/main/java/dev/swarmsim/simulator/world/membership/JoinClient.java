@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.node.NodeCertificate;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.PendingCalls;
 import dev.swarmsim.simulator.world.node.SavedNode;
@@ -42,7 +43,7 @@ final class JoinClient {
    * Joins a swarm. A malformed token or an unknown host fails immediately; remote errors are
    * reported after 10 s.
    */
-  CompletableFuture<NodeSpec.Role> join(SwarmJoin request) {
+  CompletableFuture<NodeSpec.Role> join(SwarmJoin request, String advertiseAddress) {
     if (daemon.machine().saved().isPresent()) {
       return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
     }
@@ -52,15 +53,24 @@ final class JoinClient {
     String given = request.remote();
     String remote = given.contains(":") ? given : given + ":" + Machine.SWARM_PORT;
     String host = remote.substring(0, remote.lastIndexOf(':'));
-    if (!daemon.world().machines().resolves(host)) {
+    String port = remote.substring(host.length());
+    Optional<Machine> target = daemon.world().machines().resolve(host);
+    if (target.isEmpty() && !host.matches("[0-9.]+|\\[.*")) {
       return CompletableFuture.failedFuture(Refusals.noSuchHost(host));
     }
+    Optional<EngineException> untrusted = target.flatMap(this::certificateError);
+    if (untrusted.isPresent()) {
+      return CompletableFuture.failedFuture(untrusted.get());
+    }
+    String ip =
+        daemon.world().machines().find(host).map(named -> named.ip().current()).orElse(host);
+    daemon.machine().ip().advertise(advertiseAddress);
     daemon.listen(request.listenPort());
     long started = daemon.nowNanos();
-    long number = calls.open(RETRY_PERIOD_NANOS, () -> Refusals.cannotConnect(remote));
+    long number = calls.open(RETRY_PERIOD_NANOS, () -> Refusals.cannotConnect(ip + port));
     CompletableFuture<SwarmMessage.JoinReply> result = calls.future(number);
     daemon.send(
-        daemon.world().machines().address(remote),
+        target.map(Machine::hostname).orElse(host) + port,
         new NodeMessage.Swarm(
             SwarmMessage.newBuilder()
                 .setJoinRequest(
@@ -74,6 +84,30 @@ final class JoinClient {
     CompletableFuture<?> unused =
         result.whenComplete((reply, failure) -> onReply(reply, failure, started, done));
     return done;
+  }
+
+  /** Verifies the root and the certificate of a reachable manager by this machine's clock. */
+  private Optional<EngineException> certificateError(Machine manager) {
+    if (!manager.up()
+        || manager.saved().filter(SavedNode::manager).isEmpty()
+        || !daemon.world().gossip().connected(daemon.machine(), manager)) {
+      return Optional.empty();
+    }
+    NodeCertificate presented = manager.certificate().orElseThrow();
+    long now = daemon.process().wallNanos();
+    return presented
+        .rootError(now)
+        .map(error -> new EngineException(500, error))
+        .or(() -> presented.handshakeError(now).map(JoinClient::handshakeFailed));
+  }
+
+  private static EngineException handshakeFailed(String error) {
+    return new EngineException(
+        503,
+        "rpc error: code = Unavailable desc = connection error: desc = \"transport:"
+            + " authentication handshake failed: "
+            + error
+            + "\"");
   }
 
   private void onReply(
@@ -106,6 +140,14 @@ final class JoinClient {
   }
 
   private void enter(SwarmMessage.JoinReply reply, CompletableFuture<NodeSpec.Role> done) {
+    NodeCertificate issued = daemon.world().issuedCertificates().fetch(reply.getNodeId());
+    Optional<String> invalid =
+        issued.validationError(reply.getNodeId(), daemon.process().wallNanos());
+    if (invalid.isPresent()) {
+      done.completeExceptionally(new EngineException(500, invalid.get()));
+      return;
+    }
+    daemon.machine().certificate(issued);
     daemon
         .machine()
         .saved(

@@ -34,7 +34,7 @@ final class JoinProxy {
     Optional<Leadership> leadership = manager.flatMap(Manager::leadership);
     Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
     if (leadership.isPresent()) {
-      leadership.get().join(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
+      leadership.get().join(request, reply -> issueAndReply(from, reply));
     } else if (leader.isPresent()) {
       long number = ++last;
       forwarded.put(number, new Origin(from, request.getRequest()));
@@ -55,6 +55,17 @@ final class JoinProxy {
               .build());
     }
     // A worker ignores joins, so the joining node times out with a connection error.
+  }
+
+  private void issueAndReply(String to, SwarmMessage reply) {
+    if (!reply.getJoinReply().hasError()) {
+      String nodeId = reply.getJoinReply().getNodeId();
+      daemon
+          .world()
+          .issuedCertificates()
+          .put(nodeId, CertificateAuthority.issue(daemon, nodeId).orElseThrow());
+    }
+    send(to, reply);
   }
 
   /** Relays the reply to a forwarded join; returns false if this proxy did not forward it. */

@@ -60,6 +60,7 @@ final class RaftJoin {
     if (requested || daemon.manager().isPresent()) {
       return;
     }
+    daemon.machine().ip().register();
     requested = true;
     sendRequest();
   }
@@ -167,8 +168,8 @@ final class RaftJoin {
   }
 
   /**
-   * Starts the manager from its log. An unreadable log stops the daemon, because a member that has
-   * lost votes or entries is unsafe.
+   * Starts the manager from its log. An unreadable log stops the swarm component, because a member
+   * that has lost votes or entries is unsafe.
    */
   private void resume(MemberId id, String group) {
     OpenedMember opened;

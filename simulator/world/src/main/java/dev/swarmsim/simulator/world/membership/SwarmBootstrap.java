@@ -17,12 +17,12 @@ import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
 import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.NodeCertificate;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /** Implements {@code docker swarm init}, with and without {@code --force-new-cluster}. */
 public final class SwarmBootstrap {
@@ -30,7 +30,6 @@ public final class SwarmBootstrap {
   private static final int MIN_PORT = 1024;
   private static final int MAX_PORT = 49_151;
   private static final int MAX_SUBNET_SIZE = 29;
-  private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
   private final MembershipContext daemon;
   private final RaftJoin raftJoin;
@@ -73,7 +72,9 @@ public final class SwarmBootstrap {
       return CompletableFuture.failedFuture(error.get());
     }
     request = requested;
-    daemon.machine().advertise(requested.advertiseAddress().replaceFirst(":\\d+$", ""));
+    // Unlike a join, init always advertises an address.
+    String advertised = requested.advertiseAddress();
+    daemon.machine().ip().advertise(advertised.isEmpty() ? daemon.hostname() : advertised);
     daemon.listen(requested.listenPort());
     try {
       if (saved.isPresent()) {
@@ -90,7 +91,7 @@ public final class SwarmBootstrap {
 
   /**
    * Restores the saved state after the new log could not be written. If the node was already in a
-   * swarm, its daemon fails, because the old manager has stopped.
+   * swarm, its swarm component fails, because the old manager has stopped.
    */
   private void rollBack(Optional<SavedNode> saved, String why) {
     daemon.machine().saved(saved);
@@ -102,7 +103,7 @@ public final class SwarmBootstrap {
   }
 
   private Optional<EngineException> error(SwarmInit requested) {
-    if (!isOwnAddress(requested.advertiseAddress())) {
+    if (!daemon.machine().ip().canAdvertise(requested.advertiseAddress())) {
       return Optional.of(Refusals.badAdvertiseAddress());
     }
     int port = requested.dataPathPort();
@@ -115,18 +116,6 @@ public final class SwarmBootstrap {
         : Optional.empty();
   }
 
-  /**
-   * Accepts the hostname, the only interface, or any specific IPv4 address, since routing does not
-   * depend on it.
-   */
-  private boolean isOwnAddress(String address) {
-    String host = address.replaceFirst(":\\d+$", "");
-    return host.isEmpty()
-        || host.equals(daemon.hostname())
-        || host.equals("eth0")
-        || (IPV4.matcher(host).matches() && !host.equals("0.0.0.0"));
-  }
-
   private void createCluster() {
     daemon.machine().beginsSwarm();
     var random = daemon.machine().random(daemon.world().streams(), "init");
@@ -137,6 +126,7 @@ public final class SwarmBootstrap {
         SavedNode.admitted(nodeId, Ids.next(random), NodeSpec.Role.MANAGER, List.of(peer(nodeId)))
             .withMember(id.value(), group);
     daemon.machine().saved(Optional.of(node));
+    daemon.machine().certificate(NodeCertificate.ofNewSwarm(daemon.process().wallNanos()));
     raftJoin.bootstrap(id, group, node);
     daemon.world().changed();
     daemon.startAgent(0);

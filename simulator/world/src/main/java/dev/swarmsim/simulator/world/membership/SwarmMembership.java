@@ -27,7 +27,11 @@ public final class SwarmMembership {
   /** How long Docker takes to shut down a node's components (recorded: at least 0.8 s). */
   private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(800);
 
+  private static final String CERTIFICATE_ERROR =
+      "error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: ";
+
   private final MembershipContext daemon;
+  private final SwarmSupervisor supervisor;
   private final RaftJoin raftJoin;
   private final SwarmBootstrap bootstrap;
   private final JoinClient joinClient;
@@ -46,6 +50,7 @@ public final class SwarmMembership {
     this.bootstrap = new SwarmBootstrap(daemon, raftJoin, this::leaveSwarm);
     this.joinClient = new JoinClient(daemon, raftJoin);
     this.joinProxy = new JoinProxy(daemon);
+    this.supervisor = new SwarmSupervisor(daemon.process(), this::restartComponents);
   }
 
   /** Returns the bootstrap, which holds the options of {@code docker swarm init} on this node. */
@@ -72,10 +77,20 @@ public final class SwarmMembership {
   }
 
   private void startComponents(SavedNode saved) {
+    Optional<String> invalid =
+        daemon
+            .machine()
+            .certificate()
+            .flatMap(own -> own.validationError(saved.nodeId(), daemon.process().wallNanos()));
+    if (invalid.isPresent()) {
+      reportFailure(CERTIFICATE_ERROR + invalid.get(), false);
+      return;
+    }
     if (saved.manager()) {
       raftJoin.resume(saved);
     }
     daemon.startAgent(lostContainers);
+    lostContainers = 0;
   }
 
   /**
@@ -86,6 +101,42 @@ public final class SwarmMembership {
     return !resumed
         || daemon.manager().flatMap(Manager::leaderAddress).isPresent()
         || daemon.agentWasInSession();
+  }
+
+  // ---- Failure
+
+  /** Returns the error that keeps the manager and the agent from running. */
+  public Optional<String> error() {
+    return supervisor.error();
+  }
+
+  /** Stops the manager and the agent after a fatal error; see {@link SwarmSupervisor}. */
+  public void fail(String reason) {
+    if (daemon.machine().saved().isEmpty() || error().isPresent()) {
+      return;
+    }
+    boolean ready = isActive();
+    raftJoin.stop();
+    daemon.stopAgent();
+    daemon.process().after(0, this::resetConnections);
+    reportFailure(reason, ready);
+  }
+
+  private void reportFailure(String reason, boolean ready) {
+    supervisor.failed(reason, ready);
+    daemon.world().swarmFailed(daemon.machine(), reason);
+  }
+
+  /** Restarts a failed manager and agent without waiting for the backoff. */
+  public void retry() {
+    daemon.process().run(supervisor::restart);
+  }
+
+  private void restartComponents() {
+    resumed = true;
+    daemon.world().swarmRestarts(daemon.machine());
+    startComponents(daemon.machine().saved().orElseThrow());
+    daemon.world().changed();
   }
 
   // ---- Autolock
@@ -117,6 +168,10 @@ public final class SwarmMembership {
     locked = false;
     startComponents(saved.get());
     daemon.world().changed();
+    if (error().isPresent()) {
+      return CompletableFuture.failedFuture(
+          new EngineException(500, "swarm component could not be started: " + error().get()));
+    }
     var done = new CompletableFuture<Void>();
     awaitLeader(done, daemon.nowNanos() + ControlGateway.TIMEOUT_NANOS);
     return done;
@@ -135,13 +190,20 @@ public final class SwarmMembership {
   // ---- Init and join
 
   public CompletableFuture<String> init(SwarmInit request) {
+    if (error().isPresent() && request.forceNewCluster()) {
+      return CompletableFuture.failedFuture(Refusals.worker());
+    }
     return locked && request.forceNewCluster()
         ? CompletableFuture.failedFuture(Refusals.locked())
         : bootstrap.init(request);
   }
 
   public CompletableFuture<NodeSpec.Role> join(SwarmJoin request) {
-    return joinClient.join(request);
+    return join(request, "");
+  }
+
+  public CompletableFuture<NodeSpec.Role> join(SwarmJoin request, String advertiseAddress) {
+    return joinClient.join(request, advertiseAddress);
   }
 
   // ---- Role changes
@@ -189,6 +251,7 @@ public final class SwarmMembership {
     boolean wasManager = daemon.isManager();
     locked = false;
     resumed = false;
+    supervisor.reset();
     raftJoin.stop();
     daemon.stopAgent();
     daemon.machine().containers().forgetTasks();

@@ -39,6 +39,8 @@ public interface Environment extends VirtualClock {
 
   RaftGroups groups();
 
+  IssuedCertificates issuedCertificates();
+
   /** Creates a Raft member that starts from the given state. */
   RaftNode newMember(MemberId id, DurableState state, RandomGenerator random, long nowNanos);
 
@@ -48,8 +50,11 @@ public interface Environment extends VirtualClock {
   /** Notifies checks and observers that machines, links, roles or locks changed. */
   void changed();
 
-  /** Stops the daemon on a machine after a fatal error; its containers keep running. */
-  void daemonFailed(Machine machine, String reason);
+  /** Reports that a fatal error has stopped the manager and the agent on a machine. */
+  void swarmFailed(Machine machine, String reason);
+
+  /** Reports that they are started again. */
+  void swarmRestarts(Machine machine);
 
   /** Ends the run because of a bug in the simulator. */
   void fail(Throwable thrown);

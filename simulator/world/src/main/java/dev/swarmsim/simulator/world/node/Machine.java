@@ -29,7 +29,9 @@ public final class Machine {
   private final CrashPointTrigger crashPoint = new CrashPointTrigger();
   private boolean powered;
   private int swarmsBegun;
-  private String advertised = "";
+  private final MachineAddress ip;
+  private Optional<NodeCertificate> certificate = Optional.empty();
+  private String rootDigest = "";
   private int port;
   private String address;
 
@@ -37,6 +39,7 @@ public final class Machine {
     this.networks = networks;
     this.firstPlan = plan;
     this.plan = plan;
+    this.ip = new MachineAddress(plan.name(), plan.ip());
     listensOn(SWARM_PORT);
     this.disk = disk;
     this.containers = containers;
@@ -77,18 +80,31 @@ public final class Machine {
     return streams.stream(purpose, all.toArray(String[]::new));
   }
 
-  /**
-   * Sets an additional address at which other nodes can join.
-   *
-   * @param host an IP address; any other value stands for the hostname
-   */
-  public void advertise(String host) {
-    advertised = host.matches("[0-9.]+") ? host : "";
+  public MachineAddress ip() {
+    return ip;
   }
 
-  /** Returns the advertised address, without a port. */
-  public String advertised() {
-    return advertised.isEmpty() ? hostname() : advertised;
+  /** Returns whether this is a Raft member that no longer has the address its peers connect to. */
+  public boolean hasMoved() {
+    return !ip.has(ip.registered()) && saved.filter(node -> node.raftId() != 0).isPresent();
+  }
+
+  /** Returns the node's certificate; empty outside a swarm. */
+  public Optional<NodeCertificate> certificate() {
+    return certificate;
+  }
+
+  public void certificate(NodeCertificate issued) {
+    certificate = Optional.of(issued);
+  }
+
+  /** Returns the digest of the certificate's root; empty before the first dispatcher session. */
+  public String rootDigest() {
+    return rootDigest;
+  }
+
+  public void rootDigest(String digest) {
+    rootDigest = digest;
   }
 
   /** Sets the swarm port, which survives a restart of the daemon. */
@@ -141,6 +157,8 @@ public final class Machine {
     saved = now;
     if (now.isEmpty()) {
       agentState = Optional.empty();
+      certificate = Optional.empty();
+      rootDigest = "";
       networks.leftSwarm();
     }
   }

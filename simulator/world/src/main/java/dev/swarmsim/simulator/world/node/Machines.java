@@ -2,11 +2,13 @@ package dev.swarmsim.simulator.world.node;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
-/** The machines of a world, with lookup by name and by advertised address. */
+/** The machines of a world, with lookup by name and by address. */
 public final class Machines {
   private final Map<String, Machine> machines = new TreeMap<>();
 
@@ -36,26 +38,30 @@ public final class Machines {
     return machine;
   }
 
-  /** Replaces an advertised host in a {@code host:port} with the name of its machine. */
-  public String address(String advertised) {
-    int port = advertised.lastIndexOf(':');
-    return machines.values().stream()
-        .filter(machine -> machine.advertised().equals(advertised.substring(0, port)))
-        .findFirst()
-        .map(machine -> machine.hostname() + advertised.substring(port))
-        .orElse(advertised);
+  /** Returns the machine with this name, if there is one. */
+  public Optional<Machine> find(String name) {
+    return Optional.ofNullable(machines.get(name));
   }
 
-  /** Returns whether a host can be resolved; an IP address always can. */
-  public boolean resolves(String host) {
-    return host.matches("[0-9.]+|\\[.*")
-        || machines.containsKey(host)
-        || machines.values().stream().anyMatch(machine -> machine.advertised().equals(host));
+  /** Returns the machine with this name or IP address; a manager that advertises it comes first. */
+  public Optional<Machine> resolve(String host) {
+    return find(host)
+        .or(
+            () ->
+                inPlanOrder.stream()
+                    .filter(machine -> machine.ip().has(host))
+                    .min(
+                        Comparator.comparing(
+                            machine -> !machine.saved().map(SavedNode::manager).orElse(false))));
   }
 
-  /** Returns a {@code host:port} with the host that its machine advertises. */
+  /** Returns the machine at a transport address, {@code hostname:port}. */
+  public Machine at(String address) {
+    return named(address.substring(0, address.lastIndexOf(':')));
+  }
+
+  /** Converts a manager's transport address to the {@code ip:port} in the Raft membership. */
   public String asAdvertised(String address) {
-    int port = address.lastIndexOf(':');
-    return named(address.substring(0, port)).advertised() + address.substring(port);
+    return at(address).ip().registered() + address.substring(address.lastIndexOf(':'));
   }
 }

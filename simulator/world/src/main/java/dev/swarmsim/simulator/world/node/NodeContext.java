@@ -12,7 +12,7 @@ public interface NodeContext {
   /** Sends a message to a {@code host:port}, which may be this node's own. */
   void send(String to, NodeMessage message);
 
-  /** Stops the daemon after the current event because of an error that it cannot recover from. */
+  /** Stops the manager and the agent after the current event because of a fatal error. */
   void fail(String reason);
 
   default String hostname() {

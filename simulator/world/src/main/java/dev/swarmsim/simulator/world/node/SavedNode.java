@@ -6,8 +6,8 @@ import dev.swarmsim.scheduler.model.Peer;
 import java.util.List;
 
 /**
- * The swarm state that survives a daemon restart, besides the Raft log; it stands in for the node's
- * certificate. Writes are rare and count as durable immediately.
+ * The swarm state that survives a daemon restart, besides the Raft log and the {@link
+ * NodeCertificate}. Writes are rare and count as durable immediately.
  *
  * @param nodeId the node's id
  * @param clusterId the cluster's id

@@ -1,0 +1,89 @@
+package dev.swarmsim.simulator.world.node;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The IP address of a machine, and the address under which its swarm knows it.
+ *
+ * <p>The simulated network routes by hostname, so that traces and faults name machines. IP
+ * addresses appear wherever Docker shows or compares them.
+ */
+public final class MachineAddress {
+  private static final String UNSPECIFIED = "0.0.0.0";
+  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
+  private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+
+  private final String hostname;
+  private String ip;
+  private Optional<String> secondary = Optional.empty();
+  private boolean advertises;
+  private String registered;
+
+  MachineAddress(String hostname, String ip) {
+    this.hostname = hostname;
+    this.ip = ip;
+    this.registered = ip;
+  }
+
+  /** Returns the address that the machine currently uses for swarm traffic. */
+  public String current() {
+    return secondary.orElse(ip);
+  }
+
+  /** Returns the address in the Raft membership, which SwarmKit never updates. */
+  public String registered() {
+    return registered;
+  }
+
+  /**
+   * Returns the source address of a manager's calls to itself. Without an advertise address that is
+   * its listen address (moby issue 35437).
+   */
+  public String local() {
+    return advertises ? registered : UNSPECIFIED;
+  }
+
+  /** Returns whether the machine has this address. */
+  public boolean has(String address) {
+    return ip.equals(address) || current().equals(address);
+  }
+
+  /** Accepts no value, the hostname, the only interface, or any specific IPv4 address. */
+  public boolean canAdvertise(String address) {
+    String host = host(address);
+    return host.isEmpty() || host.equals(hostname) || host.equals("eth0") || isSpecific(host);
+  }
+
+  /**
+   * Applies {@code --advertise-addr}. An IP address that the machine does not have becomes its
+   * secondary address, so that commands from tutorials work unchanged.
+   *
+   * @param address empty, or not valid, to let the other nodes detect the address
+   */
+  public void advertise(String address) {
+    String host = host(address);
+    advertises = !host.isEmpty() && canAdvertise(address);
+    secondary = Optional.of(host).filter(MachineAddress::isSpecific);
+    register();
+  }
+
+  /** Records the current address as the one with which the node enters a Raft group. */
+  public void register() {
+    registered = current();
+  }
+
+  /** Replaces all addresses of the machine. */
+  public void change(String address) {
+    ip = address;
+    secondary = Optional.empty();
+  }
+
+  private static boolean isSpecific(String host) {
+    return IPV4.matcher(host).matches() && !host.equals(UNSPECIFIED);
+  }
+
+  private static String host(String address) {
+    return address.replaceFirst(":\\d+$", "");
+  }
+}
