@@ -22,7 +22,7 @@ final class RollingUpdate {
   private final Service service;
   private final RollingUpdateConfig settings;
   private final UpdateProgress progress;
-  private final UpdateMonitor watch;
+  private final UpdateMonitor watch = new UpdateMonitor();
   private final Deque<List<Task>> slots;
   private final int slotCount;
   private final List<UpdateWorker> workers = new ArrayList<>();
@@ -48,7 +48,6 @@ final class RollingUpdate {
     this.service = service;
     this.settings = RollingUpdateConfig.of(service);
     this.progress = new UpdateProgress(transactor, service.getId());
-    this.watch = new UpdateMonitor(settings.monitorNanos());
     this.slots = new ArrayDeque<>(outdated);
     this.slotCount = outdated.size();
     this.nowNanos = nowNanos;
@@ -118,7 +117,7 @@ final class RollingUpdate {
     }
     if (phase == Phase.DRAINING && workers.stream().allMatch(UpdateWorker::isIdle)) {
       phase = stopped ? Phase.DONE : Phase.MONITORING;
-      monitorEndNanos = this.nowNanos + settings.monitorNanos();
+      monitorEndNanos = this.nowNanos + settings.finalMonitorNanos();
     }
     if (phase == Phase.MONITORING) {
       monitor();
@@ -168,7 +167,9 @@ final class RollingUpdate {
 
   /** Counts an ended task and applies the failure action if the failure ratio is exceeded. */
   private boolean exceedsFailureRatio(String taskId) {
-    if (!watch.countsAsFailure(taskId, nowNanos)
+    long monitorNanos =
+        phase == Phase.MONITORING ? settings.finalMonitorNanos() : settings.monitorNanos();
+    if (!watch.countsAsFailure(taskId, nowNanos, monitorNanos)
         || (float) watch.failures() / slotCount <= settings.maxFailureRatio()) {
       return false;
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param parallelism the number of slots updated concurrently; 0 for all
  * @param delayNanos the pause after each slot, in virtual nanoseconds
  * @param monitorNanos how long a new task is monitored, in virtual nanoseconds; five seconds by
- *     default, and always longer than the delay, since failures are processed only between slots
+ *     default
  * @param failureAction what to do about failures
  * @param maxFailureRatio the fraction of outdated slots that may fail
  * @param order whether the old task stops first or the new task starts first
@@ -29,17 +29,22 @@ record RollingUpdateConfig(
   static RollingUpdateConfig of(Service service) {
     ServiceSpec spec = service.getSpec();
     UpdateConfig config = isRollingBack(service) ? Defaults.rollback(spec) : Defaults.update(spec);
-    long monitor = Defaults.monitorNanos(config);
-    if (config.getDelay() >= monitor) {
-      monitor = config.getDelay() + TimeUnit.SECONDS.toNanos(1);
-    }
+
     return new RollingUpdateConfig(
         config.getParallelism(),
         config.getDelay(),
-        monitor,
+        Defaults.monitorNanos(config),
         config.getFailureAction(),
         config.getMaxFailureRatio(),
         config.getOrder());
+  }
+
+  /**
+   * Returns the monitoring period after the last slot. It always exceeds the delay, because
+   * failures of the last tasks are only processed once their delay has passed.
+   */
+  long finalMonitorNanos() {
+    return delayNanos >= monitorNanos ? delayNanos + TimeUnit.SECONDS.toNanos(1) : monitorNanos;
   }
 
   static boolean isRollingBack(Service service) {

@@ -9,11 +9,6 @@ final class UpdateMonitor {
 
   private final TreeMap<String, Long> startedNanos = new TreeMap<>();
   private final TreeSet<String> failed = new TreeSet<>();
-  private final long monitorNanos;
-
-  UpdateMonitor(long monitorNanos) {
-    this.monitorNanos = monitorNanos;
-  }
 
   void created(String taskId) {
     startedNanos.put(taskId, NOT_YET);
@@ -27,7 +22,7 @@ final class UpdateMonitor {
    * Counts an ended task; false if it is not from this update, is past its monitoring period, or
    * was already counted.
    */
-  boolean countsAsFailure(String taskId, long nowNanos) {
+  boolean countsAsFailure(String taskId, long nowNanos, long monitorNanos) {
     Long since = startedNanos.get(taskId);
     boolean monitored = since != null && (since == NOT_YET || nowNanos - since <= monitorNanos);
     return monitored && failed.add(taskId);
