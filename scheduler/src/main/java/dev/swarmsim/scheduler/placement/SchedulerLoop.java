@@ -25,6 +25,10 @@ import java.util.function.Consumer;
  * the latest. It decides on all pending tasks, then writes the decisions in as many transactions as
  * needed; commits in the meantime are left to the next pass. Tasks without a suitable node stay
  * pending with the reason and are retried in every pass.
+ *
+ * <p>As in Docker (moby issue 53722), a task that finds no node is dropped from the queue if its
+ * service has a newer spec version, even if only a label or the replica count changed. It stays
+ * pending until the task itself changes or a new leader retries it once.
  */
 public final class SchedulerLoop implements ControlLoop {
   /** How long a pass waits for further commits, in virtual nanoseconds. */
@@ -56,6 +60,10 @@ public final class SchedulerLoop implements ControlLoop {
   private DecisionWriter writer;
   private Deque<SchedulingDecision> decisions = new ArrayDeque<>();
   private boolean passing;
+
+  /** Whether SwarmKit would also retry unassigned tasks in the next pass, and so may drop them. */
+  private boolean retryDue = true;
+
   private long lastNanos;
   private long firstCommitNanos = NEVER;
   private long deadlineNanos = NEVER;
@@ -96,6 +104,7 @@ public final class SchedulerLoop implements ControlLoop {
       } else if (event.kind() == ObjectKind.NODE) {
         event.about(ObjectKind.NODE).ifPresent(nodeSet::nodeChanged);
         ofInterest |= event.after().isPresent();
+        retryDue |= event.after().isPresent();
       }
     }
     boolean armed = deadlineNanos != NEVER;
@@ -124,6 +133,7 @@ public final class SchedulerLoop implements ControlLoop {
   /** Updates usage, queue and failures; returns whether the event calls for another pass. */
   private boolean noteTask(StoreEvent<Task> change) {
     nodeSet.taskChanged(change);
+    retryDue |= triggersRetry(change);
     if (change.after().isEmpty()) {
       waiting.remove(change.object().getId());
       preassigned.remove(change.object().getId());
@@ -140,6 +150,24 @@ public final class SchedulerLoop implements ControlLoop {
       failures.record(task, lastNanos);
     }
     return isWaiting(task) || state > TaskState.RUNNING_VALUE;
+  }
+
+  /**
+   * Returns whether the event queues an unassigned task, ends a task, or frees a node's resources.
+   */
+  private static boolean triggersRetry(StoreEvent<Task> change) {
+    Task task = change.object();
+    if (change.after().isEmpty()) {
+      return isActive(task) && !isWaiting(task);
+    }
+    return isActive(task)
+        ? task.getNodeId().isEmpty()
+        : change.before().filter(SchedulerLoop::isActive).isPresent();
+  }
+
+  private static boolean isActive(Task task) {
+    int state = task.getStatus().getStateValue();
+    return state >= TaskState.PENDING_VALUE && state <= TaskState.RUNNING_VALUE;
   }
 
   private void noteWaiting(Task task) {
@@ -172,7 +200,12 @@ public final class SchedulerLoop implements ControlLoop {
     submit(
         transaction -> {
           Scheduler scheduler = new Scheduler(nodeSet, failures, transaction.nowNanos());
-          decisions = new SchedulingPass(transaction, scheduler).decide(waiting.values());
+          var pass = new SchedulingPass(transaction, scheduler);
+          decisions = pass.decide(waiting.values());
+          if (retryDue) {
+            pass.outdatedUnplaced().forEach(task -> waiting.remove(task.getId()));
+          }
+          retryDue = false;
           writer.write(transaction, decisions);
         });
   }

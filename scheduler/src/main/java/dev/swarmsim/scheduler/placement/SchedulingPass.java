@@ -25,6 +25,7 @@ final class SchedulingPass {
   private final StoreView view;
   private final Scheduler scheduler;
   private final Deque<SchedulingDecision> decisions = new ArrayDeque<>();
+  private final List<Task> outdatedUnplaced = new ArrayList<>();
 
   SchedulingPass(StoreView view, Scheduler scheduler) {
     this.view = view;
@@ -51,6 +52,13 @@ final class SchedulingPass {
     return decisions;
   }
 
+  /**
+   * Returns the tasks of older spec versions that found no node. Their status is left unchanged.
+   */
+  List<Task> outdatedUnplaced() {
+    return outdatedUnplaced;
+  }
+
   private void place(List<Task> group) {
     Scheduler.Outcome outcome = scheduler.place(group);
     for (Placed placed : outcome.placements()) {
@@ -58,7 +66,11 @@ final class SchedulingPass {
     }
     if (!outcome.unplaced().isEmpty()) {
       String reason = outcome.explanation().noSuitableNode();
-      outcome.unplaced().forEach(task -> keepPending(task, reason));
+      if (isOutdated(group.getFirst())) {
+        outdatedUnplaced.addAll(outcome.unplaced());
+      } else {
+        outcome.unplaced().forEach(task -> keepPending(task, reason));
+      }
     }
   }
 

@@ -72,9 +72,15 @@ final class ServiceConvergence {
     TaskState state = task.getStatus().getState();
     boolean waitsForAPort =
         state == TaskState.NEW && service.getSpec().getEndpoint().getPortsCount() > 0;
+    // The scheduler writes no reason when it drops a task of an older spec version.
+    boolean dropped =
+        state == TaskState.PENDING
+            && task.getNodeId().isEmpty()
+            && task.getSpecVersion() < service.getSpecVersion();
     return state == TaskState.RUNNING
         || state == TaskState.COMPLETE
         || (state == TaskState.PENDING && !task.getStatus().getErr().isEmpty())
+        || dropped
         || waitsForAPort
         || (isYoung(task, nowNanos)
             && tasks.stream().anyMatch(other -> replacedByItself(task, other)));
