@@ -105,7 +105,8 @@ final class MemberRecorder {
       hosts.putIfAbsent(member.id(), hostOf(member.address()));
     }
     List<String> voters = now.voters().stream().map(member -> hostOf(member.address())).toList();
-    memberships.add(new RunTimeline.Membership(step.timeNanos(), step.group(), voters));
+    int quorum = step.raft().config().quorumRule().quorum(voters.size());
+    memberships.add(new RunTimeline.Membership(step.timeNanos(), step.group(), voters, quorum));
   }
 
   private static String hostOf(String address) {

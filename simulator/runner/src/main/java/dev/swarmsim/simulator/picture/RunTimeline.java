@@ -97,8 +97,9 @@ public record RunTimeline(
    *
    * @param group names the Raft group; a forced new cluster is a new group
    * @param voters their host names
+   * @param quorum the number of votes that the scenario's quorum rule requires
    */
-  public record Membership(long timeNanos, String group, List<String> voters) {
+  public record Membership(long timeNanos, String group, List<String> voters, int quorum) {
     public Membership {
       voters = List.copyOf(voters);
     }

@@ -118,10 +118,10 @@ final class TimelineFrame {
         .max(
             Comparator.comparing(RunTimeline.Membership::group)
                 .thenComparingLong(RunTimeline.Membership::timeNanos))
-        .map(membership -> quorum(membership.voters()));
+        .map(membership -> quorum(membership.voters(), membership.quorum()));
   }
 
-  private Quorum quorum(List<String> voters) {
+  private Quorum quorum(List<String> voters, int needed) {
     List<String> alive = voters.stream().filter(node -> role(node).isPresent()).toList();
     List<String> best = List.of();
     Optional<RunTimeline.RoleChange> leading = Optional.empty();
@@ -136,7 +136,6 @@ final class TimelineFrame {
         leading = leads;
       }
     }
-    int needed = voters.size() / 2 + 1;
     int reach = best.size();
     Optional<RunTimeline.RoleChange> leader = leading.filter(role -> reach >= needed);
     return new Quorum(

@@ -77,7 +77,8 @@ final class TimelineJson {
                     row(
                         numbers.time(membership.timeNanos()),
                         membership.group(),
-                        numbers.all(membership.voters())))
+                        numbers.all(membership.voters()),
+                        membership.quorum()))
             .toList());
     tree.put("elections", timeline.elections().stream().map(this::election).toList());
     tree.put("letterKinds", Arrays.stream(RaftMessageKind.values()).map(Enum::name).toList());

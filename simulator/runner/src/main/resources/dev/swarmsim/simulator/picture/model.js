@@ -94,7 +94,7 @@ function quorumAt(t) {
   const index = before(seats, t);
   if (index < 0) return null;
   const voters = seats[index][2].map(i => nodes[i]);
-  const need = Math.floor(voters.length / 2) + 1;
+  const need = seats[index][3];
   const cuts = cutsAt(t);
   const alive = voters.filter(node => takesPart(node, t));
   const linked = (a, b) => !cuts.has(a.index + ">" + b.index) && !cuts.has(b.index + ">" + a.index);

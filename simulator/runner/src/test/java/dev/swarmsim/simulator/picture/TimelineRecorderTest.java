@@ -96,6 +96,15 @@ class TimelineRecorderTest {
   }
 
   @Test
+  void frameUsesTheQuorumRuleOfTheScenario() {
+    RunTimeline timeline = Filmed.of("managers: 2, quorum-rule: half", "").film();
+
+    TimelineFrame.Quorum quorum = new TimelineFrame(timeline, seconds(10)).quorum().orElseThrow();
+    assertEquals(2, quorum.voters().size());
+    assertEquals(1, quorum.needed());
+  }
+
+  @Test
   void theVotersAreSeenToJoinOneByOne() {
     RunTimeline film = Filmed.of(THREE_AND_TWO, "").film();
 
