@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.placement;
 
+import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.placement.NodeVerdict.PortHolder;
@@ -170,6 +171,19 @@ public final class PlacementExplainer {
   private boolean isPreassigned(Task task) {
     return (!task.getNodeId().isEmpty() && RecentFailures.isGlobal(view, task.getServiceId()))
         || (task.getStatus().getState() == TaskState.PENDING && !task.getNodeId().isEmpty());
+  }
+
+  /**
+   * Returns a node's value for a spread descriptor: "" if it lacks the label; empty if the
+   * scheduler ignores the descriptor.
+   */
+  public static Optional<String> spreadValue(String descriptor, Node node) {
+    return PreferenceTree.level(descriptor).map(label -> label.apply(node));
+  }
+
+  /** Returns the plugins that a task needs, such as "volume driver nfs". */
+  public static List<String> requiredPlugins(Task task) {
+    return PluginFilter.required(task);
   }
 
   /** Explains the task with the given id; empty if there is none. */

@@ -68,6 +68,14 @@ final class PluginFilter implements Filter {
     return Filter.onNodes("missing plugin", nodes);
   }
 
+  /** Describes the plugins that a task needs. */
+  static List<String> required(Task task) {
+    return needs(task).stream()
+        .map(need -> need.type().toLowerCase(Locale.ROOT) + " driver " + need.name())
+        .distinct()
+        .toList();
+  }
+
   private static boolean meets(List<Plugin> plugins, List<Need> needs) {
     return plugins.isEmpty() || needs.stream().allMatch(need -> need.isMetBy(plugins));
   }

@@ -113,7 +113,10 @@ final class PreferenceTree {
         .toList();
   }
 
-  private static Optional<Function<Node, String>> level(String descriptor) {
+  /**
+   * Returns the function that reads a descriptor's label; empty if the descriptor is unsupported.
+   */
+  static Optional<Function<Node, String>> level(String descriptor) {
     String lower = descriptor.toLowerCase(Locale.ROOT);
     if (lower.startsWith(NODE_LABEL) && lower.length() > NODE_LABEL.length()) {
       String label = descriptor.substring(NODE_LABEL.length());

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.why;
 
-import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import dev.swarmsim.simulator.scenario.text.Suggestions;
 import dev.swarmsim.simulator.scenario.text.VirtualTimes;
@@ -39,7 +38,8 @@ public final class Accounts {
 
   /**
    * Explains a subject: {@code elections}, a service ({@code web}), or a task by name ({@code
-   * web.3}) or by an id prefix of at least 6 characters.
+   * web.3}) or by an id prefix of at least 6 characters. If policies decided the state of a service
+   * or task, the last lines name each setting, its value and what to change.
    *
    * @throws UnknownSubjectException if the subject never existed; suggests the closest name
    */
@@ -49,13 +49,25 @@ public final class Accounts {
     }
     List<Moment> service = chronicle.service(subject);
     if (!service.isEmpty()) {
-      return service(subject, service);
+      return concluded(service(subject, service), chronicle.serviceConclusions(subject));
     }
     List<TaskLife> tasks = chronicle.tasks(subject);
     if (!tasks.isEmpty()) {
-      return tasks.stream().flatMap(history -> task(history).stream()).toList();
+      return concluded(
+          tasks.stream().flatMap(history -> task(history).stream()).toList(),
+          chronicle.taskConclusions(tasks));
     }
     throw new UnknownSubjectException(subject, nearest(subject));
+  }
+
+  private static List<String> concluded(List<String> history, List<Conclusion> conclusions) {
+    var lines = new ArrayList<>(history);
+    for (Conclusion conclusion : conclusions) {
+      lines.add("conclusion: " + conclusion.effect());
+      lines.add("   setting: " + conclusion.setting());
+      lines.add(" to change: " + conclusion.remedy());
+    }
+    return lines;
   }
 
   private Optional<String> nearest(String subject) {
@@ -94,7 +106,7 @@ public final class Accounts {
     for (String voter : election.silent()) {
       lines.add(MARGIN + voter + " has not replied to the candidate");
     }
-    long yes = 1 + election.votes().stream().filter(Election.Vote::granted).count();
+    long yes = 1 + election.votes().stream().filter(Election.Vote::counts).count();
     String count =
         String.format(
             Locale.ROOT,
@@ -111,7 +123,7 @@ public final class Accounts {
                         "%s after %s with %s: %s"
                             .formatted(
                                 outcome.won() ? "won" : "lost",
-                                millis(outcome.timeNanos() - election.startedNanos()),
+                                Quantities.duration(outcome.timeNanos() - election.startedNanos()),
                                 count,
                                 outcome.how()))
                 .orElse("still open with " + count));
@@ -151,9 +163,5 @@ public final class Accounts {
 
   private String at(long nanos, String text) {
     return "%10s  %s".formatted(VirtualTimes.clock(nanos - originNanos), text);
-  }
-
-  private static String millis(long nanos) {
-    return Durations.format(nanos / 1_000_000 * 1_000_000);
   }
 }

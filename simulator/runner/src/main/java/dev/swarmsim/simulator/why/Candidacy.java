@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.why;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.quorum.QuorumRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,10 @@ final class Candidacy {
   private final boolean preVote;
   private final String cause;
   private final Configuration configuration;
+  private final QuorumRule rule;
   private final List<Election.Vote> votes = new ArrayList<>();
   private final List<MemberId> replied = new ArrayList<>();
+  private final List<MemberId> delivered = new ArrayList<>();
   private Optional<Election.Outcome> outcome = Optional.empty();
 
   Candidacy(
@@ -28,7 +31,8 @@ final class Candidacy {
       long term,
       boolean preVote,
       String cause,
-      Configuration configuration) {
+      Configuration configuration,
+      QuorumRule rule) {
     this.startedNanos = startedNanos;
     this.candidate = candidate;
     this.id = id;
@@ -36,6 +40,7 @@ final class Candidacy {
     this.preVote = preVote;
     this.cause = cause;
     this.configuration = configuration;
+    this.rule = rule;
   }
 
   boolean open() {
@@ -67,6 +72,24 @@ final class Candidacy {
     }
   }
 
+  /** Records that a voter's granted vote reached the candidate. */
+  void delivered(MemberId voter) {
+    delivered.add(voter);
+  }
+
+  /** Returns the votes. Unless the candidate won, those that did not reach it are marked. */
+  private List<Election.Vote> votesAsReceived() {
+    if (outcome.filter(Election.Outcome::won).isPresent()) {
+      return votes;
+    }
+    var marked = new ArrayList<Election.Vote>();
+    for (int i = 0; i < votes.size(); i++) {
+      Election.Vote vote = votes.get(i);
+      marked.add(vote.granted() && !delivered.contains(replied.get(i)) ? vote.undelivered() : vote);
+    }
+    return marked;
+  }
+
   void end(long timeNanos, boolean won, String how) {
     outcome = Optional.of(new Election.Outcome(timeNanos, won, how));
   }
@@ -88,8 +111,8 @@ final class Candidacy {
         preVote,
         cause,
         managers,
-        managers / 2 + 1,
-        votes,
+        rule.quorum(managers),
+        votesAsReceived(),
         silent,
         outcome);
   }

@@ -22,6 +22,7 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
   private final TaskHistories tasks = new TaskHistories();
   private final ServiceHistories services = new ServiceHistories();
   private final Placements placements = new Placements();
+  private final UpdateHistories updates = new UpdateHistories();
   private Optional<StoreCommit> latest = Optional.empty();
 
   /** Creates an empty chronicle. */
@@ -29,7 +30,14 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
 
   @Override
   public void started(MemberStart start) {
-    elections(start.group()).started(start);
+    elections.forEach(
+        (group, recorded) -> {
+          if (group.equals(start.group())) {
+            recorded.started(start);
+          } else {
+            recorded.startedElsewhere(start);
+          }
+        });
   }
 
   @Override
@@ -40,6 +48,7 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
   @Override
   public void committed(StoreCommit commit) {
     services.committed(commit);
+    updates.committed(commit);
     tasks.committed(commit, placements);
     latest = Optional.of(commit);
   }
@@ -90,6 +99,23 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
                 history.name().equals(nameOrId)
                     || (nameOrId.length() >= 6 && history.id().startsWith(nameOrId)))
         .toList();
+  }
+
+  /** Returns the policies that decided the current state of a service and its tasks. */
+  List<Conclusion> serviceConclusions(String name) {
+    List<TaskLife> own = tasks().stream().filter(task -> task.service().equals(name)).toList();
+    return diagnosis().map(diagnosis -> diagnosis.ofService(name, own)).orElse(List.of());
+  }
+
+  /** Returns the policies that decided the current state of the slots of these tasks. */
+  List<Conclusion> taskConclusions(List<TaskLife> selected) {
+    List<String> names = selected.stream().map(TaskLife::name).distinct().toList();
+    List<TaskLife> slots = tasks().stream().filter(task -> names.contains(task.name())).toList();
+    return diagnosis().map(diagnosis -> diagnosis.ofSlots(slots)).orElse(List.of());
+  }
+
+  private Optional<PolicyDiagnosis> diagnosis() {
+    return latest.map(commit -> new PolicyDiagnosis(commit, updates));
   }
 
   private Elections elections(String group) {

@@ -41,7 +41,18 @@ public record Election(
    * @param granted whether it granted its vote
    * @param reason why, as a clause
    */
-  public record Vote(long timeNanos, String voter, boolean granted, String reason) {}
+  public record Vote(long timeNanos, String voter, boolean granted, String reason) {
+    private static final String UNDELIVERED = "; the candidate has not received this vote";
+
+    Vote undelivered() {
+      return new Vote(timeNanos, voter, granted, reason + UNDELIVERED);
+    }
+
+    /** Returns whether the vote counts towards the candidate's quorum. */
+    boolean counts() {
+      return granted && !reason.endsWith(UNDELIVERED);
+    }
+  }
 
   /**
    * Outcome of an election.

@@ -44,9 +44,20 @@ final class Elections {
             lastContact.remove(id);
           }
         });
+    abandon(start, "its daemon had stopped");
+  }
+
+  /**
+   * Handles the start of a member of another group, whose node can no longer be a candidate here.
+   */
+  void startedElsewhere(MemberStart start) {
+    abandon(start, "it left this Raft group for a new cluster");
+  }
+
+  private void abandon(MemberStart start, String reason) {
     for (Candidacy candidacy : candidacies) {
       if (candidacy.open() && candidacy.by(start.node())) {
-        candidacy.end(start.timeNanos(), false, "its daemon had stopped");
+        candidacy.end(start.timeNanos(), false, reason);
       }
     }
   }
@@ -73,8 +84,16 @@ final class Elections {
           onVoteRequest(step, self, from, new Ballot(request.term(), request.tip(), false));
       case Message.PreVoteRequest request ->
           onVoteRequest(step, self, from, new Ballot(request.term(), request.tip(), true));
-      case Message.VoteReply reply -> {}
-      case Message.PreVoteReply reply -> {}
+      case Message.VoteReply reply -> {
+        if (reply.granted()) {
+          onVoteGranted(self, from, reply.term(), false);
+        }
+      }
+      case Message.PreVoteReply reply -> {
+        if (reply.granted()) {
+          onVoteGranted(self, from, reply.term(), true);
+        }
+      }
       case Message.AppendAccepted reply -> {}
       case Message.AppendRejected reply -> {}
       case Message.HeartbeatReply reply -> {}
@@ -83,6 +102,12 @@ final class Elections {
       case Message.ReadReply reply -> {}
       case Message.TimeoutNow order -> {}
     }
+  }
+
+  private void onVoteGranted(MemberId self, MemberId voter, long term, boolean preVote) {
+    latest(self)
+        .filter(open -> open.matches(self, term, preVote))
+        .ifPresent(open -> open.delivered(voter));
   }
 
   private void onLeaderMessage(MemberStep step, MemberId self, MemberId from, long term) {
@@ -99,12 +124,14 @@ final class Elections {
   private record Ballot(long term, LogPosition tip, boolean preVote) {}
 
   private void onVoteRequest(MemberStep step, MemberId self, MemberId from, Ballot ballot) {
-    for (Candidacy candidacy : candidacies) {
+    // Repeated pre-votes share a term; the request belongs to the latest.
+    for (Candidacy candidacy : candidacies.reversed()) {
       if (candidacy.matches(from, ballot.term(), ballot.preVote())) {
         boolean granted = granted(step, from);
         String reason =
             granted ? grantedBecause(step, ballot) : rejectedBecause(step, self, ballot);
         candidacy.vote(self, new Election.Vote(step.timeNanos(), step.node(), granted, reason));
+        return;
       }
     }
   }
@@ -166,7 +193,7 @@ final class Elections {
       }
       case LEADER -> {
         if (latest(self).isEmpty()) {
-          // A sole member wins in the same step that starts its election.
+          // A member that is a quorum by itself wins in the same step that starts its election.
           startElection(step, self, changed.term(), false);
         }
         latest(self)
@@ -217,7 +244,8 @@ final class Elections {
             term,
             preVote,
             cause(step, self),
-            step.raft().configuration()));
+            step.raft().configuration(),
+            step.raft().config().quorumRule()));
   }
 
   private String cause(MemberStep step, MemberId self) {

@@ -35,10 +35,34 @@ final class TaskReasons {
     boolean lost =
         service.isPresent()
             && task.getStatus().getState() != TaskState.COMPLETE
-            && (ofEnd(task).isPresent() || ofNode(task, service.get()).isPresent());
+            && (ofEnd(task).isPresent() || lostNode(task, service.get()));
     boolean alone =
         lost && Defaults.restartCondition(task.getSpec()) == RestartPolicy.Condition.NONE;
     return reason(task) + (alone ? "; its restart condition is none, so it is not replaced" : "");
+  }
+
+  /** Returns whether the task ended on its own or lost its node, so its restart policy applies. */
+  boolean needsRestart(Task task) {
+    return ofEnd(task).isPresent()
+        || isDrained(task)
+        || (!task.getNodeId().isEmpty()
+            && store
+                .get(ObjectKind.NODE, task.getNodeId())
+                .filter(node -> node.getStatus().getState() != NodeStatus.State.DOWN)
+                .isEmpty());
+  }
+
+  /** Returns whether the task's node is removed, down, drained or excluded by a constraint. */
+  boolean lostNode(Task task, Service service) {
+    return ofNode(task, service).isPresent();
+  }
+
+  /** Returns whether the task's node is drained, in which case no restart delay applies. */
+  boolean isDrained(Task task) {
+    return store
+        .get(ObjectKind.NODE, task.getNodeId())
+        .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN)
+        .isPresent();
   }
 
   private String reason(Task task) {
@@ -127,7 +151,7 @@ final class TaskReasons {
       return Optional.of(
           "node %s is down: %s".formatted(name, node.get().getStatus().getMessage()));
     }
-    if (node.get().getSpec().getAvailability() == NodeSpec.Availability.DRAIN) {
+    if (isDrained(task)) {
       return Optional.of("node %s is drained".formatted(name));
     }
     boolean meets =
@@ -175,7 +199,7 @@ final class TaskReasons {
    * Returns the newest stopped or stopping task of the same slot or, without slots, of the same
    * node.
    */
-  private Optional<Task> predecessor(Task task) {
+  Optional<Task> predecessor(Task task) {
     return store.tasksOfService(task.getServiceId()).stream()
         .filter(other -> !other.getId().equals(task.getId()))
         .filter(other -> other.getSlot() == task.getSlot())

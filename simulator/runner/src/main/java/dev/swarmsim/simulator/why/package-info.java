@@ -6,6 +6,10 @@
  * started, why a vote was granted or rejected, why a task was created, placed and stopped, and
  * which task stopped an update. {@link dev.swarmsim.simulator.why.Accounts} formats the result.
  *
+ * <p>An explanation ends with conclusions: the setting that decided, its value, and what to change.
+ * {@code PolicyDiagnosis} collects them from one class per policy, such as {@code
+ * RestartDiagnosis}.
+ *
  * <p>Reasons are observed, never requested from the swarm, so a run has the same trace with and
  * without a chronicle. It also sees the state of all managers together, which is impossible in a
  * real swarm.

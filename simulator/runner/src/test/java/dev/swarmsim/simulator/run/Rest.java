@@ -90,15 +90,16 @@ final class Rest {
 
   private List<String> unexplained(StoreView view, Service service) {
     String name = service.getSpec().getAnnotations().getName();
-    List<String> account = stage.accounts().of(name);
+    List<String> account = history(name);
     for (Task task : wanted(view, service)) {
-      List<String> lines = stage.accounts().of(task.getId());
+      List<String> lines = history(task.getId());
       // One that was just made is placed with the next pass of the scheduler: it has its turn yet.
       boolean waits =
           task.getStatus().getState().getNumber() <= TaskState.PENDING.getNumber()
               && stage.nowNanos() - task.getMeta().getCreatedAt() > TURN_NANOS;
       String last = lines.getLast();
-      if (waits && (last.endsWith("suitable for this task") || lines.size() < 3)) {
+      boolean dropped = stage.accounts().of(task.getId()).toString().contains("scheduler drops");
+      if (waits && !dropped && (last.endsWith("suitable for this task") || lines.size() < 3)) {
         return told(name + ": a task waits and nobody says why", lines);
       }
       if (waits) {
@@ -122,6 +123,13 @@ final class Rest {
     return fails || paused || nobodyFollows || (ended && whole.contains("complete"))
         ? List.of()
         : told(name + ": it has not converged, and nobody says why", account);
+  }
+
+  /** Leaves out the conclusions, whose advice mentions failures that need not have happened. */
+  private List<String> history(String subject) {
+    return stage.accounts().of(subject).stream()
+        .takeWhile(line -> !line.startsWith("conclusion:"))
+        .toList();
   }
 
   private static List<String> told(String title, List<String> lines) {

@@ -1,0 +1,17 @@
+package dev.swarmsim.simulator.why;
+
+import java.util.Collection;
+
+/**
+ * A policy decision, as shown at the end of an explanation.
+ *
+ * @param effect what the policy decided
+ * @param setting the options that decided, with their values, as the docker command spells them
+ * @param remedy what to change for a different result
+ */
+record Conclusion(String effect, String setting, String remedy) {
+  /** Returns a copy that names the affected tasks. */
+  Conclusion about(Collection<String> tasks) {
+    return new Conclusion(Quantities.names(tasks) + ": " + effect, setting, remedy);
+  }
+}
