@@ -24,6 +24,15 @@ final class ContainerCreation {
         .thenCompose(
             ignored ->
                 context.daemon().containers().create(options.name(), options.body(words, context)))
+        .thenApply(
+            id -> {
+              context
+                  .daemon()
+                  .containers()
+                  .warnings(id)
+                  .forEach(text -> context.printError("WARNING: " + text));
+              return id;
+            })
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(runError(failure)));
   }
 
