@@ -12,7 +12,8 @@ final class WordCount {
 
   WordCount(String text) {
     String split = HUMP.matcher(text.replace("MOST_", "mostprefix_")).replaceAll(" ");
-    this.words = " " + SEPARATOR.matcher(split.toLowerCase(Locale.ROOT)).replaceAll(" ") + " ";
+    this.words =
+        " " + SEPARATOR.matcher(split.toLowerCase(Locale.ROOT)).replaceAll(" ").strip() + " ";
   }
 
   /** Returns how often the given words or phrases occur; they are separated by commas. */
