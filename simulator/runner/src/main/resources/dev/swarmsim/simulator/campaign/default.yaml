@@ -30,10 +30,12 @@ swarm:
         - {}
         - {tick: 100ms, pre-vote: true, snapshot-every: 20, entries-kept: 5}
         # One entry per message, so that a leader can fail between two entries.
-        - {tick: 100ms, message-bytes: 1, election-rules: {any: [etcd, paper]}}
+        - {tick: 100ms, message-bytes: 1, election-rules: paper}
         - {tick: 100ms, message-bytes: 1, snapshot-every: log:10..1000, entries-kept: 0..50}
         - {tick: 100ms, snapshot-every: log:10..1000, entries-kept: 0..50}
-        - {tick: 100ms, pre-vote: {any: [true, false]}, snapshot-every: log:10..1000, entries-kept: 0..50}
+        # Two variants use the library's rules: saving before sending would hide some of its bugs.
+        - {tick: 100ms, pre-vote: {any: [true, false]}, snapshot-every: log:10..1000, entries-kept: 0..50,
+           election-rules: paper}
     network:
       any:
         - {wire: direct, delay: {min: 0.2ms, exp: 0.3ms}}
