@@ -20,6 +20,21 @@ class WallClockTest {
   }
 
   @Test
+  void objectsAreDatedByTheLeaderAndStatusesByTheirNode() {
+    var told =
+        Told.with(
+            "",
+            "{at: 10s, clock: m1, jump: 3h}",
+            "{at: 10s, clock: w1, jump: -30m}",
+            "{at: 11s, on: m2, docker: service create -d --name api --constraint node.hostname==w1"
+                + " nginx}",
+            "{at: 30s, on: m2, docker: service inspect api, shows: '2026-01-01T03:00'}",
+            "{at: 30s, on: m2, docker: service ps api, shows: Running 30 minutes ago}");
+
+    assertTrue(told.result().held(), told.toString());
+  }
+
+  @Test
   void aNewLeaderMeasuresTheRestOfARestartDelayOnItsWallClock() {
     var told =
         Told.with(

@@ -71,7 +71,8 @@ public final class AgentHost {
             new AgentState(saved.role(), saved.managers(), state.tasks()),
             lostContainers == 0 ? OptionalInt.empty() : OptionalInt.of(lostContainers),
             daemon.world().streams().stream(
-                "agent", daemon.hostname(), Long.toString(daemon.nowNanos())));
+                "agent", daemon.hostname(), Long.toString(daemon.nowNanos())),
+            daemon.process()::wallOffsetNanos);
     this.timer = new DeadlineTimer(daemon.process(), () -> input(new AgentInput.Woken()));
   }
 
