@@ -17,6 +17,8 @@ public final class MountSpec implements ITypeConverter<MountSpec.Given> {
    */
   public record Given(Mount mount, String type) {
     /**
+     * Returns the mount with its type.
+     *
      * @throws DockerException if Docker knows no such type
      */
     public Mount checked() {
