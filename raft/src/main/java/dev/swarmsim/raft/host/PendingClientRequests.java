@@ -20,7 +20,7 @@ final class PendingClientRequests {
   private final Consumer<Input> member;
   private final Supplier<Optional<Member>> leader;
   private final SortedMap<Long, Request> pending = new TreeMap<>();
-  private final PendingCommands appended = new PendingCommands();
+  private final PendingCommands appended;
   private List<Request.Propose> proposals = List.of();
   private long firstProposal;
   private long lastNumber;
@@ -34,6 +34,7 @@ final class PendingClientRequests {
   PendingClientRequests(Consumer<Input> member, Supplier<Optional<Member>> leader) {
     this.member = member;
     this.leader = leader;
+    this.appended = new PendingCommands(leader);
   }
 
   /** Submits requests in order, batching consecutive proposals. */

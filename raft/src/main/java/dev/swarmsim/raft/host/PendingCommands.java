@@ -1,10 +1,12 @@
 package dev.swarmsim.raft.host;
 
 import com.google.protobuf.ByteString;
-import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
+import dev.swarmsim.raft.Member;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Commands that were appended to the log and wait to be applied.
@@ -16,6 +18,12 @@ final class PendingCommands {
   private record Pending(long index, long term, CompletableFuture<ByteString> result) {}
 
   private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
+  private final Supplier<Optional<Member>> leader;
+
+  /** Creates an empty queue; callers of lost commands are redirected to the supplied leader. */
+  PendingCommands(Supplier<Optional<Member>> leader) {
+    this.leader = leader;
+  }
 
   void accepted(long index, long term, CompletableFuture<ByteString> result) {
     waiting.addLast(new Pending(index, term, result));
@@ -31,7 +39,7 @@ final class PendingCommands {
     if (pending.term() == entry.term()) {
       pending.result().complete(result);
     } else {
-      pending.result().completeExceptionally(new RaftException.Refused(Effect.Refusal.NOT_LEADER));
+      pending.result().completeExceptionally(new RaftException.NotLeader(leader.get()));
     }
   }
 

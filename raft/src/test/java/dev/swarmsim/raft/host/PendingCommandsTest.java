@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Entry;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PendingCommandsTest {
   private static final ByteString ANSWER = ByteString.copyFromUtf8("answer");
 
-  private final PendingCommands pending = new PendingCommands();
+  private final PendingCommands pending = new PendingCommands(Optional::empty);
   private final CompletableFuture<ByteString> fourth = accepted(4);
   private final CompletableFuture<ByteString> fifth = accepted(5);
 
@@ -30,7 +31,7 @@ class PendingCommandsTest {
   void anotherLeadersEntryAnswersNobody() {
     pending.applied(new Entry(4, 3, new Entry.Noop()), ANSWER);
 
-    assertInstanceOf(RaftException.Refused.class, cause(fourth));
+    assertInstanceOf(RaftException.NotLeader.class, cause(fourth));
   }
 
   @Test
