@@ -21,6 +21,7 @@ final class LeaderHeartbeats {
   private long quorumCheckNanos;
   private final long sinceNanos;
   private boolean leaseTrusted = true;
+  private long leaseSuspendedUntilNanos = Long.MIN_VALUE;
 
   LeaderHeartbeats(MemberState state, Replicator replicator) {
     this.state = state;
@@ -99,7 +100,9 @@ final class LeaderHeartbeats {
    * acknowledged a round withhold their vote for E-1 ticks on their own clocks.
    */
   boolean holdsLease() {
-    if (!leaseTrusted || state.config.reads() != RaftConfig.Reads.LEASE) {
+    if (!leaseTrusted
+        || state.nowNanos < leaseSuspendedUntilNanos
+        || state.config.reads() != RaftConfig.Reads.LEASE) {
       return false;
     }
     long confirmed = confirmedRound();
@@ -112,8 +115,8 @@ final class LeaderHeartbeats {
   /**
    * Gives up the lease for the rest of the term, because a transfer can now succeed at any time.
    */
-  void endLease() {
-    leaseTrusted = false;
+  void endLease(long transferEndNanos) {
+    leaseSuspendedUntilNanos = state.rules.leaseSuspendedUntil(transferEndNanos);
   }
 
   /** Returns whether the follower has all entries committed before the last heartbeat round. */

@@ -76,7 +76,7 @@ final class LeaderTransfer {
             && inProgress.get().to().equals(follower.id())
             && state.rules.mayHandOver(follower.match(), state.log.lastIndex());
     if (ready) {
-      heartbeats.endLease();
+      heartbeats.endLease(deadlineNanos());
       state.outbox.send(follower.id(), new Message.TimeoutNow(state.term()));
     }
     return ready;

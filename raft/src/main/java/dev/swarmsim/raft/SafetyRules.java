@@ -124,6 +124,14 @@ class SafetyRules {
   }
 
   /**
+   * After {@code TimeoutNow} a leader has no lease for the rest of its term: the target can win
+   * even after the transfer has timed out (dissertation §3.10, §6.4.1).
+   */
+  long leaseSuspendedUntil(long transferEndNanos) {
+    return Long.MAX_VALUE;
+  }
+
+  /**
    * A member with an active leader or a granted lease ignores vote requests, except those of a
    * leadership transfer (dissertation §4.2.3, §6.4.1).
    */

@@ -13,6 +13,7 @@ final class BugCatalogue {
     List<PlantedBug> all = new ArrayList<>(BugsOfElections.all());
     all.addAll(BugsOfTheLog.all());
     all.addAll(BugsOfHosts.all());
+    all.addAll(BugsOfReads.all());
     all.sort(Comparator.comparing(PlantedBug::id));
     return all;
   }

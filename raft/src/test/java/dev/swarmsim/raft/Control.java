@@ -29,7 +29,11 @@ final class Control {
         Profile.gathering(),
         Profile.readers(),
         Profile.oddClocks(),
-        Profile.recovery().named("slow transfer").checkQuorum(true).takesOver());
+        Profile.recovery().named("slow transfer").checkQuorum(true).takesOver(),
+        Profile.lateReads(),
+        Profile.transferReads(),
+        Profile.leaseTransfers(),
+        Profile.lateLeases());
   }
 
   /** How many of these seeds alarm; tells of the first few. */

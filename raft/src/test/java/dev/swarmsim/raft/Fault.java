@@ -43,5 +43,9 @@ enum Fault {
   /** Several members at once. */
   JOINT_CHANGE,
   /** Loss and delay of messages change. */
-  WEATHER
+  WEATHER,
+  /** A leader starts a transfer and receives nothing further, so it misses the election. */
+  TRANSFER_UNNOTICED,
+  /** A member other than a leader crashes and restarts immediately. */
+  BLINK_FOLLOWER
 }

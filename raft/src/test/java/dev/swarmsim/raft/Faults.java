@@ -44,6 +44,8 @@ final class Faults {
       case CHANGE -> change(1);
       case JOINT_CHANGE -> change(1 + random.nextInt(3));
       case WEATHER -> group.network().changeWeather();
+      case TRANSFER_UNNOTICED -> transferUnnoticed();
+      case BLINK_FOLLOWER -> blinkFollower();
     }
   }
 
@@ -105,6 +107,23 @@ final class Faults {
     MemberId heir = group.any().id();
     for (SimMember leader : group.leaders()) {
       leader.step(new Input.TransferLeadership(group.nextRequest(), heir));
+    }
+  }
+
+  private void transferUnnoticed() {
+    group.network().healAll();
+    transfer();
+    SimMember leader = group.leaderOrAny();
+    for (SimMember other : group.members()) {
+      group.network().cutOneWay(other.id(), leader.id());
+    }
+  }
+
+  private void blinkFollower() {
+    SimMember member = group.any();
+    if (!member.leads()) {
+      member.crash();
+      member.start();
     }
   }
 

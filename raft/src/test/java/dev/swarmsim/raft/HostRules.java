@@ -44,6 +44,11 @@ class HostRules {
     return false;
   }
 
+  /** Every read goes through the Raft node. */
+  boolean readsLocally(SimMember member) {
+    return false;
+  }
+
   /** A place in the log is an index and a term. */
   boolean looksAtTermOfAnswer() {
     return true;

@@ -4,6 +4,7 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Which faults a simulated group suffers and how often: what to look for, not what to play. */
 final class Profile {
@@ -17,6 +18,14 @@ final class Profile {
 
   /** Of so many messages in a hundred a copy arrives very late. */
   int stragglerPercent = 2;
+
+  /** Kinds of messages of which half are held back for up to several election timeouts. */
+  Set<Class<? extends Message>> heldBack = Set.of();
+
+  /**
+   * Whether clients read only after a write, and then from every member: see {@link SimClients}.
+   */
+  boolean readBack;
 
   int worstDelayTicks = 4;
   int writeTicks = 2;
@@ -235,6 +244,66 @@ final class Profile {
     return profile;
   }
 
+  /** Reads whose confirmations arrive after a change of leader or a restart. */
+  static Profile lateReads() {
+    Profile profile =
+        readBack("late reads")
+            .checkQuorum(false)
+            .often(Fault.ISOLATE_LEADER, 4)
+            .often(Fault.TRANSFER, 20)
+            .often(Fault.TRANSFER_UNNOTICED, 10)
+            .often(Fault.BLINK_FOLLOWER, 4);
+    profile.heldBack =
+        Set.of(Message.Heartbeat.class, Message.HeartbeatReply.class, Message.ReadReply.class);
+    return profile;
+  }
+
+  /** Reads from leaders whose transfers succeed late or without their knowledge. */
+  static Profile transferReads() {
+    Profile profile =
+        readBack("transfer reads").often(Fault.TRANSFER, 8).often(Fault.TRANSFER_UNNOTICED, 8);
+    profile.heldBack = Set.of(Message.TimeoutNow.class);
+    return profile;
+  }
+
+  /** The same transfers, with lease reads. */
+  static Profile leaseTransfers() {
+    return transferReads().named("lease transfers").leases();
+  }
+
+  /** Leases renewed by late replies while the leader is cut off. No transfer ends them. */
+  static Profile lateLeases() {
+    Profile profile =
+        readBack("late leases")
+            .leases()
+            .often(Fault.QUIET, 120)
+            .often(Fault.ISOLATE_LEADER, 12)
+            .often(Fault.LEADER_KEEPS_ONE, 4)
+            .often(Fault.BLINK_FOLLOWER, 4);
+    profile.heldBack = Set.of(Message.HeartbeatReply.class);
+    return profile;
+  }
+
+  /**
+   * A fast, mostly healthy group: a stale read needs a new leader that commits before the old one
+   * steps down.
+   */
+  private static Profile readBack(String name) {
+    Profile profile = new Profile(name).voters(3, 4).often(Fault.HEAL, 10).often(Fault.WEATHER, 3);
+    profile.readBack = true;
+    profile.clients = 2;
+    profile.electionTicks = 8;
+    profile.writeTicks = 1;
+    profile.worstDelayTicks = 1;
+    profile.worstLossPercent = 5;
+    return profile;
+  }
+
+  private Profile leases() {
+    lease = true;
+    return checkQuorum(true);
+  }
+
   /** Clocks so different that some members are always first to stand for election. */
   static Profile oddClocks() {
     Profile profile = divergence().named("odd clocks").preVote(false).checkQuorum(false);
@@ -310,6 +379,8 @@ final class Profile {
     copy.preVote = preVote;
     copy.checkQuorum = checkQuorum;
     copy.guardRemovals = guardRemovals;
+    copy.heldBack = heldBack;
+    copy.readBack = readBack;
     copy.lease = lease;
     copy.clockSpreadPerMille = clockSpreadPerMille;
     copy.tinyMessages = tinyMessages;

@@ -7,6 +7,11 @@ import java.util.SplittableRandom;
 /**
  * Clients that write and read a few keys, one operation at a time each, through any member. A write
  * whose outcome is unknown is sent again with its old serial; such a read is given up.
+ *
+ * <p>With {@link Profile#readBack} each client only writes, and every acknowledged write is
+ * immediately read from all members, once. A deposed leader then gets its first read just when its
+ * state has become stale. Random reads seldom do that: they arrive earlier, and later ones queue
+ * behind their unconfirmed heartbeat round.
  */
 final class SimClients {
   private static final List<String> KEYS = List.of("a", "b");
@@ -83,10 +88,14 @@ final class SimClients {
 
     /** It came to nothing there; elsewhere perhaps. */
     void refused() {
-      if (!over() && !retrying) {
+      if (!over() && !retrying && !isReadBack()) {
         retrying = true;
         group.after(random.nextLong(2 * Harness.TICK), () -> attempt(this));
       }
+    }
+
+    private boolean isReadBack() {
+      return group.profile().readBack && !writes();
     }
 
     private boolean over() {
@@ -98,6 +107,12 @@ final class SimClients {
         return;
       }
       ended = group.agenda().stamp();
+      if (isReadBack()) {
+        return;
+      }
+      if (group.profile().readBack) {
+        group.after(0, () -> readBack(this));
+      }
       group.after(random.nextLong(2 * Harness.TICK), () -> next(client));
     }
   }
@@ -133,7 +148,7 @@ final class SimClients {
     }
     String key = KEYS.get(random.nextInt(KEYS.size()));
     KvMachine.Put put = null;
-    if (random.nextBoolean()) {
+    if (group.profile().readBack || random.nextBoolean()) {
       serials++;
       put = new KvMachine.Put(client, serials, key, client + "." + serials);
     }
@@ -141,6 +156,16 @@ final class SimClients {
     Operation operation = new Operation(client, key, put, padding);
     history.add(operation);
     attempt(operation);
+  }
+
+  private void readBack(Operation write) {
+    for (SimMember member : group.members()) {
+      if (member.up()) {
+        Operation read = new Operation(write.client, write.key, null, 0);
+        history.add(read);
+        member.desk().ask(read);
+      }
+    }
   }
 
   private void attempt(Operation operation) {

@@ -18,6 +18,10 @@ final class SimDesk {
   }
 
   void ask(SimClients.Operation operation) {
+    if (!operation.writes() && rules.readsLocally(member)) {
+      serve(operation);
+      return;
+    }
     long request = member.group().nextRequest();
     asked.put(request, operation);
     member.step(
@@ -52,7 +56,7 @@ final class SimDesk {
   void readReady(Effect.ReadReady ready) {
     SimClients.Operation operation = asked.remove(ready.request());
     if (operation != null) {
-      operation.read(member.machine().index(), member.machine().read(operation.key()));
+      serve(operation);
     }
   }
 
@@ -66,5 +70,9 @@ final class SimDesk {
     } else {
       waiting.operation().refused();
     }
+  }
+
+  private void serve(SimClients.Operation read) {
+    read.read(member.machine().index(), member.machine().read(read.key()));
   }
 }

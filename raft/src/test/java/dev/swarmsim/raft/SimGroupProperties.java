@@ -35,4 +35,24 @@ class SimGroupProperties {
   void appendsMayWaitForMoreToCarry(@ForAll long seed) {
     new SimGroup(seed, Profile.gathering(), Plant.NONE).run();
   }
+
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "20260101")
+  void lateRepliesCauseNoStaleRead(@ForAll long seed) {
+    new SimGroup(seed, Profile.lateReads(), Plant.NONE).run();
+  }
+
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "20260101")
+  void transfersCauseNoStaleRead(@ForAll long seed) {
+    new SimGroup(seed, Profile.transferReads(), Plant.NONE).run();
+  }
+
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "20260101")
+  void transfersCauseNoStaleLeaseRead(@ForAll long seed) {
+    new SimGroup(seed, Profile.leaseTransfers(), Plant.NONE).run();
+  }
+
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "20260101")
+  void lateRepliesCauseNoStaleLeaseRead(@ForAll long seed) {
+    new SimGroup(seed, Profile.lateLeases(), Plant.NONE).run();
+  }
 }

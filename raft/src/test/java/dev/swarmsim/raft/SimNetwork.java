@@ -15,6 +15,9 @@ final class SimNetwork {
     }
   }
 
+  /** The longest hold: enough for another leader to be elected and to commit. */
+  private static final int HELD_ELECTION_TIMEOUTS = 3;
+
   private final SimGroup group;
   private final Profile profile;
   private final SplittableRandom random;
@@ -69,9 +72,18 @@ final class SimNetwork {
     if (cut.contains(new Link(from.value(), to.value()))) {
       return;
     }
+    long heldNanos = heldNanos(message);
     for (long delay : delays()) {
-      group.agenda().after(delay, () -> group.deliver(from, to, message));
+      group.agenda().after(heldNanos + delay, () -> group.deliver(from, to, message));
     }
+  }
+
+  /** Returns how long a message is held back while later ones overtake it. */
+  private long heldNanos(Message message) {
+    boolean held = !calm && profile.heldBack.contains(message.getClass()) && random.nextBoolean();
+    return held
+        ? random.nextLong(HELD_ELECTION_TIMEOUTS * Harness.TICK * profile.electionTicks)
+        : 0;
   }
 
   private List<Long> delays() {
