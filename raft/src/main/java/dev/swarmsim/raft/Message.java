@@ -67,6 +67,7 @@ public sealed interface Message {
   /**
    * Reply to a {@link Heartbeat}.
    *
+   * @param round the heartbeat's round, or 0 if the heartbeat was from an older term
    * @param clockNanos the sender's clock reading, used by the leader to detect drift
    */
   record HeartbeatReply(long term, long round, long clockNanos) implements Message {}

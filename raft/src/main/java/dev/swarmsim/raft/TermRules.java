@@ -4,6 +4,12 @@ import java.util.Optional;
 
 /** Checks the term of a message before a role handles it (§5.1; dissertation §6.2, §9.6). */
 final class TermRules {
+  /**
+   * Round in the reply to a stale heartbeat. Rounds restart in each term, so an echoed one could
+   * confirm a read or a lease if its sender has become leader again.
+   */
+  private static final long NO_ROUND = 0;
+
   private final MemberState state;
 
   TermRules(MemberState state) {
@@ -105,8 +111,7 @@ final class TermRules {
           state.outbox.send(
               from, new Message.AppendRejected(term, request.previous().index(), state.log.last()));
       case Message.Heartbeat heartbeat ->
-          state.outbox.send(
-              from, new Message.HeartbeatReply(term, heartbeat.round(), state.nowNanos));
+          state.outbox.send(from, new Message.HeartbeatReply(term, NO_ROUND, state.nowNanos));
       case Message.SnapshotChunk chunk ->
           state.outbox.send(from, new Message.SnapshotReply(term, chunk.last(), 0));
       case Message.PreVoteReply reply -> {}

@@ -50,7 +50,7 @@ final class BugTable {
             """
             # Planted bugs
 
-            Each row is a bug known from real Raft implementations. Test code plants it in a group under
+            Each row is a bug known from real Raft implementations, or a variant. It is planted in a group under
             random faults, and a check must find it; production code has no mutation switches. The check
             "each step is allowed" is `StepWatch`, which reports a violated rule even if its consequences
             would take very rare timing to appear.

@@ -23,7 +23,7 @@ final class BugsOfReads {
             "M53b",
             "a read is confirmed by the heartbeat round before it",
             "etcd/raft read_only.go, maybeAdvance",
-            Profile.lateReads(),
+            Profile.stalledReads(),
             Plant.in(member -> new AcceptsPreviousRound()),
             LINEARIZABILITY),
         PlantedBug.of(

@@ -166,7 +166,7 @@ class CheckQuorumTest {
     var answer = candidate.takeSentTo(2).getFirst();
     leader.hear(3, answer);
 
-    assertEquals(new HeartbeatReply(9, 1, candidate.group().nowNanos()), answer);
+    assertEquals(new HeartbeatReply(9, 0, candidate.group().nowNanos()), answer);
     assertEquals(Role.FOLLOWER, leader.node().role());
     assertEquals(9, leader.node().term());
   }

@@ -33,7 +33,8 @@ final class Control {
         Profile.lateReads(),
         Profile.transferReads(),
         Profile.leaseTransfers(),
-        Profile.lateLeases());
+        Profile.lateLeases(),
+        Profile.stalledReads());
   }
 
   /** How many of these seeds alarm; tells of the first few. */

@@ -47,5 +47,10 @@ enum Fault {
   /** A leader starts a transfer and receives nothing further, so it misses the election. */
   TRANSFER_UNNOTICED,
   /** A member other than a leader crashes and restarts immediately. */
-  BLINK_FOLLOWER
+  BLINK_FOLLOWER,
+  /**
+   * A leader is cut off and its timer fires late, as in a process pause after which a read runs
+   * first.
+   */
+  STALL_LEADER
 }

@@ -46,6 +46,7 @@ final class Faults {
       case WEATHER -> group.network().changeWeather();
       case TRANSFER_UNNOTICED -> transferUnnoticed();
       case BLINK_FOLLOWER -> blinkFollower();
+      case STALL_LEADER -> stall(group.leaderOrAny());
     }
   }
 
@@ -117,6 +118,11 @@ final class Faults {
     for (SimMember other : group.members()) {
       group.network().cutOneWay(other.id(), leader.id());
     }
+  }
+
+  private void stall(SimMember leader) {
+    isolate(leader);
+    leader.stallTimer(random.nextLong(4 * Harness.TICK * group.profile().electionTicks));
   }
 
   private void blinkFollower() {

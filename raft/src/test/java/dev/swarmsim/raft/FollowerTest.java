@@ -129,7 +129,7 @@ class FollowerTest {
     assertEquals(1, follower.node().log().lastIndex());
     assertEquals(
         List.of(
-            new AppendRejected(5, 1, at(1, 1)), new Message.HeartbeatReply(5, 7, group.nowNanos())),
+            new AppendRejected(5, 1, at(1, 1)), new Message.HeartbeatReply(5, 0, group.nowNanos())),
         group.sentTo(2));
   }
 

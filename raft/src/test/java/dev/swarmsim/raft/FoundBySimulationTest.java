@@ -2,6 +2,7 @@ package dev.swarmsim.raft;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,5 +16,11 @@ class FoundBySimulationTest {
   @ValueSource(longs = {96, 114, 202, 237, 243})
   void oneWhoseRemovalIsNotCommittedStillStands(long seed) {
     assertDoesNotThrow(() -> new SimGroup(seed, Profile.churn(), Plant.NONE).run());
+  }
+
+  /** The reply to a heartbeat from a leader's earlier term confirmed a read in its later term. */
+  @Test
+  void reelectedLeaderServesNoStaleRead() {
+    assertDoesNotThrow(() -> new SimGroup(34, Profile.lateReads(), Plant.NONE).run());
   }
 }

@@ -159,10 +159,10 @@ class PreVoteTest {
     assertEquals(
         List.of(
             new Message.AppendRejected(9, 1, at(1, 1)),
-            new HeartbeatReply(9, 7, asking.group().nowNanos())),
+            new HeartbeatReply(9, 0, asking.group().nowNanos())),
         asking.takeSentTo(2));
     var leader = Alone.settledLeader(BOTH, disk(3, 3, 1));
-    leader.hear(3, new HeartbeatReply(9, 7, 0));
+    leader.hear(3, new HeartbeatReply(9, 0, 0));
     assertEquals(Role.FOLLOWER, leader.node().role());
     assertEquals(9, leader.node().term());
   }

@@ -266,7 +266,15 @@ final class Profile {
     return profile;
   }
 
-  /** The same transfers, with lease reads. */
+  /** Reads from leaders that have sent no heartbeat since their last confirmed one. */
+  static Profile stalledReads() {
+    return readBack("stalled reads")
+        .checkQuorum(false)
+        .often(Fault.HEAL, 3)
+        .often(Fault.STALL_LEADER, 3);
+  }
+
+  /** {@link #transferReads} with leases. */
   static Profile leaseTransfers() {
     return transferReads().named("lease transfers").leases();
   }

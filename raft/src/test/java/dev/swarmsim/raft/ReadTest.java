@@ -235,4 +235,19 @@ class ReadTest {
 
     assertEquals(List.of(new Refused(1, Refusal.NOT_LEADER)), answers(leader.host()));
   }
+
+  @Test
+  void replyToAHeartbeatOfAnOlderTermConfirmsNoRead() {
+    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+    var follower = Alone.follower(Harness.PLAIN, disk(3, leader.node().term(), 1));
+    follower.hear(2, new Heartbeat(2, 0, 1));
+    Message sentBeforeTheRead = follower.takeSentTo(2).getFirst();
+    read(leader, 1);
+
+    leader.hear(2, sentBeforeTheRead);
+    assertEquals(List.of(), answers(leader.host()));
+
+    leader.hear(2, leader.alive(1));
+    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+  }
 }

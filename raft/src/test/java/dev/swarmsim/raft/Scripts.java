@@ -23,7 +23,8 @@ final class Scripts {
             new Script(
                 "M26", "ScriptedBugTest.ifItDidNotTwoQuorumsWithoutACommonMemberCouldCommit"),
             new Script("M34", "ScriptedBugTest.ifItDidACommittedEntryWouldBeLost"),
-            new Script("M41", "FollowerTest.withoutThatRuleAnUnverifiedTailIsAcknowledged"))
+            new Script("M41", "FollowerTest.withoutThatRuleAnUnverifiedTailIsAcknowledged"),
+            new Script("M53d", "ReadTest.replyToAHeartbeatOfAnOlderTermConfirmsNoRead"))
         .map(script -> "- %s: `%s`\n".formatted(script.bug(), script.test()))
         .collect(Collectors.joining());
   }

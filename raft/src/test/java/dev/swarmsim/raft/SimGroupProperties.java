@@ -55,4 +55,9 @@ class SimGroupProperties {
   void lateRepliesCauseNoStaleLeaseRead(@ForAll long seed) {
     new SimGroup(seed, Profile.lateLeases(), Plant.NONE).run();
   }
+
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "20260101")
+  void stalledLeadersServeNoStaleRead(@ForAll long seed) {
+    new SimGroup(seed, Profile.stalledReads(), Plant.NONE).run();
+  }
 }

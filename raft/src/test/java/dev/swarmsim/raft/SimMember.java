@@ -25,6 +25,7 @@ final class SimMember {
   private boolean up;
   private long wakeAtNanos = Long.MAX_VALUE;
   private long slowUntilNanos;
+  private long stalledUntilNanos;
 
   SimMember(
       SimGroup group,
@@ -110,6 +111,12 @@ final class SimMember {
     waiting.clear();
     unfinishedBatch = List.of();
     desk.close();
+  }
+
+  /** Keeps the timer from firing for this long; the clock keeps running. */
+  void stallTimer(long nanos) {
+    stalledUntilNanos = group.agenda().nowNanos() + nanos;
+    planToWake();
   }
 
   void slowDisk(long nanos) {
@@ -254,7 +261,8 @@ final class SimMember {
   }
 
   private void planToWake() {
-    long inNanos = Math.max(0, node.deadlineNanos() - clockNanos()) * 1000 / ratePerMille + 1;
+    long dueNanos = Math.max(0, node.deadlineNanos() - clockNanos()) * 1000 / ratePerMille + 1;
+    long inNanos = Math.max(dueNanos, stalledUntilNanos - group.agenda().nowNanos());
     long at = group.agenda().nowNanos() + inNanos;
     if (at == wakeAtNanos) {
       return;
