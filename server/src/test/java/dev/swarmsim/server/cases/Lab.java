@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -66,7 +67,8 @@ final class Lab {
               MEMORY,
               new TreeMap<>(),
               new TreeMap<>(
-                  Map.of("lab.node", Integer.toString(i), "lab.zone", i % 2 == 0 ? "a" : "b"))));
+                  Map.of("lab.node", Integer.toString(i), "lab.zone", i % 2 == 0 ? "a" : "b")),
+              HostSetup.STANDARD.withIp("192.168.99.10" + i)));
     }
     this.nodes = plans.stream().map(NodePlan::name).toList();
     try {
