@@ -59,7 +59,8 @@ record RecordedStep(
         number(json, "dur", 0),
         text(json, "text"),
         text(json, "node"),
-        args,
+        // The recordings have names in place of addresses, but node.ip compares addresses.
+        args.stream().map(arg -> arg.replace("node.ip==node", "node.ip==192.168.99.10")).toList(),
         (int) number(json, "exit", 0),
         text(json, "out"),
         text(json, "err"),
