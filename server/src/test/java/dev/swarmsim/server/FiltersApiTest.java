@@ -68,9 +68,9 @@ class FiltersApiTest {
 
   @Test
   void filtersThatAreNotAppliedAreRefused() {
-    refused("/containers/prune", "{\"name\":[\"web\"]}", "Invalid filter 'name'");
-    refused("/containers/prune", "{\"until\":[\"soon\"]}", "failed to parse value as time or");
-    refused("/networks/prune", "{\"until\":[\"1h\",\"2h\"]}", "more than one until filter");
+    refused("/containers/prune", "{\"name\":[\"web\"]}", 400, "Invalid filter 'name'");
+    refused("/containers/prune", "{\"until\":[\"soon\"]}", 500, "failed to parse value as time or");
+    refused("/networks/prune", "{\"until\":[\"1h\",\"2h\"]}", 500, "more than one until filter");
     assertEquals(400, get("/containers/json", "{\"port\":[\"80\"]}").statusCode());
   }
 
@@ -79,7 +79,7 @@ class FiltersApiTest {
     assertEquals(500, get("/nodes", "{\"role\":[\"boss\"]}").statusCode());
     assertEquals(500, get("/networks", "{\"type\":[\"foo\"]}").statusCode());
     assertEquals(400, get("/containers/json", "{\"status\":[\"bogus\"]}").statusCode());
-    assertEquals(400, get("/volumes", "{\"name\":null}").statusCode());
+    assertEquals(400, get("/volumes", "{\"name\":7}").statusCode());
     assertEquals(200, get("/tasks", "{\"desired-state\":[\"ready\"]}").statusCode());
   }
 
@@ -102,7 +102,7 @@ class FiltersApiTest {
     assertTrue(ofImage.contains("\"Action\":\"pull\""), ofImage);
     assertTrue(ofImage.contains("\"Action\":\"create\""), ofImage);
     assertEquals("", events("{\"image\":[\"redis\"]}"));
-    assertEquals("", events("{\"daemon\":[\"m1\"]}"));
+    assertEquals("", events("{\"daemon\":[\"other\"]}"));
     assertEquals("", events("{\"plugin\":[\"any\"]}"));
   }
 
@@ -135,9 +135,9 @@ class FiltersApiTest {
     assertEquals(200, swarm.post("m1", path + "?filters=" + coded(filters), "").statusCode());
   }
 
-  private void refused(String path, String filters, String words) {
+  private void refused(String path, String filters, int status, String words) {
     var refused = swarm.post("m1", path + "?filters=" + coded(filters), "");
-    assertEquals(400, refused.statusCode());
+    assertEquals(status, refused.statusCode());
     assertTrue(refused.body().contains(words), refused.body());
   }
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.server.api;
 
+import dev.swarmsim.simulator.dockerd.SystemBackend;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,13 +12,13 @@ import java.util.regex.Pattern;
  * @param minor 24 or higher
  */
 record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
+  private static final Pattern FORM = Pattern.compile("v?([0-9]{1,3})\\.([0-9]{1,3})");
+
   /** The oldest supported version. */
-  static final ApiVersion OLDEST = new ApiVersion(1, 24);
+  static final ApiVersion OLDEST = parse(SystemBackend.MIN_API_VERSION).orElseThrow();
 
   /** The newest supported version, and the default for requests without one. */
-  static final ApiVersion NEWEST = new ApiVersion(1, 50);
-
-  private static final Pattern FORM = Pattern.compile("v?([0-9]{1,3})\\.([0-9]{1,3})");
+  static final ApiVersion NEWEST = parse(SystemBackend.API_VERSION).orElseThrow();
 
   /** Parses {@code 1.41} or {@code v1.41}. */
   static Optional<ApiVersion> parse(String text) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /** Lifecycle operations under {@code /containers}, from create to remove. */
 final class ContainerLifecycleOperations {
@@ -132,14 +133,20 @@ final class ContainerLifecycleOperations {
   }
 
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
-    return call.await(daemon -> daemon.containers().prune(call.filters()))
-        .thenApply(
-            ids ->
-                Answers.ok(
-                    new JsonObject()
-                        .put("ContainersDeleted", ids.isEmpty() ? null : ids)
-                        .put("SpaceReclaimed", 0)
-                        .build()));
+    return call.await(
+        daemon -> {
+          LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
+          return daemon
+              .containers()
+              .prune(call.filters())
+              .thenApply(
+                  ids ->
+                      Answers.ok(
+                          new JsonObject()
+                              .put("ContainersDeleted", ids.isEmpty() ? null : ids)
+                              .put("SpaceReclaimed", reclaimed.getAsLong())
+                              .build()));
+        });
   }
 
   /**

@@ -2,7 +2,10 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ContainerFilter;
+import dev.swarmsim.simulator.dockerd.DiskUsage;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.json.ContainerJson;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Lists and inspects containers, both task containers and standalone ones. */
@@ -25,8 +28,28 @@ final class ContainerOperations {
             stage ->
                 Answers.ok(
                     call.node().daemon(stage).containers().list(filter, all, limit(call)).stream()
-                        .map(container -> ContainerJson.listed(container, stage.nowNanos()))
+                        .map(
+                            container ->
+                                call.request().flag("size")
+                                    ? listedWithSize(
+                                        container,
+                                        call.node().daemon(stage).diskUsage(),
+                                        stage.nowNanos())
+                                    : ContainerJson.listed(container, stage.nowNanos()))
                         .toList()));
+  }
+
+  /** Returns the summary of a container with its sizes. A list omits a size of 0. */
+  static Map<String, Object> listedWithSize(Container container, DiskUsage usage, long nowNanos) {
+    Map<String, Object> json = ContainerJson.listed(container, nowNanos);
+    addSize(json, container, usage);
+    json.remove("SizeRw", 0L);
+    return json;
+  }
+
+  private static void addSize(Map<String, Object> json, Container container, DiskUsage usage) {
+    json.put("SizeRw", usage.writtenBytes(container));
+    json.put("SizeRootFs", usage.virtualBytes(container));
   }
 
   /** Returns the {@code limit} parameter; 0 for no limit. */
@@ -40,6 +63,13 @@ final class ContainerOperations {
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.ask(
-        daemon -> Answers.ok(ContainerJson.inspected(daemon.containers().find(call.argument()))));
+        daemon -> {
+          Container container = daemon.containers().find(call.argument());
+          Map<String, Object> json = ContainerJson.inspected(container);
+          if (call.request().flag("size")) {
+            addSize(json, container, daemon.diskUsage());
+          }
+          return Answers.ok(json);
+        });
   }
 }

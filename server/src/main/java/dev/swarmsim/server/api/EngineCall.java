@@ -5,7 +5,9 @@ import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.json.JsonNulls;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -27,15 +29,16 @@ record EngineCall(
   private static final int BAD_REQUEST = 400;
 
   /**
-   * Parses the body. Top-level field names are case-insensitive, as in Go: some clients send them
-   * in lower case.
+   * Parses the body and drops null fields. Top-level field names are case-insensitive, as in Go:
+   * some clients send them in lower case.
    */
   Object body() {
     if (request.body().isBlank()) {
       throw new ApiException(BAD_REQUEST, "EOF");
     }
     try {
-      Object tree = Json.parse(request.body());
+      Object tree =
+          JsonNulls.resolve(Objects.requireNonNullElse(Json.parse(request.body()), Map.of()));
       if (!(tree instanceof Map<?, ?> object)) {
         return tree;
       }

@@ -36,6 +36,7 @@ final class EngineMetrics {
     swarm();
     machine();
     containers();
+    events();
   }
 
   private void swarm() {
@@ -111,17 +112,24 @@ final class EngineMetrics {
           }
           out.states(name, node, states);
         });
+  }
+
+  private void events() {
     out.family("engine_daemon_events_total", "counter", "The number of events logged");
     engines.forEach(
         (node, engine) ->
             out.line("engine_daemon_events_total", label("node", node), engine.events().size()));
+    String subscribers = "engine_daemon_events_subscribers_total";
+    out.family(subscribers, "gauge", "The number of current subscribers to events");
+    engines.forEach(
+        (node, engine) -> out.line(subscribers, label("node", node), engine.listeners()));
   }
 
   private static String word(Container.State state) {
     return switch (state) {
-      case RUNNING, RESTARTING -> "running";
+      case RUNNING -> "running";
       case PAUSED -> "paused";
-      case CREATED, EXITED -> "stopped";
+      case CREATED, RESTARTING, EXITED -> "stopped";
     };
   }
 }

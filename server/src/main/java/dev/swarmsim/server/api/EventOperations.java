@@ -2,6 +2,7 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.EventFilter;
+import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.json.EventJson;
 import dev.swarmsim.simulator.json.Json;
@@ -26,6 +27,8 @@ final class EventOperations {
             new EventFilter(call.filters()),
             TimeParameters.parameter(call, "since"),
             TimeParameters.parameter(call, "until"));
+    // An error must be reported before the response headers are sent.
+    Timestamps.requireOrdered(subscription.since(), subscription.until());
     return call.ask(
         daemon -> new HttpResponse.Streamed(200, "application/json", subscription::open));
   }

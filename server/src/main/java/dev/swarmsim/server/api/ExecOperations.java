@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Creates, starts, inspects and resizes exec instances. */
@@ -41,7 +42,7 @@ final class ExecOperations {
 
   private static List<String> words(Object value) {
     return switch (value) {
-      case List<?> list -> list.stream().map(String::valueOf).toList();
+      case List<?> list -> list.stream().map(item -> Objects.toString(item, "")).toList();
       case String word -> List.of(word);
       case null, default -> List.of();
     };

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -15,7 +16,7 @@ final class FilterParameter {
   private FilterParameter() {}
 
   static Filters parse(String text) {
-    if (text.isEmpty()) {
+    if (text.isEmpty() || text.equals("null")) {
       return Filters.NONE;
     }
     try {
@@ -32,13 +33,14 @@ final class FilterParameter {
 
   private static List<String> values(Object json) {
     return switch (json) {
-      case List<?> list -> list.stream().map(String::valueOf).toList();
+      case List<?> list -> list.stream().map(item -> Objects.toString(item, "")).toList();
       case Map<?, ?> map ->
           map.keySet().stream()
               .filter(value -> Boolean.TRUE.equals(map.get(value)))
               .map(String::valueOf)
               .toList();
-      case null, default -> throw malformed();
+      case null -> List.of();
+      default -> throw malformed();
     };
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /** {@code /images} and {@code /distribution}: local images and the registry. */
 final class ImageOperations {
@@ -76,12 +77,13 @@ final class ImageOperations {
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     return call.ask(
         daemon -> {
+          LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
           List<Map<String, Object>> removed =
               daemon.images().prune(call.filters()).stream().map(ImageOperations::removal).toList();
           return Answers.ok(
               new JsonObject()
                   .put("ImagesDeleted", removed.isEmpty() ? null : removed)
-                  .put("SpaceReclaimed", 0)
+                  .put("SpaceReclaimed", reclaimed.getAsLong())
                   .build());
         });
   }

@@ -1,7 +1,9 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
@@ -18,6 +20,7 @@ import java.util.function.Predicate;
  */
 final class LogOperations {
   private static final int BAD_REQUEST = 400;
+  private static final int SERVER_ERROR = 500;
 
   private LogOperations() {}
 
@@ -29,29 +32,38 @@ final class LogOperations {
   }
 
   private static CompletableFuture<HttpResponse> ofContainer(EngineCall call) {
-    if (!call.request().flag("stdout") && !call.request().flag("stderr")) {
-      throw new ApiException(BAD_REQUEST, "Bad parameters: you must choose at least one stream");
-    }
+    requireStream(call, BAD_REQUEST);
     return call.node().ask(engine -> LogStream.of(call, engine.life().find(call.argument())));
   }
 
   private static CompletableFuture<HttpResponse> ofService(EngineCall call) {
+    requireStream(call, SERVER_ERROR);
     return call.await(daemon -> daemon.services().find(call.argument()))
         .thenApply(
             service ->
-                LogStream.of(
+                stream(
                     call,
-                    stage ->
-                        sources(call, stage, task -> task.getServiceId().equals(service.getId()))));
+                    service.getSpec().getTask(),
+                    task -> task.getServiceId().equals(service.getId())));
   }
 
   private static CompletableFuture<HttpResponse> ofTask(EngineCall call) {
+    requireStream(call, SERVER_ERROR);
     return call.await(daemon -> daemon.tasks().find(call.argument()))
         .thenApply(
-            task ->
-                LogStream.of(
-                    call,
-                    stage -> sources(call, stage, other -> other.getId().equals(task.getId()))));
+            task -> stream(call, task.getSpec(), other -> other.getId().equals(task.getId())));
+  }
+
+  private static void requireStream(EngineCall call, int status) {
+    if (!call.request().flag("stdout") && !call.request().flag("stderr")) {
+      throw new ApiException(status, "Bad parameters: you must choose at least one stream");
+    }
+  }
+
+  private static HttpResponse stream(EngineCall call, TaskSpec spec, Predicate<Task> selected) {
+    LogFilter.requireSwarmTail(call.request().parameter("tail").orElse(""));
+    return LogStream.of(
+        call, spec.getContainer().getTty(), stage -> sources(call, stage, selected));
   }
 
   /** Returns the containers of matching tasks whose logs the manager can reach. */

@@ -63,12 +63,13 @@ final class LogStream {
   }
 
   /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
-  static HttpResponse of(EngineCall call, Function<WorldStage, List<Source>> sources) {
+  static HttpResponse of(
+      EngineCall call, boolean terminal, Function<WorldStage, List<Source>> sources) {
     boolean follows = call.request().flag("follow");
     var stream =
         new LogStream(
-            call, sources, new Options(true, follows, SERVICE_POLL_NANOS, stage -> false));
-    return new HttpResponse.Streamed(200, MULTIPLEXED, stream::begin);
+            call, sources, new Options(!terminal, follows, SERVICE_POLL_NANOS, stage -> false));
+    return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
   /** Streams the log of one container; with {@code follow}, until it exits. */
@@ -182,9 +183,9 @@ final class LogStream {
   private byte[] piece(Source source, LogLine line) {
     var text = new StringBuilder();
     if (call.request().flag("timestamps")) {
-      text.append(Rfc3339.text(line.timeNanos())).append(' ');
+      text.append(Rfc3339.fixedWidth(line.timeNanos())).append(' ');
     }
-    if (call.request().flag("details") && !source.details().isEmpty()) {
+    if (call.request().flag("details")) {
       text.append(source.details()).append(' ');
     }
     text.append(line.text()).append(options.framed() ? "\n" : "\r\n");

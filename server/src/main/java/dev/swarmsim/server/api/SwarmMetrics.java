@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.json.TaskJson;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -65,11 +66,11 @@ final class SwarmMetrics {
     var states = new TreeMap<String, Long>();
     for (TaskState state : TaskState.values()) {
       if (state != TaskState.UNRECOGNIZED) {
-        states.put(word(state.name()), 0L);
+        states.put(TaskJson.state(state), 0L);
       }
     }
     for (Task task : store.all(ObjectKind.TASK)) {
-      states.merge(word(task.getStatus().getState().name()), 1L, Long::sum);
+      states.merge(TaskJson.state(task.getStatus().getState()), 1L, Long::sum);
     }
     return states;
   }

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.engine.ImageInfo;
-import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.VolumeJson;
@@ -103,6 +103,7 @@ final class SystemOperations {
         .submit(
             stage -> {
               Engine engine = call.node().engine(stage);
+              DiskUsage usage = call.node().daemon(stage).diskUsage();
               List<Container> containers = engine.containers();
               List<ImageInfo> images = engine.images().list();
               long now = stage.nowNanos();
@@ -112,10 +113,14 @@ final class SystemOperations {
                       .put("Images", images.stream().map(ImageJson::used).toList())
                       .put(
                           "Containers",
-                          containers.stream().map(c -> ContainerJson.listed(c, now)).toList())
+                          containers.stream()
+                              .map(c -> ContainerOperations.listedWithSize(c, usage, now))
+                              .toList())
                       .put(
                           "Volumes",
-                          engine.volumes().list().stream().map(VolumeJson::used).toList())
+                          engine.volumes().list().stream()
+                              .map(volume -> VolumeJson.used(volume, usage.volumeBytes(volume)))
+                              .toList())
                       .put("BuildCache", List.of())
                       .build());
             });

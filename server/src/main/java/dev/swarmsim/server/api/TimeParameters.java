@@ -15,10 +15,12 @@ final class TimeParameters {
    */
   static Optional<Long> parameter(EngineCall call, String name) {
     Optional<String> text = call.request().parameter(name).filter(given -> !given.isEmpty());
-    try {
-      return text.map(Double::valueOf).map(Timestamps::fromUnixSeconds);
-    } catch (NumberFormatException malformed) {
-      throw new ApiException(400, "invalid value for \"%s\": %s".formatted(name, text.orElse("")));
-    }
+    return text.map(
+        seconds ->
+            Timestamps.fromUnixSeconds(seconds)
+                .orElseThrow(
+                    () ->
+                        new ApiException(
+                            400, "invalid value for \"%s\": %s".formatted(name, seconds))));
   }
 }

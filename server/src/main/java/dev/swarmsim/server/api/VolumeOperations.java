@@ -6,9 +6,11 @@ import dev.swarmsim.simulator.dockerd.VolumeFilter;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.VolumeJson;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /** {@code /volumes}. */
 final class VolumeOperations {
@@ -79,13 +81,15 @@ final class VolumeOperations {
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     Filters filters =
         call.version().atLeast(42) ? call.filters() : call.filters().with("all", "true");
-    return call.ask(daemon -> daemon.volumes().prune(filters))
-        .thenApply(
-            names ->
-                Answers.ok(
-                    new JsonObject()
-                        .put("VolumesDeleted", names)
-                        .put("SpaceReclaimed", 0)
-                        .build()));
+    return call.ask(
+        daemon -> {
+          LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
+          List<String> names = daemon.volumes().prune(filters);
+          return Answers.ok(
+              new JsonObject()
+                  .put("VolumesDeleted", names)
+                  .put("SpaceReclaimed", reclaimed.getAsLong())
+                  .build());
+        });
   }
 }

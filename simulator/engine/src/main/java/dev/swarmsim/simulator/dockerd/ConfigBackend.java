@@ -23,6 +23,12 @@ final class ConfigBackend extends PayloadBackend<Config, ConfigSpec> {
   }
 
   @Override
+  public CompletableFuture<List<Config>> list(PayloadFilter filter) {
+    filter.filters().allowKeys("id", "label", "name");
+    return super.list(filter);
+  }
+
+  @Override
   public CompletableFuture<String> create(ConfigSpec spec) {
     return control
         .send(r -> r.getCreateConfigBuilder().setSpec(spec))

@@ -5,6 +5,8 @@ import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.EngineImages;
+import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.json.ContainerJson;
@@ -74,15 +76,21 @@ public record ContainerFilter(Filters filters) {
    * @param containers all containers of the node, newest first
    * @param all whether to include stopped containers even if the filter does not ask for a state
    */
-  Stream<Container> select(List<Container> containers, boolean all) {
+  Stream<Container> select(List<Container> containers, boolean all, EngineImages images) {
     int from = positions("before", containers).max().orElse(-1) + 1;
     int to = positions("since", containers).min().orElse(containers.size());
-    boolean stopped = all || filters.has("status") || filters.has("exited");
+    boolean stopped = all || filters.has("status");
     return containers.stream()
         .limit(to)
         .skip(from)
-        .filter(container -> stopped || container.state().alive())
-        .filter(this::matches);
+        .filter(
+            container ->
+                stopped
+                    || container.state().alive()
+                    || container.state() == Container.State.RESTARTING)
+        .filter(this::matches)
+        .filter(
+            container -> filters.matches("ancestor", image -> usesImage(container, image, images)));
   }
 
   private IntStream positions(String key, List<Container> containers) {
@@ -101,7 +109,6 @@ public record ContainerFilter(Filters filters) {
         && filters.matches("exited", code -> exitedWith(container, code))
         && filters.matches("network", network -> isAttached(container, network))
         && filters.matches("volume", volume -> mounts(spec, volume))
-        && filters.matches("ancestor", image -> usesImage(spec, image))
         && filters.matchesLabels("label", ContainerJson.labels(container))
         && matchesPorts(container);
   }
@@ -111,8 +118,10 @@ public record ContainerFilter(Filters filters) {
         && container.exitCode() == Integer.parseInt(code);
   }
 
-  private static boolean usesImage(ContainerSpec spec, String image) {
-    return ImageName.of(image).tagged().equals(ImageName.of(spec.getImage()).tagged());
+  private static boolean usesImage(Container container, String reference, EngineImages images) {
+    String name = container.task().getSpec().getContainer().getImage();
+    String id = images.find(name).map(ImageInfo::id).orElseGet(ImageName.of(name)::imageId);
+    return images.find(reference).filter(image -> image.id().equals(id)).isPresent();
   }
 
   private static boolean mounts(ContainerSpec spec, String volume) {
@@ -135,7 +144,8 @@ public record ContainerFilter(Filters filters) {
       return true;
     }
     return container.state().alive()
-        && container.hostPorts().stream()
+        && Stream.concat(
+                container.hostPorts().stream(), ContainerJson.exposedPorts(container).stream())
             .anyMatch(
                 port ->
                     includes("publish", port.getPublishedPort(), port.getProtocol())

@@ -65,6 +65,10 @@ public final class Dockerd {
     return new VolumeBackend(engine.volumes(), clock);
   }
 
+  public DiskUsage diskUsage() {
+    return new DiskUsage(engine);
+  }
+
   public SystemBackend system() {
     return new SystemBackend(engine, clock);
   }

@@ -3,9 +3,8 @@ package dev.swarmsim.simulator.dockerd;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.engine.ImageName;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** Selects events (moby, daemon/events/filter.go). */
+/** Selects events (moby, daemon/events/filter.go). Unknown keys are ignored. */
 public record EventFilter(Filters filters) {
   private static final List<String> OBJECTS =
       List.of(
@@ -19,20 +18,17 @@ public record EventFilter(Filters filters) {
           "service",
           "volume");
 
-  public EventFilter {
-    filters.allowKeys(
-        Stream.concat(OBJECTS.stream(), Stream.of("event", "image", "label", "scope", "type"))
-            .toArray(String[]::new));
-  }
+  /** Actions that are followed by details, as in {@code health_status: healthy}. */
+  private static final List<String> DETAILED_ACTIONS =
+      List.of("health_status", "exec_create", "exec_start");
 
   boolean matches(EngineEvent event) {
     return filters.matches("type", event.type()::equals)
-        && filters.matches("event", event.action()::equals)
+        && matchesAction(event.action())
         && filters.matches("scope", event.scope()::equals)
         && filters.matches("image", image -> isOfImage(event, image))
         && filters.matchesLabels("label", event.attributes())
-        && OBJECTS.stream()
-            .allMatch(type -> filters.matches(type, name -> isAbout(event, type, name)));
+        && OBJECTS.stream().allMatch(type -> filters.matches(type, name -> isAbout(event, name)));
   }
 
   /** Matches events of an image and of its containers; the tag is optional. */
@@ -42,13 +38,17 @@ public record EventFilter(Filters filters) {
         || (name != null && (name.equals(image) || ImageName.of(name).repository().equals(image)));
   }
 
-  /** Matches events of an object and of its containers. */
-  private static boolean isAbout(EngineEvent event, String type, String name) {
-    if (event.type().equals(type)) {
-      return event.id().startsWith(name)
-          || name.equals(event.attributes().getOrDefault("name", ""));
-    }
-    return name.equals(event.attributes().get("com.docker.swarm." + type + ".name"))
-        || name.equals(event.attributes().get("com.docker.swarm." + type + ".id"));
+  private boolean matchesAction(String action) {
+    boolean byPrefix = filters.get("event").stream().anyMatch(DETAILED_ACTIONS::contains);
+    return filters.matches("event", byPrefix ? action::startsWith : action::equals);
+  }
+
+  /**
+   * Matches a prefix of the id or name, whatever the type: {@code service=web} includes the
+   * container {@code web.1.ID}.
+   */
+  private static boolean isAbout(EngineEvent event, String prefix) {
+    return event.id().startsWith(prefix)
+        || event.attributes().getOrDefault("name", "").startsWith(prefix);
   }
 }

@@ -20,8 +20,8 @@ public final class Filters {
   /** Matches everything. */
   public static final Filters NONE = new Filters(Map.of());
 
-  private static final List<String> TRUE = List.of("1", "t", "true");
-  private static final List<String> FALSE = List.of("0", "f", "false");
+  private static final List<String> TRUE = List.of("1", "true");
+  private static final List<String> FALSE = List.of("0", "false");
 
   private final SortedMap<String, List<String>> values = new TreeMap<>();
 
@@ -85,11 +85,11 @@ public final class Filters {
   }
 
   static boolean isBoolean(String value) {
-    return isTrue(value) || FALSE.contains(value.toLowerCase(Locale.ROOT));
+    return isTrue(value) || FALSE.contains(value);
   }
 
   private static boolean isTrue(String value) {
-    return TRUE.contains(value.toLowerCase(Locale.ROOT));
+    return TRUE.contains(value);
   }
 
   /** Returns whether the key is unused or one of its values passes the test. */
@@ -118,6 +118,17 @@ public final class Filters {
       // dockerd skips a value that does not compile.
       return false;
     }
+  }
+
+  /** Like {@link #matchesLabels}, but {@code name=} matches any value, as in SwarmKit. */
+  boolean matchesSwarmLabels(String key, Map<String, String> labels) {
+    return get(key).stream()
+        .map(label -> label.split("=", 2))
+        .allMatch(
+            pair ->
+                pair.length == 1 || pair[1].isEmpty()
+                    ? labels.containsKey(pair[0])
+                    : pair[1].equals(labels.get(pair[0])));
   }
 
   /** Returns whether all labels given as {@code name} or {@code name=value} are present. */

@@ -12,6 +12,16 @@ import java.util.Optional;
  * @param untilNanos latest virtual time, inclusive
  */
 public record LogFilter(String tail, Optional<Long> sinceNanos, Optional<Long> untilNanos) {
+  /** Validates the tail of a service or task log, which is stricter than for a container. */
+  public static void requireSwarmTail(String tail) {
+    if (tail.matches("-0*[1-9]\\d*")) {
+      throw DaemonErrors.unclassified("negative tail values not supported");
+    }
+    if (!tail.matches("all|\\d*")) {
+      throw DaemonErrors.unclassified("tail value must be a positive integer or \"all\"");
+    }
+  }
+
   /** Returns the index at which the tail of a log starts. */
   public int firstIndex(List<LogLine> log) {
     return tail.matches("\\d{1,9}") ? Math.max(0, log.size() - Integer.parseInt(tail)) : 0;

@@ -19,7 +19,7 @@ public record NodeFilter(Filters filters) {
         && filters.matches("name", node.getDescription().getHostname()::startsWith)
         && filters.matchesConstant("role", node.getRole().name())
         && filters.matchesConstant("membership", "accepted")
-        && filters.matchesLabels("label", node.getDescription().getEngineLabelsMap())
-        && filters.matchesLabels("node.label", node.getSpec().getAnnotations().getLabelsMap());
+        && filters.matchesSwarmLabels("label", node.getDescription().getEngineLabelsMap())
+        && filters.matchesSwarmLabels("node.label", node.getSpec().getAnnotations().getLabelsMap());
   }
 }

@@ -23,7 +23,7 @@ public abstract class PayloadBackend<T, S> {
 
   public abstract CompletableFuture<List<T>> list();
 
-  public final CompletableFuture<List<T>> list(PayloadFilter filter) {
+  public CompletableFuture<List<T>> list(PayloadFilter filter) {
     return list()
         .thenApply(
             all ->

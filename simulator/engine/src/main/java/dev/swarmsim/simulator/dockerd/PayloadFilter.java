@@ -2,7 +2,10 @@ package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.scheduler.model.Annotations;
 
-/** Selects secrets or configs: {@code name} matches a prefix, {@code names} the whole name. */
+/**
+ * Selects secrets or configs: {@code name} matches a prefix, {@code names} the whole name of a
+ * secret.
+ */
 public record PayloadFilter(Filters filters) {
   public PayloadFilter {
     filters.allowKeys("id", "label", "name", "names");
@@ -12,6 +15,6 @@ public record PayloadFilter(Filters filters) {
     return filters.matches("id", id::startsWith)
         && filters.matches("name", annotations.getName()::startsWith)
         && filters.matches("names", annotations.getName()::equals)
-        && filters.matchesLabels("label", annotations.getLabelsMap());
+        && filters.matchesSwarmLabels("label", annotations.getLabelsMap());
   }
 }

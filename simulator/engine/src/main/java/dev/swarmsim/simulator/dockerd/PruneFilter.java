@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.dockerd;
 
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,18 @@ final class PruneFilter {
     filters.allowKeys(keys);
     List<String> until = filters.get("until");
     if (until.size() > 1) {
-      throw DaemonErrors.invalid("more than one until filter specified");
+      throw DaemonErrors.unclassified("more than one until filter specified");
     }
     this.filters = filters;
-    this.untilNanos =
-        until.isEmpty() ? Long.MAX_VALUE : Timestamps.nanos(until.getFirst(), clock.nowNanos());
+    this.untilNanos = until.isEmpty() ? Long.MAX_VALUE : parseUntil(until.getFirst(), clock);
+  }
+
+  private static long parseUntil(String text, VirtualClock clock) {
+    try {
+      return Timestamps.nanos(text, clock.nowNanos());
+    } catch (EngineException malformed) {
+      throw DaemonErrors.unclassified(malformed.getMessage());
+    }
   }
 
   boolean matches(Map<String, String> labels, long createdAtNanos) {

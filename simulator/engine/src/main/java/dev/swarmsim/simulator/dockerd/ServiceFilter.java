@@ -15,7 +15,7 @@ public record ServiceFilter(Filters filters) {
         && filters.matches("name", annotations.getName()::startsWith)
         && filters.matches("mode", mode(service)::equals)
         && filters.matches("runtime", "container"::equals)
-        && filters.matchesLabels("label", annotations.getLabelsMap());
+        && filters.matchesSwarmLabels("label", annotations.getLabelsMap());
   }
 
   private static String mode(Service service) {

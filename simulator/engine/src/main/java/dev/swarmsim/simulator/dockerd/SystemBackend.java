@@ -16,6 +16,12 @@ import java.util.function.Consumer;
 
 /** System information, events and plugins of one node. */
 public final class SystemBackend {
+  /** The newest version of the Engine API that is served. */
+  public static final String API_VERSION = "1.50";
+
+  /** The oldest version of the Engine API that is served. */
+  public static final String MIN_API_VERSION = "1.24";
+
   private final Engine engine;
   private final VirtualClock clock;
 
@@ -61,7 +67,8 @@ public final class SystemBackend {
   /**
    * Sends the matching events to a listener: past ones immediately, later ones as they occur.
    *
-   * @param sinceNanos earliest virtual time; empty for no past events
+   * @param sinceNanos earliest virtual time; past events are sent only if a start or an end is
+   *     given
    * @param untilNanos latest virtual time; empty for no end
    * @param onEnd called when {@code untilNanos} is reached
    * @return an action that unsubscribes; empty if the stream has already ended
@@ -72,6 +79,7 @@ public final class SystemBackend {
       Optional<Long> untilNanos,
       Consumer<EngineEvent> listener,
       Runnable onEnd) {
+    Timestamps.requireOrdered(sinceNanos, untilNanos);
     long until = untilNanos.orElse(Long.MAX_VALUE);
     Consumer<EngineEvent> filtered =
         event -> {
@@ -79,11 +87,13 @@ public final class SystemBackend {
             listener.accept(event);
           }
         };
-    sinceNanos.ifPresent(
-        since ->
-            engine.events().stream()
-                .filter(event -> since <= event.timeNanos() && event.timeNanos() <= until)
-                .forEach(filtered));
+    sinceNanos
+        .or(() -> untilNanos.map(end -> Long.MIN_VALUE))
+        .ifPresent(
+            since ->
+                engine.events().stream()
+                    .filter(event -> since <= event.timeNanos() && event.timeNanos() <= until)
+                    .forEach(filtered));
     if (until <= clock.nowNanos()) {
       onEnd.run();
       return Optional.empty();

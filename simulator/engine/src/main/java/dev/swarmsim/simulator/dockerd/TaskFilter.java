@@ -60,11 +60,8 @@ public record TaskFilter(Filters filters) {
         && filters.matches("name", prefix -> Dns.containerName(task).startsWith(prefix))
         && filters.matches("runtime", "container"::equals)
         && filters.matchesConstant("desired-state", TaskJson.state(task.getDesiredState()))
-        && filters.matchesLabels("label", task.getServiceAnnotations().getLabelsMap())
+        && filters.matchesSwarmLabels("label", task.getServiceAnnotations().getLabelsMap())
         && filters.matches(
-            "_up-to-date",
-            value ->
-                Boolean.parseBoolean(value)
-                    == (service != null && UpToDate.isCurrent(service, task)));
+            "_up-to-date", value -> service != null && UpToDate.isCurrent(service, task));
   }
 }

@@ -5,14 +5,22 @@ import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.scenario.text.GoDuration;
 import dev.swarmsim.simulator.time.VirtualClock;
+import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Parses times in requests: Unix seconds, a date (UTC unless it has a zone), or a duration before
  * now (moby, api/types/time).
  */
 public final class Timestamps {
-  private static final double NANOS_PER_SECOND = 1e9;
+  private static final int DECIMALS = 9;
+  private static final Pattern UNIX_SECONDS = Pattern.compile("-?\\d{1,19}(\\.\\d{1,19})?");
+  private static final BigDecimal EPOCH_SECONDS =
+      BigDecimal.valueOf(VirtualClock.EPOCH.getEpochSecond());
+
+  /** Beyond any run, and small enough to be added to a virtual time. */
+  private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE / 2);
 
   private Timestamps() {}
 
@@ -22,8 +30,9 @@ public final class Timestamps {
    * @throws EngineException 400 if the text is not a time
    */
   public static long nanos(String text, long nowNanos) {
-    if (text.matches("\\d+(\\.\\d+)?")) {
-      return fromUnixSeconds(Double.parseDouble(text));
+    Optional<Long> unix = fromUnixSeconds(text);
+    if (unix.isPresent()) {
+      return unix.get();
     }
     try {
       return text.matches("\\d{4}-.*")
@@ -39,9 +48,32 @@ public final class Timestamps {
     return text.isEmpty() ? Optional.empty() : Optional.of(nanos(text, nowNanos));
   }
 
-  /** Converts seconds since 1970 to virtual nanoseconds. */
-  public static long fromUnixSeconds(double seconds) {
-    return (long) ((seconds - VirtualClock.EPOCH.getEpochSecond()) * NANOS_PER_SECOND);
+  /**
+   * Converts seconds since 1970 to virtual nanoseconds; empty if the text is not a number. The
+   * result is exact, because clients resume a stream one nanosecond after its last entry.
+   */
+  public static Optional<Long> fromUnixSeconds(String text) {
+    if (!UNIX_SECONDS.matcher(text).matches()) {
+      return Optional.empty();
+    }
+    BigDecimal nanos = new BigDecimal(text).subtract(EPOCH_SECONDS).movePointRight(DECIMALS);
+    return Optional.of(nanos.min(MAX_NANOS).max(MAX_NANOS.negate()).longValue());
+  }
+
+  /** Rejects a time range that ends before it starts. */
+  public static void requireOrdered(Optional<Long> sinceNanos, Optional<Long> untilNanos) {
+    if (sinceNanos.isPresent() && untilNanos.isPresent() && sinceNanos.get() > untilNanos.get()) {
+      throw DaemonErrors.invalid(
+          "`since` time (%s) cannot be after `until` time (%s)"
+              .formatted(unixSeconds(sinceNanos.get()), unixSeconds(untilNanos.get())));
+    }
+  }
+
+  private static String unixSeconds(long nanos) {
+    return BigDecimal.valueOf(nanos, DECIMALS)
+        .add(EPOCH_SECONDS)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 
   private static EngineException invalid(String text) {

@@ -107,6 +107,11 @@ public interface EngineContainers {
    */
   List<ChangedFile> changedFiles(String reference);
 
+  /** Returns the size of the files that a container has created or changed, without its mounts. */
+  default long writtenBytes(String reference) {
+    return 0;
+  }
+
   /** Changes the restart policy or the limits of a container. */
   CompletableFuture<Void> update(
       String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> host);

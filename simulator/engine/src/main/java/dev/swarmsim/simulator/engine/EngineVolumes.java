@@ -16,6 +16,11 @@ public interface EngineVolumes {
    */
   VolumeInfo find(String name);
 
+  /** Returns the size of the files in a volume. */
+  default long sizeBytes(String name) {
+    return 0;
+  }
+
   /**
    * Creates a volume, or returns the existing one unchanged.
    *

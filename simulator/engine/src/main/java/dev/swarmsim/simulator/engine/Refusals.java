@@ -95,6 +95,17 @@ public final class Refusals {
             .build());
   }
 
+  /**
+   * No leader was elected within the Engine's timeout. SwarmKit returns this without a gRPC code.
+   */
+  public static EngineException noLeaderInTime() {
+    return control(
+        ControlError.newBuilder()
+            .setCode(ControlError.Code.UNKNOWN)
+            .setMessage("context deadline exceeded")
+            .build());
+  }
+
   /** A join was not finished within 20 s. */
   public static EngineException joinTimeout() {
     return new EngineException(

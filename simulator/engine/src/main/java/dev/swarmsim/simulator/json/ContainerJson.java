@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.engine.ImageName;
@@ -72,6 +73,11 @@ public final class ContainerJson {
         .put("Config", ContainerConfigJson.config(container, labels(container)))
         .put("NetworkSettings", ContainerNetworkJson.settings(container))
         .build();
+  }
+
+  /** Returns the {@code ExposedPorts} of a standalone container, without their host ports. */
+  public static List<PortConfig> exposedPorts(Container container) {
+    return container.own().map(plan -> PortBindingParser.exposed(plan.config())).orElse(List.of());
   }
 
   /** Returns the storage driver's directories. */

@@ -10,10 +10,14 @@ import java.util.Optional;
 final class EnumParts {
   private EnumParts() {}
 
-  /** How an unknown value is handled. */
-  private enum Unknown {
-    REJECTED,
-    IGNORED
+  /** How input is matched. */
+  private enum Matching {
+    /** Other spellings and unknown values are rejected. */
+    EXACT,
+    /** Case is ignored; unknown values are rejected. */
+    ANY_CASE,
+    /** Case is ignored; unknown values are read as unset. */
+    LENIENT
   }
 
   /**
@@ -23,26 +27,31 @@ final class EnumParts {
    * @param refusal the error message for an unknown value, which replaces {@code %s}
    */
   static Part word(String name, String field, String refusal) {
-    return new Word(name, field, '-', refusal, Unknown.REJECTED, false);
+    return new Word(name, field, '-', refusal, Matching.EXACT, false);
   }
 
   /** Like {@link #anyWord}, with underscores: {@code rollback_started}. */
   static Part snakeCaseWord(String name, String field) {
-    return new Word(name, field, '_', "", Unknown.IGNORED, false);
+    return new Word(name, field, '_', "", Matching.LENIENT, false);
   }
 
-  /** Like {@link #word}, but reads unknown values as unset. */
+  /** Like {@link #word}, but ignores case. */
+  static Part anyCaseWord(String name, String field, String refusal) {
+    return new Word(name, field, '-', refusal, Matching.ANY_CASE, false);
+  }
+
+  /** Like {@link #anyCaseWord}, but reads unknown values as unset. */
   static Part anyWord(String name, String field) {
-    return new Word(name, field, '-', "", Unknown.IGNORED, false);
+    return new Word(name, field, '-', "", Matching.LENIENT, false);
   }
 
   /** Like {@link #word}, but omitted if unset. */
   static Part wordIfSet(String name, String field, String refusal) {
-    return new Word(name, field, '-', refusal, Unknown.REJECTED, true);
+    return new Word(name, field, '-', refusal, Matching.EXACT, true);
   }
 
   private record Word(
-      String name, String field, char separator, String refusal, Unknown unknown, boolean ifSet)
+      String name, String field, char separator, String refusal, Matching matching, boolean ifSet)
       implements Part {
     @Override
     public void write(Message from, JsonObject to) {
@@ -59,11 +68,12 @@ final class EnumParts {
         return;
       }
       var known = ScalarParts.field(to, field);
+      String word = matching == Matching.EXACT ? given.get() : given.get().toLowerCase(Locale.ROOT);
       Optional<EnumValueDescriptor> value =
           known.getEnumType().getValues().stream()
-              .filter(candidate -> spelled(candidate).equals(given.get()))
+              .filter(candidate -> spelled(candidate).equals(word))
               .findFirst();
-      if (value.isEmpty() && unknown == Unknown.REJECTED) {
+      if (value.isEmpty() && matching != Matching.LENIENT) {
         throw new JsonException(refusal.replace("%s", given.get()));
       }
       value.ifPresent(found -> to.setField(known, found));

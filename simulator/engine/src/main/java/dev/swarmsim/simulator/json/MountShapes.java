@@ -32,7 +32,7 @@ final class MountShapes {
       Shape.of(
           "Mount",
           Mount.getDefaultInstance(),
-          EnumParts.word("Type", "type", "invalid MountType: \"%s\""),
+          EnumParts.anyCaseWord("Type", "type", "invalid MountType: \"%s\""),
           ScalarParts.text("Source", "source"),
           ScalarParts.text("Target", "target"),
           ScalarParts.flag("ReadOnly", "read_only"),

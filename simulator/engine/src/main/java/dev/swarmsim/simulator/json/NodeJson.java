@@ -15,8 +15,8 @@ public final class NodeJson {
           "NodeSpec",
           NodeSpec.getDefaultInstance(),
           NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
-          EnumParts.word("Role", "desired_role", "invalid Role: \"%s\""),
-          EnumParts.word("Availability", "availability", "invalid Availability: \"%s\""));
+          EnumParts.anyCaseWord("Role", "desired_role", "invalid Role: \"%s\""),
+          EnumParts.anyCaseWord("Availability", "availability", "invalid Availability: \"%s\""));
 
   private static final Shape PLUGIN =
       Shape.of(

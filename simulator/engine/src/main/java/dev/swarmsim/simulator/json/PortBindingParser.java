@@ -36,6 +36,18 @@ final class PortBindingParser {
     return ports;
   }
 
+  /** Returns the valid entries of {@code ExposedPorts} in a container's {@code Config}. */
+  static List<PortConfig> exposed(Map<String, Object> config) {
+    if (!(config.get("ExposedPorts") instanceof Map<?, ?> ports)) {
+      return List.of();
+    }
+    return ports.keySet().stream()
+        .map(key -> PORT.matcher(key.toString()))
+        .filter(key -> key.matches() && number(key) <= LAST_PORT)
+        .map(key -> port(key.group(), ""))
+        .toList();
+  }
+
   private static String hostPort(Object binding) {
     Object port = binding instanceof Map<?, ?> map ? map.get("HostPort") : null;
     return port == null ? "" : String.valueOf(port);

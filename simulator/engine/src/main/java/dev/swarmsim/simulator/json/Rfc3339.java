@@ -3,13 +3,24 @@ package dev.swarmsim.simulator.json;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.util.Locale;
 
 /**
  * Timestamps in dockerd's format: RFC 3339 in UTC, with up to nine decimals and no trailing zeros.
  */
 public final class Rfc3339 {
+  private static final DateTimeFormatter FIXED =
+      new DateTimeFormatterBuilder().appendInstant(9).toFormatter(Locale.ROOT);
+
   private Rfc3339() {}
+
+  /** Formats a virtual time with all nine decimals, as in logs and events. */
+  public static String fixedWidth(long timeNanos) {
+    return FIXED.format(VirtualClock.EPOCH.plusNanos(timeNanos));
+  }
 
   /** Formats a time given in virtual nanoseconds. */
   public static String text(long timeNanos) {

@@ -22,6 +22,7 @@ final class ServiceShapes {
           NestedParts.flat("annotations", CommonShapes.ANNOTATIONS),
           NestedParts.objectAlways("TaskTemplate", "task", TaskSpecShapes.IN_SERVICE),
           mode(),
+          deprecatedNetworks(),
           NestedParts.object("UpdateConfig", "update", UPDATE),
           NestedParts.object("RollbackConfig", "rollback", ROLLBACK),
           NestedParts.object("EndpointSpec", "endpoint", EndpointShapes.SPEC));
@@ -82,6 +83,26 @@ final class ServiceShapes {
       @Override
       public void read(JsonFields from, Message.Builder to) {
         status.read(from, to);
+      }
+    };
+  }
+
+  /**
+   * Reads the top-level {@code Networks} of older clients, unless the task template has its own.
+   */
+  private static Part deprecatedNetworks() {
+    return new Part() {
+      @Override
+      public void write(Message from, JsonObject to) {
+        // Written as part of the task template.
+      }
+
+      @Override
+      public void read(JsonFields from, Message.Builder to) {
+        var spec = (ServiceSpec.Builder) to;
+        if (from.has("Networks") && spec.getTask().getNetworksCount() == 0) {
+          TaskSpecShapes.NETWORKS.read(from, spec.getTaskBuilder());
+        }
       }
     };
   }

@@ -36,6 +36,8 @@ final class TaskSpecShapes {
           NestedParts.texts("Aliases", "aliases"),
           NestedParts.map("DriverOpts", "driver_options"));
 
+  static final Part NETWORKS = NestedParts.objects("Networks", "networks", NETWORK);
+
   /** The {@code TaskTemplate} of a service. */
   static final Shape IN_SERVICE = of(List.of(CustomParts.constant("Runtime", "container")));
 
@@ -56,7 +58,7 @@ final class TaskSpecShapes {
                     NestedParts.object("Reservations", "reservations", CommonShapes.RESOURCES)),
                 NestedParts.object("RestartPolicy", "restart", RESTART),
                 NestedParts.objectAlways("Placement", "placement", PLACEMENT),
-                NestedParts.objects("Networks", "networks", NETWORK),
+                NETWORKS,
                 NestedParts.object("LogDriver", "log_driver", CommonShapes.DRIVER),
                 ScalarParts.numberAlways("ForceUpdate", "force_update", "uint64")));
     parts.addAll(more);

@@ -20,9 +20,11 @@ public final class VolumeJson {
   }
 
   /** Returns a volume with its usage, for {@code GET /system/df}. */
-  public static Map<String, Object> used(VolumeInfo volume) {
+  public static Map<String, Object> used(VolumeInfo volume, long sizeBytes) {
     Map<String, Object> json = of(volume);
-    json.put("UsageData", new JsonObject().put("RefCount", volume.users()).put("Size", 0).build());
+    json.put(
+        "UsageData",
+        new JsonObject().put("RefCount", volume.users()).put("Size", sizeBytes).build());
     return json;
   }
 }

@@ -85,7 +85,7 @@ class WhatPeopleTypeTest {
     swarm.docker("m1", "run -d --name stands --network bridge nginx:latest");
     swarm.pass(2);
 
-    assertEquals("ended\n", swarm.docker("m1", "ps --filter exited=3 --format '{{.Names}}'"));
+    assertEquals("ended\n", swarm.docker("m1", "ps -a --filter exited=3 --format '{{.Names}}'"));
     assertEquals(
         "stands\n", swarm.docker("m1", "ps --filter ancestor=nginx --format '{{.Names}}'"));
     assertEquals("stands\n", swarm.docker("m1", "ps -l --format '{{.Names}}'"));

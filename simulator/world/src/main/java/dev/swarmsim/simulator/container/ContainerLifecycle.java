@@ -401,6 +401,11 @@ public final class ContainerLifecycle {
     return processes.changedFiles();
   }
 
+  /** Returns the size of the changed files. */
+  public long writtenBytes() {
+    return processes.writtenBytes();
+  }
+
   /** Returns the container's log lines. */
   public List<LogLine> logs() {
     return container

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,17 @@ final class Processes {
     return now.startedAtNanos() == 0
         ? List.of()
         : FileDiff.between(ProcessContexts.files(now, initialFiles), files(), mounts());
+  }
+
+  long writtenBytes() {
+    List<ChangedFile> changed = changedFiles();
+    Map<String, String> files = changed.isEmpty() ? Map.of() : files();
+    MountTable mounts = mounts();
+    return changed.stream()
+        .map(ChangedFile::path)
+        .filter(path -> !mounts.isMounted(path))
+        .mapToLong(path -> files.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8).length)
+        .sum();
   }
 
   private MountTable mounts() {

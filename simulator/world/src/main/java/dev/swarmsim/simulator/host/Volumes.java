@@ -60,6 +60,11 @@ public final class Volumes {
                 0));
   }
 
+  /** Returns the size of the files in a volume. */
+  public long sizeBytes(String name) {
+    return files.sizeBytes(HostFiles.volumePath(name));
+  }
+
   /** Removes a volume and its files. */
   public void remove(String name) {
     byName.remove(name);

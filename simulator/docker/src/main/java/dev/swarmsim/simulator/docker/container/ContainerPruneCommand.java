@@ -5,8 +5,10 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.PruneOptions;
+import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.Removed;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,6 +27,7 @@ final class ContainerPruneCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
+    LongSupplier reclaimed = context.daemon().diskUsage().trackReclaimed();
     if (!options.allows(context, "WARNING! This will remove all stopped containers.")) {
       return Futures.done();
     }
@@ -35,7 +38,7 @@ final class ContainerPruneCommand extends Subcommand {
         .thenAccept(
             ids -> {
               Removed.print(context, "Deleted Containers:", ids);
-              context.print("Total reclaimed space: 0B");
+              context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
             });
   }
 }

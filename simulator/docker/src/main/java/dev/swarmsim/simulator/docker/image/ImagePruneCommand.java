@@ -5,10 +5,12 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.PruneOptions;
+import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.Removed;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,6 +35,7 @@ final class ImagePruneCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
+    LongSupplier reclaimed = context.daemon().diskUsage().trackReclaimed();
     if (!options.allows(
         context,
         all
@@ -50,7 +53,7 @@ final class ImagePruneCommand extends Subcommand {
             .map(one -> one.what().toLowerCase(Locale.ROOT) + ": " + one.name())
             .toList();
     Removed.print(context, "Deleted Images:", removed);
-    context.print("Total reclaimed space: 0B");
+    context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
     return Futures.done();
   }
 }

@@ -78,7 +78,7 @@ public final class LogOptions {
   }
 
   private String text(LogLine line, String prefix) {
-    String time = timestamps ? Rfc3339.text(line.timeNanos()) + " " : "";
+    String time = timestamps ? Rfc3339.fixedWidth(line.timeNanos()) + " " : "";
     return time + prefix + (details ? " " : "") + line.text();
   }
 }

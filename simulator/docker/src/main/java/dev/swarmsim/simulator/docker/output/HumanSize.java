@@ -7,6 +7,11 @@ import java.math.MathContext;
 public final class HumanSize {
   private HumanSize() {}
 
+  /** Formats a size with docker's default of four significant digits. */
+  public static String decimal(long bytes) {
+    return decimal(bytes, 4);
+  }
+
   /** Formats a size in powers of 1024. */
   public static String binary(long bytes) {
     return size(bytes, 1024, 4, "B", "KiB", "MiB", "GiB", "TiB", "PiB");

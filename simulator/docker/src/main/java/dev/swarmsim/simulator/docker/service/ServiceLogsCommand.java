@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
@@ -11,6 +12,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.log.LogOptions;
 import dev.swarmsim.simulator.docker.log.LogWatch;
 import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Lookup;
 import java.util.List;
@@ -58,6 +60,7 @@ final class ServiceLogsCommand extends Subcommand {
     return look(context)
         .thenCompose(
             found -> {
+              LogFilter.requireSwarmTail(options.filter(context, "").tail());
               for (Task task : found.tasks()) {
                 options.print(context, context.engine().taskLogs(task), prefix(task, found));
               }
@@ -119,15 +122,24 @@ final class ServiceLogsCommand extends Subcommand {
     String reference = arguments().getFirst();
     Optional<Service> service = Lookup.SERVICES.search(services, reference);
     if (service.isPresent()) {
+      requireRawForTty(service.get().getSpec().getTask());
       return tasks.stream()
           .filter(one -> one.getServiceId().equals(service.get().getId()))
           .sorted(TaskBackend.LOG_ORDER)
           .toList();
     }
-    return Lookup.TASKS
-        .search(tasks, reference)
-        .map(List::of)
-        .orElseThrow(() -> DockerException.refusal("no such task or service: " + reference));
+    Task task =
+        Lookup.TASKS
+            .search(tasks, reference)
+            .orElseThrow(() -> DockerException.refusal("no such task or service: " + reference));
+    requireRawForTty(task.getSpec());
+    return List.of(task);
+  }
+
+  private void requireRawForTty(TaskSpec spec) {
+    if (spec.getContainer().getTty() && !raw) {
+      throw DockerException.refusal("tty service logs only supported with --raw");
+    }
   }
 
   private String prefix(Task task, Found found) {

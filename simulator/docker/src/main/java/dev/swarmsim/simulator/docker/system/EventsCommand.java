@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.template.Struct;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Option;
     customSynopsis = "docker events [OPTIONS]",
     description = "Get real time events from the server")
 final class EventsCommand extends Subcommand {
-  private static final long SECOND = 1_000_000_000L;
 
   @Option(names = "--since", paramLabel = "TIME", description = "Begins with events since then.")
   private String since = "";
@@ -97,17 +95,16 @@ final class EventsCommand extends Subcommand {
             .map(entry -> entry.getKey() + "=" + entry.getValue())
             .collect(Collectors.joining(", "));
     return "%s %s %s %s (%s)"
-        .formatted(date(event.timeNanos()), event.type(), event.action(), event.id(), attributes);
+        .formatted(
+            Rfc3339.fixedWidth(event.timeNanos()),
+            event.type(),
+            event.action(),
+            event.id(),
+            attributes);
   }
 
   /** A field that templates know and {@code {{json .}}} leaves out. */
   private static Struct.Method field(Object value) {
     return arguments -> value;
-  }
-
-  /** Formats a time with nine decimals, including trailing zeros. */
-  private static String date(long nanos) {
-    String whole = Rfc3339.text(Math.floorDiv(nanos, SECOND) * SECOND).replace("Z", "");
-    return whole + String.format(Locale.ROOT, ".%09dZ", Math.floorMod(nanos, SECOND));
   }
 }

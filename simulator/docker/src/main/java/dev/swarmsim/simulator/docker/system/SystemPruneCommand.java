@@ -6,9 +6,11 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.PruneOptions;
+import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.Removed;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +46,7 @@ final class SystemPruneCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
+    LongSupplier reclaimed = context.daemon().diskUsage().trackReclaimed();
     if (!options.allows(
         context,
         """
@@ -76,7 +79,7 @@ final class SystemPruneCommand extends Subcommand {
                       .stream()
                       .map(one -> one.what().toLowerCase(Locale.ROOT) + ": " + one.name())
                       .toList());
-              context.print("Total reclaimed space: 0B");
+              context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
             });
   }
 }

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.InspectOptions;
+import dev.swarmsim.simulator.dockerd.SystemBackend;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,18 +41,22 @@ final class SystemVersionCommand extends Subcommand {
         """
         Client:
          Version:           28.2.2
-         API version:       1.41 (downgraded from 1.50)
+         API version:       %s
          OS/Arch:           linux/amd64
          Context:           default
 
         Server:
          Engine:
           Version:          %s
-          API version:      1.41 (minimum version 1.12)
+          API version:      %s (minimum version %s)
           OS/Arch:          linux/amd64
           Experimental:     false
         """
-            .formatted(engine));
+            .formatted(
+                SystemBackend.API_VERSION,
+                engine,
+                SystemBackend.API_VERSION,
+                SystemBackend.MIN_API_VERSION));
     return Futures.done();
   }
 
@@ -59,7 +64,7 @@ final class SystemVersionCommand extends Subcommand {
     var client =
         new JsonObject()
             .put("Version", "28.2.2")
-            .put("ApiVersion", "1.41")
+            .put("ApiVersion", SystemBackend.API_VERSION)
             .put("DefaultAPIVersion", "1.50")
             .put("Os", "linux")
             .put("Arch", "amd64")
@@ -67,8 +72,8 @@ final class SystemVersionCommand extends Subcommand {
     var server =
         new JsonObject()
             .put("Version", engine)
-            .put("ApiVersion", "1.41")
-            .put("MinAPIVersion", "1.12")
+            .put("ApiVersion", SystemBackend.API_VERSION)
+            .put("MinAPIVersion", SystemBackend.MIN_API_VERSION)
             .put("Os", "linux")
             .put("Arch", "amd64");
     return new JsonObject().put("Client", client.build()).put("Server", server.build()).build();

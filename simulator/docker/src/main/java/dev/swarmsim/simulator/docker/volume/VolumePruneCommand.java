@@ -5,8 +5,10 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.PruneOptions;
+import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.Removed;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +33,7 @@ final class VolumePruneCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
+    LongSupplier reclaimed = context.daemon().diskUsage().trackReclaimed();
     if (!options.allows(
         context,
         "WARNING! This will remove anonymous local volumes not used by at least one container.")) {
@@ -43,7 +46,7 @@ final class VolumePruneCommand extends Subcommand {
             .daemon()
             .volumes()
             .prune(all ? options.filters().with("all", "true") : options.filters()));
-    context.print("Total reclaimed space: 0B");
+    context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
     return Futures.done();
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,13 @@ public final class HostFiles {
         watcher.accept(change);
       }
     }
+  }
+
+  /** Returns the total size of the files in a directory tree. */
+  public long sizeBytes(String root) {
+    return snapshot(root).values().stream()
+        .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
+        .sum();
   }
 
   /** Deletes a directory tree that is not mounted. */

@@ -24,6 +24,7 @@ public final class EventLog {
   private final Deque<Entry> past = new ArrayDeque<>();
   private final List<Consumer<EngineEvent>> listeners = new ArrayList<>();
   private boolean listens;
+  private long count;
 
   /** A stored event. It is converted lazily because most events are never read. */
   private sealed interface Entry {
@@ -50,6 +51,11 @@ public final class EventLog {
   public Runnable listen(Consumer<EngineEvent> listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
+  }
+
+  /** Returns the number of events published so far. */
+  public long count() {
+    return count;
   }
 
   public int listeners() {
@@ -80,6 +86,7 @@ public final class EventLog {
   }
 
   private void keep(Entry entry) {
+    count++;
     past.addLast(entry);
     if (past.size() > KEPT) {
       past.removeFirst();

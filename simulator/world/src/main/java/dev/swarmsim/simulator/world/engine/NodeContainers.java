@@ -309,6 +309,11 @@ public final class NodeContainers implements EngineContainers {
     return containers().find(reference).lifecycle().changedFiles();
   }
 
+  @Override
+  public long writtenBytes(String reference) {
+    return containers().find(reference).lifecycle().writtenBytes();
+  }
+
   // ---- Update
 
   @Override

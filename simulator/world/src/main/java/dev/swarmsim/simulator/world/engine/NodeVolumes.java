@@ -64,6 +64,11 @@ public final class NodeVolumes implements EngineVolumes {
   }
 
   @Override
+  public long sizeBytes(String name) {
+    return volumes().sizeBytes(name);
+  }
+
+  @Override
   public VolumeInfo create(
       String name, String driver, Map<String, String> labels, Map<String, String> options) {
     boolean anonymous = name.isEmpty();
