@@ -127,6 +127,21 @@ class ClientConventionsApiTest {
   }
 
   @Test
+  void sizesCountWrittenFilesAndVolumesSeparately() {
+    docker("run --name job -v data:/data busybox sh -c 'echo abc > /tmp/a; echo 123456 > /data/b'");
+
+    assertContains("\"SizeRw\":4,", get("/containers/json?all=1&size=1"));
+    assertContains("\"SizeRw\":4,", get("/containers/job/json?size=1"));
+    assertFalse(get("/containers/json?all=1").contains("SizeRootFs"));
+    assertContains("\"RefCount\":1,\"Size\":7", get("/system/df"));
+    assertContains("4B (virtual ", docker("ps -as"));
+    assertContains("4B (100%)", docker("system df"));
+    assertContains("data          1         7B", docker("system df -v"));
+    assertContains("\"SpaceReclaimed\":4", swarm.post("m1", "/containers/prune", "").body());
+    assertContains("Total reclaimed space: 7B", docker("volume prune -af"));
+  }
+
+  @Test
   void bothFrontEndsReportTheSameApiVersion() {
     assertEquals(
         swarm.get("m1", "/_ping").headers().firstValue("Api-Version").orElseThrow(),

@@ -66,6 +66,7 @@ final class ContainerTour {
     tour.post(NODE, "/containers/create?name=own", OWN);
     tour.post(NODE, "/containers/create?name=own", OWN);
     tour.post(NODE, "/containers/create?name=lost", OWN.replace("busybox:1", "nosuch:9"));
+    get("/containers/own/changes");
     get("/containers/own/json");
     post("/containers/own/start");
     post("/containers/own/start");

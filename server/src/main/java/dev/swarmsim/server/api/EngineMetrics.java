@@ -118,7 +118,8 @@ final class EngineMetrics {
     out.family("engine_daemon_events_total", "counter", "The number of events logged");
     engines.forEach(
         (node, engine) ->
-            out.line("engine_daemon_events_total", label("node", node), engine.events().size()));
+            out.line(
+                "engine_daemon_events_total", label("node", node), (double) engine.eventCount()));
     String subscribers = "engine_daemon_events_subscribers_total";
     out.family(subscribers, "gauge", "The number of current subscribers to events");
     engines.forEach(

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.json.ClusterJson;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Parses the bodies of {@code /swarm/init}, {@code /swarm/join} and {@code /swarm/unlock}. */
 final class SwarmBodies {
@@ -87,7 +88,7 @@ final class SwarmBodies {
 
   private static List<String> texts(Object list) {
     return list instanceof List<?> values
-        ? values.stream().map(String::valueOf).toList()
+        ? values.stream().map(item -> Objects.toString(item, "")).toList()
         : List.of();
   }
 

@@ -15,8 +15,6 @@ final class UnsimulatedFlags {
     put(
         "docker network create",
         List.of("--config-from", "--config-only", "--ipam-opt", "--ipv4", "--ipv6"));
-
-    put("docker ps", List.of("--size", "-s"));
   }
 
   private UnsimulatedFlags() {}

@@ -45,7 +45,7 @@ public final class ContainerBackend {
    */
   public List<Container> list(ContainerFilter filter, boolean all, int limit) {
     return filter
-        .select(engine.containers(), all || limit > 0, engine.images())
+        .select(engine.containers(), all || limit > 0, engine)
         .limit(limit > 0 ? limit : Long.MAX_VALUE)
         .toList();
   }

@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.EngineImages;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.Lookup;
@@ -76,7 +76,7 @@ public record ContainerFilter(Filters filters) {
    * @param containers all containers of the node, newest first
    * @param all whether to include stopped containers even if the filter does not ask for a state
    */
-  Stream<Container> select(List<Container> containers, boolean all, EngineImages images) {
+  Stream<Container> select(List<Container> containers, boolean all, Engine engine) {
     int from = positions("before", containers).max().orElse(-1) + 1;
     int to = positions("since", containers).min().orElse(containers.size());
     boolean stopped = all || filters.has("status");
@@ -90,7 +90,7 @@ public record ContainerFilter(Filters filters) {
                     || container.state() == Container.State.RESTARTING)
         .filter(this::matches)
         .filter(
-            container -> filters.matches("ancestor", image -> usesImage(container, image, images)));
+            container -> filters.matches("ancestor", image -> usesImage(container, image, engine)));
   }
 
   private IntStream positions(String key, List<Container> containers) {
@@ -118,10 +118,11 @@ public record ContainerFilter(Filters filters) {
         && container.exitCode() == Integer.parseInt(code);
   }
 
-  private static boolean usesImage(Container container, String reference, EngineImages images) {
+  private static boolean usesImage(Container container, String reference, Engine engine) {
     String name = container.task().getSpec().getContainer().getImage();
-    String id = images.find(name).map(ImageInfo::id).orElseGet(ImageName.of(name)::imageId);
-    return images.find(reference).filter(image -> image.id().equals(id)).isPresent();
+    String id =
+        engine.images().find(name).map(ImageInfo::id).orElseGet(ImageName.of(name)::imageId);
+    return engine.images().find(reference).filter(image -> image.id().equals(id)).isPresent();
   }
 
   private static boolean mounts(ContainerSpec spec, String volume) {

@@ -75,6 +75,11 @@ public interface Engine {
   /** Returns the latest events since the daemon started, oldest first. */
   List<EngineEvent> events();
 
+  /** Returns the number of events since the daemon started, including those no longer kept. */
+  default long eventCount() {
+    return events().size();
+  }
+
   /**
    * Subscribes to events until the daemon stops.
    *

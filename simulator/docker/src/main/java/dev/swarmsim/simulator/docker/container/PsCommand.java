@@ -1,25 +1,15 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
 import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.docker.output.ListFormatter;
-import dev.swarmsim.simulator.docker.output.Ports;
 import dev.swarmsim.simulator.dockerd.ContainerFilter;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.json.ContainerJson;
-import dev.swarmsim.simulator.json.HumanDuration;
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.Rfc3339;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,90 +20,6 @@ import picocli.CommandLine.Option;
     customSynopsis = "docker ps [OPTIONS]",
     description = "List containers")
 final class PsCommand extends Subcommand {
-  private static final int COMMAND_LENGTH = 20;
-  private static final int MOUNT_LENGTH = 15;
-
-  private record Row(Container container, long now, boolean noTrunc) {
-    String id() {
-      return noTrunc ? container.id() : DisplayText.shortId(container.id());
-    }
-
-    String command() {
-      String text =
-          noTrunc ? container.command() : DisplayText.ellipsis(container.command(), COMMAND_LENGTH);
-      return Json.compact(text);
-    }
-
-    String status() {
-      return ContainerJson.status(container, now);
-    }
-
-    String ports() {
-      return container.state().alive() ? Ports.ofContainer(container) : "";
-    }
-
-    String createdAt() {
-      long second = Math.floorDiv(container.createdAtNanos(), 1_000_000_000L) * 1_000_000_000L;
-      return Rfc3339.text(second).replace('T', ' ').replace("Z", " +0000 UTC");
-    }
-
-    private List<Mount> mounted() {
-      return container.task().getSpec().getContainer().getMountsList();
-    }
-
-    String volumes() {
-      long volumes =
-          mounted().stream().filter(mount -> mount.getType() == Mount.Type.VOLUME).count();
-      return Long.toString(volumes);
-    }
-
-    String mounts() {
-      return mounted().stream()
-          .map(mount -> mount.getSource().isEmpty() ? mount.getTarget() : mount.getSource())
-          .map(name -> noTrunc ? name : DisplayText.ellipsis(name, MOUNT_LENGTH))
-          .collect(Collectors.joining(","));
-    }
-
-    String networks() {
-      List<String> names =
-          container.task().getNetworksList().stream()
-              .map(attachment -> attachment.getNetwork().getSpec().getAnnotations().getName())
-              .toList();
-      return names.isEmpty() ? "bridge" : String.join(",", names);
-    }
-
-    String image() {
-      String image = container.task().getSpec().getContainer().getImage();
-      return noTrunc ? image : ImageName.inTable(image);
-    }
-
-    String created() {
-      return HumanDuration.of(now - container.createdAtNanos()) + " ago";
-    }
-  }
-
-  private static final ListFormatter<Row> LISTING =
-      new ListFormatter<>(
-              "formatter.ContainerContext",
-              List.of(
-                  ListFormatter.Column.of("CONTAINER ID", "ID", Row::id),
-                  ListFormatter.Column.of("IMAGE", "Image", Row::image),
-                  ListFormatter.Column.of("COMMAND", "Command", Row::command),
-                  ListFormatter.Column.of("CREATED", "RunningFor", Row::created),
-                  ListFormatter.Column.of("STATUS", "Status", Row::status),
-                  ListFormatter.Column.of("PORTS", "Ports", Row::ports),
-                  ListFormatter.Column.of("NAMES", "Names", row -> row.container().name())),
-              List.of(
-                  ListFormatter.Column.of("CREATED AT", "CreatedAt", Row::createdAt),
-                  ListFormatter.Column.of("LOCAL VOLUMES", "LocalVolumes", Row::volumes),
-                  ListFormatter.Column.of("MOUNTS", "Mounts", Row::mounts),
-                  ListFormatter.Column.of("NETWORKS", "Networks", Row::networks),
-                  ListFormatter.Column.of("PLATFORM", "Platform", row -> null),
-                  ListFormatter.Column.of("SIZE", "Size", row -> "0B (virtual 1.98MB)"),
-                  ListFormatter.Column.of("STATE", "State", row -> row.container().state().word()),
-                  ListFormatter.Column.of("LABELS", "Labels", row -> labelText(row.container()))))
-          .withLabels(row -> labels(row.container()));
-
   @Mixin private ListOptions options;
 
   @Option(
@@ -135,6 +41,11 @@ final class PsCommand extends Subcommand {
       description = "Shows the newest container, in any state.")
   private boolean latest;
 
+  @Option(
+      names = {"-s", "--size"},
+      description = "Shows file sizes.")
+  private boolean size;
+
   @Override
   public ArgumentCount argumentCount() {
     return ArgumentCount.NONE;
@@ -143,7 +54,7 @@ final class PsCommand extends Subcommand {
   @Override
   public void check() {
     filter();
-    LISTING.check(options.format());
+    ContainerTable.check(options.format());
   }
 
   private ContainerFilter filter() {
@@ -153,27 +64,16 @@ final class PsCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
 
-    long now = context.clock().nowNanos();
-    List<Row> rows =
-        context.daemon().containers().list(filter(), all, latest ? 1 : last).stream()
-            .map(container -> new Row(container, now, noTrunc))
-            .toList();
+    List<Container> containers =
+        context.daemon().containers().list(filter(), all, latest ? 1 : last);
     if (options.quiet()) {
-      rows.forEach(row -> context.print(row.id()));
+      containers.forEach(one -> context.print(noTrunc ? one.id() : DisplayText.shortId(one.id())));
     } else {
-      context.printText(LISTING.print(rows, options.format()));
+      boolean addSize = size && List.of("", "table").contains(options.format());
+      context.printText(
+          ContainerTable.print(
+              context, containers, noTrunc, addSize ? ContainerTable.WITH_SIZE : options.format()));
     }
     return Futures.done();
-  }
-
-  private static Map<String, String> labels(Container container) {
-    return ContainerJson.labels(container);
-  }
-
-  private static String labelText(Container container) {
-    return labels(container).entrySet().stream()
-        .map(label -> label.getKey() + "=" + label.getValue())
-        .sorted()
-        .collect(Collectors.joining(","));
   }
 }

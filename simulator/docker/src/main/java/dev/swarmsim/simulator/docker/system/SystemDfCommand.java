@@ -6,13 +6,15 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
+import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageInfo;
-import dev.swarmsim.simulator.engine.VolumeInfo;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Prints the number and disk usage of this node's images, containers and volumes. */
 @Command(
@@ -20,7 +22,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker system df [OPTIONS]",
     description = "Show docker disk usage")
 final class SystemDfCommand extends Subcommand {
-  private static final int SIZE_DIGITS = 4;
 
   private record Row(String type, int total, int active, String size, String reclaimable) {}
 
@@ -35,6 +36,11 @@ final class SystemDfCommand extends Subcommand {
               ListFormatter.Column.of("RECLAIMABLE", "Reclaimable", Row::reclaimable)),
           List.of());
 
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "Shows each image, container and volume.")
+  private boolean verbose;
+
   @Override
   public ArgumentCount argumentCount() {
     return ArgumentCount.NONE;
@@ -42,37 +48,43 @@ final class SystemDfCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    var engine = context.engine();
-    List<ImageInfo> images = engine.images().list();
-    List<Container> containers = engine.containers();
-    List<VolumeInfo> volumes = engine.volumes().list();
-    int running = (int) containers.stream().filter(one -> one.state().alive()).count();
-    int mounted = (int) volumes.stream().filter(volume -> volume.users() > 0).count();
-    context.printText(
-        LISTING.print(
-            List.of(
-                images(images),
-                new Row("Containers", containers.size(), running, "0B", "0B"),
-                new Row("Local Volumes", volumes.size(), mounted, "0B", "0B"),
-                new Row("Build Cache", 0, 0, "0B", "0B")),
-            ""));
+    context.printText(verbose ? DiskUsageDetails.print(context) : summary(context));
     return Futures.done();
   }
 
-  private static Row images(List<ImageInfo> images) {
-    long size = images.stream().mapToLong(ImageInfo::sizeBytes).sum();
-    long idle =
-        images.stream()
-            .filter(image -> image.containers() == 0)
-            .mapToLong(ImageInfo::sizeBytes)
-            .sum();
-    int active = (int) images.stream().filter(image -> image.containers() > 0).count();
-    long percent = size == 0 ? 0 : idle * 100 / size;
+  private static String summary(CommandContext context) {
+    var engine = context.engine();
+    DiskUsage usage = context.daemon().diskUsage();
+    return LISTING.print(
+        List.of(
+            row(
+                "Images",
+                engine.images().list(),
+                one -> one.containers() > 0,
+                ImageInfo::sizeBytes),
+            row(
+                "Containers",
+                engine.containers(),
+                one -> one.state().alive() || one.state() == Container.State.RESTARTING,
+                usage::writtenBytes),
+            row(
+                "Local Volumes",
+                engine.volumes().list(),
+                one -> one.users() > 0,
+                usage::volumeBytes),
+            new Row("Build Cache", 0, 0, "0B", "0B")),
+        "");
+  }
+
+  private static <T> Row row(
+      String type, List<T> all, Predicate<T> active, ToLongFunction<T> bytes) {
+    long size = all.stream().mapToLong(bytes).sum();
+    long idle = all.stream().filter(active.negate()).mapToLong(bytes).sum();
     return new Row(
-        "Images",
-        images.size(),
-        active,
-        HumanSize.decimal(size, SIZE_DIGITS),
-        String.format(Locale.ROOT, "%s (%d%%)", HumanSize.decimal(idle, SIZE_DIGITS), percent));
+        type,
+        all.size(),
+        (int) all.stream().filter(active).count(),
+        HumanSize.decimal(size),
+        HumanSize.decimal(idle) + (size == 0 ? "" : " (" + idle * 100 / size + "%)"));
   }
 }

@@ -217,6 +217,11 @@ final class NodeEngine implements Engine {
   }
 
   @Override
+  public long eventCount() {
+    return events.count();
+  }
+
+  @Override
   public List<LogLine> taskLogs(Task task) {
     Environment world = daemon.world();
     for (Machine machine : world.machines().all()) {
