@@ -126,7 +126,7 @@ public final class Filters {
         .map(label -> label.split("=", 2))
         .allMatch(
             pair ->
-                pair.length == 1 || pair[1].isEmpty()
+                (pair.length == 1 || pair[1].isEmpty())
                     ? labels.containsKey(pair[0])
                     : pair[1].equals(labels.get(pair[0])));
   }

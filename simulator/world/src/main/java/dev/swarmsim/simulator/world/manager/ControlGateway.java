@@ -30,6 +30,20 @@ public final class ControlGateway {
   private final ManagerContext daemon;
   private final PendingCalls<ControlReply> calls;
 
+  /** A pending request. Its timeout error depends on whether it was ever sent to a leader. */
+  private static final class Call {
+    private final ControlRequest request;
+    private boolean sent;
+
+    Call(ControlRequest request) {
+      this.request = request;
+    }
+
+    EngineException timeoutError() {
+      return sent ? Refusals.deadlineExceeded() : Refusals.noLeaderInTime();
+    }
+  }
+
   public ControlGateway(ManagerContext daemon) {
     this.daemon = daemon;
     this.calls = new PendingCalls<>(daemon.process());
@@ -37,12 +51,13 @@ public final class ControlGateway {
 
   /** Submits a request; an error fails the future with an {@link EngineException}. */
   public CompletableFuture<ControlReply> submit(ControlRequest request) {
-    long number = calls.open(TIMEOUT_NANOS, Refusals::deadlineExceeded);
+    var call = new Call(request);
+    long number = calls.open(TIMEOUT_NANOS, call::timeoutError);
     CompletableFuture<ControlReply> result = calls.future(number);
     if (leaderless()) {
       calls.fail(number, Refusals.noLeader());
     } else {
-      send(number, request);
+      send(number, call);
     }
     return result.thenApply(ControlGateway::throwIfError).thenApply(this::asAdvertised);
   }
@@ -54,7 +69,7 @@ public final class ControlGateway {
         && daemon.manager().get().leaderlessNanos() > raft.electionTicks() * raft.tickNanos();
   }
 
-  private void send(long number, ControlRequest request) {
+  private void send(long number, Call call) {
     if (calls.future(number) == null) {
       return;
     }
@@ -66,8 +81,10 @@ public final class ControlGateway {
     Optional<Leadership> leadership = manager.get().leadership();
     Optional<String> leader = manager.get().leaderAddress();
     if (leadership.isPresent()) {
-      leadership.get().request(request, reply -> calls.reply(number, reply));
+      call.sent = true;
+      leadership.get().request(call.request, reply -> calls.reply(number, reply));
     } else if (leader.isPresent() && !leader.get().equals(daemon.machine().address())) {
+      call.sent = true;
       daemon.send(
           leader.get(),
           new NodeMessage.Swarm(
@@ -75,10 +92,10 @@ public final class ControlGateway {
                   .setForwardedRequest(
                       SwarmMessage.ForwardedRequest.newBuilder()
                           .setRequest(number)
-                          .setControl(request))
+                          .setControl(call.request))
                   .build()));
     } else {
-      daemon.process().after(RETRY_NANOS, () -> send(number, request));
+      daemon.process().after(RETRY_NANOS, () -> send(number, call));
     }
   }
 
