@@ -28,7 +28,7 @@ final class ContainerTour {
     exec();
     change();
     remove();
-    EngineApi.refusedOperations().forEach(this::refused);
+    EngineApi.unsimulatedOperations().forEach(this::refused);
   }
 
   private void images() {

@@ -69,7 +69,7 @@ class DescribedAnswersTest {
   @Test
   void everyOperationWasAskedAndSucceededAndEachThatCanRefuseRefused() {
     var statuses = new TreeMap<String, TreeSet<Integer>>();
-    List<String> refusals = EngineApi.refusedOperations();
+    List<String> refusals = EngineApi.unsimulatedOperations();
     EngineApi.operations().forEach(served -> statuses.put(served, new TreeSet<>()));
     refusals.forEach(refused -> statuses.put(refused, new TreeSet<>()));
     for (ApiTour.Answer answer : answers) {

@@ -55,7 +55,7 @@ class EngineApiPageTest {
     var all = new TreeSet<>(old.operations().keySet());
     all.addAll(description.operations().keySet());
     List<String> served = EngineApi.operations();
-    List<String> refused = EngineApi.refusedOperations();
+    List<String> refused = EngineApi.unsimulatedOperations();
     var lines = new ArrayList<String>();
     int count = 0;
     for (String operation : sorted(all)) {

@@ -68,7 +68,7 @@ final class ContainerLifecycleOperations {
     return call ->
         call.node()
             .await(engine -> what.apply(call, engine))
-            .thenApply(done -> Answers.noContent());
+            .thenApply(done -> Responses.noContent());
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
@@ -101,7 +101,7 @@ final class ContainerLifecycleOperations {
 
   /** Returns 304 if the container was already in the requested state. */
   private static HttpResponse changed(boolean changed) {
-    return changed ? Answers.noContent() : HttpResponse.empty(NOT_MODIFIED);
+    return changed ? Responses.noContent() : HttpResponse.empty(NOT_MODIFIED);
   }
 
   /** Parses the stop timeout, given in seconds; -1 waits indefinitely. */
@@ -121,7 +121,7 @@ final class ContainerLifecycleOperations {
   private static CompletableFuture<HttpResponse> rename(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     return call.await(daemon -> daemon.containers().rename(call.argument(), name))
-        .thenApply(done -> Answers.noContent());
+        .thenApply(done -> Responses.noContent());
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
@@ -129,7 +129,7 @@ final class ContainerLifecycleOperations {
       throw new ApiException(BAD_REQUEST, "invalid JSON: expected an object");
     }
     return call.await(daemon -> daemon.containers().update(call.argument(), body))
-        .thenApply(done -> Answers.ok(new JsonObject().put("Warnings", null).build()));
+        .thenApply(done -> Responses.ok(new JsonObject().put("Warnings", null).build()));
   }
 
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
@@ -141,7 +141,7 @@ final class ContainerLifecycleOperations {
               .prune(call.filters())
               .thenApply(
                   ids ->
-                      Answers.ok(
+                      Responses.ok(
                           new JsonObject()
                               .put("ContainersDeleted", ids.isEmpty() ? null : ids)
                               .put("SpaceReclaimed", reclaimed.getAsLong())
@@ -173,7 +173,7 @@ final class ContainerLifecycleOperations {
         200,
         "application/json",
         outlet ->
-            Answers.ignore(
+            Responses.ignore(
                 end.whenComplete(
                     (code, lost) -> {
                       var json =

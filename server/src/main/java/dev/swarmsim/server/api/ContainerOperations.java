@@ -26,7 +26,7 @@ final class ContainerOperations {
         .world()
         .submit(
             stage ->
-                Answers.ok(
+                Responses.ok(
                     call.node().daemon(stage).containers().list(filter, all, limit(call)).stream()
                         .map(
                             container ->
@@ -69,7 +69,7 @@ final class ContainerOperations {
           if (call.request().flag("size")) {
             addSize(json, container, daemon.diskUsage());
           }
-          return Answers.ok(json);
+          return Responses.ok(json);
         });
   }
 }

@@ -43,7 +43,7 @@ final class ContainerViewOperations {
                       engine.life(),
                       call.argument(),
                       options.isEmpty() ? List.of() : List.of(options.split("\\s+")));
-              return Answers.ok(
+              return Responses.ok(
                   new JsonObject()
                       .put("Processes", processes.rows())
                       .put("Titles", processes.titles())
@@ -63,7 +63,7 @@ final class ContainerViewOperations {
                         .put("Kind", file.kind().number())
                         .build());
               }
-              return Answers.ok(changes.isEmpty() ? null : changes);
+              return Responses.ok(changes.isEmpty() ? null : changes);
             });
   }
 
@@ -72,7 +72,7 @@ final class ContainerViewOperations {
         .ask(
             engine -> {
               var unused = engine.life().find(call.argument());
-              return Answers.done();
+              return Responses.done();
             });
   }
 
@@ -87,13 +87,13 @@ final class ContainerViewOperations {
               var engine = call.node().engine(stage);
               Container container = engine.life().find(call.argument());
               if (once) {
-                return Answers.ok(statsJson(call, stage, container));
+                return Responses.ok(statsJson(call, stage, container));
               }
               return new HttpResponse.Streamed(
                   200,
                   "application/json",
                   outlet ->
-                      Answers.ignore(
+                      Responses.ignore(
                           call.node()
                               .world()
                               .submit(
@@ -136,7 +136,7 @@ final class ContainerViewOperations {
       }
       Map<String, Object> figures = statsJson(call, stage, container.get());
       outlet.write((Json.escaped(figures) + "\n").getBytes(StandardCharsets.UTF_8));
-      Answers.ignore(stage.sleep(SECOND_NANOS).thenRun(() -> send(stage)));
+      Responses.ignore(stage.sleep(SECOND_NANOS).thenRun(() -> send(stage)));
     }
   }
 
@@ -149,7 +149,7 @@ final class ContainerViewOperations {
         call,
         terminal,
         outlet ->
-            Answers.ignore(
+            Responses.ignore(
                 call.node()
                     .ask(
                         engine -> {

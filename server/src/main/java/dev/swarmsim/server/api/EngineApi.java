@@ -37,7 +37,7 @@ public final class EngineApi implements HttpHandler {
   }
 
   /** Returns the operations that respond with 501 and suggest an alternative. */
-  public static List<String> refusedOperations() {
+  public static List<String> unsimulatedOperations() {
     return ROUTES.templates(false);
   }
 
@@ -127,12 +127,12 @@ public final class EngineApi implements HttpHandler {
             ? failure.getCause()
             : failure;
     return switch (cause) {
-      case ApiException error -> Answers.error(error.status(), error.getMessage());
-      case EngineException error -> Answers.error(error.status(), error.getMessage());
-      case JsonException malformed -> Answers.error(400, malformed.getMessage());
+      case ApiException error -> Responses.error(error.status(), error.getMessage());
+      case EngineException error -> Responses.error(error.status(), error.getMessage());
+      case JsonException malformed -> Responses.error(400, malformed.getMessage());
       case EngineLostException lost -> HttpResponse.hangUp();
-      case StackOverflowError deep -> Answers.error(400, "the request is nested too deeply");
-      default -> Answers.error(500, "internal error in swarmsim: " + cause);
+      case StackOverflowError deep -> Responses.error(400, "the request is nested too deeply");
+      default -> Responses.error(500, "internal error in swarmsim: " + cause);
     };
   }
 }

@@ -46,7 +46,7 @@ final class EventOperations {
     }
 
     private void inWorld(Consumer<WorldStage> action) {
-      Answers.ignore(
+      Responses.ignore(
           node.world()
               .submit(
                   stage -> {

@@ -74,7 +74,7 @@ final class ExecOperations {
     if (detached) {
       return call.node()
           .await(engine -> engine.execs().start(call.argument(), ExecReader.NOBODY))
-          .thenApply(begun -> Answers.done());
+          .thenApply(begun -> Responses.done());
     }
     return call.node()
         .ask(
@@ -92,7 +92,8 @@ final class ExecOperations {
     return LogStream.hijacked(
         call,
         exec.plan().terminal(),
-        outlet -> Answers.ignore(call.node().await(engine -> begin(engine.execs(), exec, outlet))));
+        outlet ->
+            Responses.ignore(call.node().await(engine -> begin(engine.execs(), exec, outlet))));
   }
 
   private static CompletableFuture<Void> begin(
@@ -143,7 +144,7 @@ final class ExecOperations {
                       .put("arguments", plan.command().subList(1, plan.command().size()))
                       .put("privileged", plan.privileged())
                       .putIfAny("user", user(engine, exec));
-              return Answers.ok(
+              return Responses.ok(
                   new JsonObject()
                       .put("ID", exec.id())
                       .put("Running", exec.running())
@@ -175,7 +176,7 @@ final class ExecOperations {
         .ask(
             engine -> {
               var unused = engine.execs().find(call.argument());
-              return Answers.done();
+              return Responses.done();
             });
   }
 }

@@ -36,17 +36,17 @@ final class ImageOperations {
     var filter = new ImageFilter(call.filters());
     return call.ask(
         daemon ->
-            Answers.ok(daemon.images().list(filter).stream().map(ImageJson::listed).toList()));
+            Responses.ok(daemon.images().list(filter).stream().map(ImageJson::listed).toList()));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.ask(
-        daemon -> Answers.ok(ImageJson.inspected(daemon.images().find(call.argument()))));
+        daemon -> Responses.ok(ImageJson.inspected(daemon.images().find(call.argument()))));
   }
 
   private static CompletableFuture<HttpResponse> history(EngineCall call) {
     return call.ask(
-        daemon -> Answers.ok(List.of(ImageJson.layer(daemon.images().find(call.argument())))));
+        daemon -> Responses.ok(List.of(ImageJson.layer(daemon.images().find(call.argument())))));
   }
 
   private static CompletableFuture<HttpResponse> tag(EngineCall call) {
@@ -64,7 +64,7 @@ final class ImageOperations {
     return call.node()
         .ask(
             engine ->
-                Answers.ok(
+                Responses.ok(
                     engine.images().remove(call.argument(), call.request().flag("force")).stream()
                         .map(ImageOperations::removal)
                         .toList()));
@@ -80,7 +80,7 @@ final class ImageOperations {
           LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
           List<Map<String, Object>> removed =
               daemon.images().prune(call.filters()).stream().map(ImageOperations::removal).toList();
-          return Answers.ok(
+          return Responses.ok(
               new JsonObject()
                   .put("ImagesDeleted", removed.isEmpty() ? null : removed)
                   .put("SpaceReclaimed", reclaimed.getAsLong())
@@ -93,13 +93,13 @@ final class ImageOperations {
     return call.node()
         .ask(
             engine ->
-                Answers.ok(
+                Responses.ok(
                     new JsonObject().put("CachesDeleted", null).put("SpaceReclaimed", 0).build()));
   }
 
   private static CompletableFuture<HttpResponse> distribution(EngineCall call) {
     return call.await(daemon -> daemon.images().digest(call.argument()))
-        .thenApply(digest -> Answers.ok(ImageJson.distribution(digest)));
+        .thenApply(digest -> Responses.ok(ImageJson.distribution(digest)));
   }
 
   private static CompletableFuture<HttpResponse> search(EngineCall call) {
@@ -107,7 +107,7 @@ final class ImageOperations {
     return call.await(daemon -> daemon.images().search(term, call.filters()))
         .thenApply(
             all -> all.stream().map(one -> ImageJson.found(one.name(), one.official())).toList())
-        .thenApply(Answers::ok);
+        .thenApply(Responses::ok);
   }
 
   // ---- Pulling

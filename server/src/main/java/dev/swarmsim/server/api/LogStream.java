@@ -142,7 +142,7 @@ final class LogStream {
   }
 
   private void begin(HttpResponse.BodyWriter outlet) {
-    Answers.ignore(
+    Responses.ignore(
         call.node()
             .world()
             .submit(
@@ -170,7 +170,7 @@ final class LogStream {
     }
     boolean late = filter.endsBefore(stage.nowNanos());
     if (options.follows() && !disconnected && !over && !late) {
-      Answers.ignore(stage.sleep(options.pollNanos()).thenRun(() -> poll(stage, outlet)));
+      Responses.ignore(stage.sleep(options.pollNanos()).thenRun(() -> poll(stage, outlet)));
     } else {
       outlet.end();
     }

@@ -30,7 +30,7 @@ final class NetworkOperations {
   private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new NetworkFilter(call.filters());
     return call.await(daemon -> daemon.networks().list(filter))
-        .thenApply(all -> Answers.ok(all.stream().map(NodeNetworkJson::listed).toList()));
+        .thenApply(all -> Responses.ok(all.stream().map(NodeNetworkJson::listed).toList()));
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
@@ -49,13 +49,13 @@ final class NetworkOperations {
     boolean verbose = call.request().flag("verbose");
     String scope = call.request().parameter("scope").orElse("");
     return call.await(daemon -> daemon.networks().find(call.argument(), scope, verbose))
-        .thenApply(network -> Answers.ok(NodeNetworkJson.of(network)));
+        .thenApply(network -> Responses.ok(NodeNetworkJson.of(network)));
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
         .await(engine -> engine.networks().remove(call.argument()))
-        .thenApply(done -> Answers.noContent());
+        .thenApply(done -> Responses.noContent());
   }
 
   private static CompletableFuture<HttpResponse> connect(EngineCall call) {
@@ -64,7 +64,7 @@ final class NetworkOperations {
     object(body.get("EndpointConfig")).forEach((key, value) -> endpoint.put(key + "", value));
     return call.node()
         .await(engine -> engine.life().connect(call.argument(), container(body), endpoint))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> disconnect(EngineCall call) {
@@ -72,7 +72,7 @@ final class NetworkOperations {
     boolean force = Boolean.TRUE.equals(body.get("Force"));
     return call.node()
         .await(engine -> engine.life().disconnect(call.argument(), container(body), force))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 
   private static Map<?, ?> object(Object tree) {
@@ -87,7 +87,7 @@ final class NetworkOperations {
     return call.await(daemon -> daemon.networks().prune(call.filters()))
         .thenApply(
             names ->
-                Answers.ok(
+                Responses.ok(
                     new JsonObject()
                         .put("NetworksDeleted", names.isEmpty() ? null : names)
                         .build()));

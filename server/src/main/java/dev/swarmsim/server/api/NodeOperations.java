@@ -29,12 +29,12 @@ final class NodeOperations {
             daemon
                 .nodes()
                 .list(filter)
-                .thenApply(nodes -> Answers.ok(json(call, daemon.certificates(), nodes))));
+                .thenApply(nodes -> Responses.ok(json(call, daemon.certificates(), nodes))));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return find(call)
-        .thenCompose(node -> call.ask(daemon -> Answers.ok(daemon.certificates().json(node))));
+        .thenCompose(node -> call.ask(daemon -> Responses.ok(daemon.certificates().json(node))));
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
@@ -42,13 +42,13 @@ final class NodeOperations {
     long version = call.objectVersion("node");
     return find(call)
         .thenCompose(node -> call.await(daemon -> daemon.nodes().update(node, version, spec)))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     boolean force = call.request().flag("force");
     return call.await(daemon -> daemon.nodes().remove(call.argument(), force))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 
   private static CompletableFuture<Node> find(EngineCall call) {

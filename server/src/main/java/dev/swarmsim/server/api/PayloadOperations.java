@@ -41,12 +41,12 @@ record PayloadOperations<T, S>(
   private CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new PayloadFilter(call.filters());
     return call.await(daemon -> backend.apply(daemon).list(filter))
-        .thenApply(all -> Answers.ok(all.stream().map(toJson).toList()));
+        .thenApply(all -> Responses.ok(all.stream().map(toJson).toList()));
   }
 
   private CompletableFuture<HttpResponse> create(EngineCall call) {
     S spec = readSpec.apply(call.body());
-    return call.await(daemon -> backend.apply(daemon).create(spec)).thenApply(Answers::created);
+    return call.await(daemon -> backend.apply(daemon).create(spec)).thenApply(Responses::created);
   }
 
   private CompletableFuture<T> find(EngineCall call) {
@@ -54,7 +54,7 @@ record PayloadOperations<T, S>(
   }
 
   private CompletableFuture<HttpResponse> inspect(EngineCall call) {
-    return find(call).thenApply(toJson).thenApply(Answers::ok);
+    return find(call).thenApply(toJson).thenApply(Responses::ok);
   }
 
   private CompletableFuture<HttpResponse> update(EngineCall call) {
@@ -63,11 +63,11 @@ record PayloadOperations<T, S>(
     return find(call)
         .thenCompose(
             found -> call.await(daemon -> backend.apply(daemon).update(found, version, spec)))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 
   private CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> backend.apply(daemon).remove(call.argument()))
-        .thenApply(done -> Answers.noContent());
+        .thenApply(done -> Responses.noContent());
   }
 }

@@ -17,11 +17,11 @@ final class PluginOperations {
   private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filters = call.filters();
     return call.ask(daemon -> daemon.system().plugins(filters))
-        .thenApply(plugins -> Answers.ok(plugins.stream().map(PluginJson::of).toList()));
+        .thenApply(plugins -> Responses.ok(plugins.stream().map(PluginJson::of).toList()));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.ask(daemon -> daemon.system().plugin(call.argument()))
-        .thenApply(plugin -> Answers.ok(PluginJson.of(plugin)));
+        .thenApply(plugin -> Responses.ok(PluginJson.of(plugin)));
   }
 }

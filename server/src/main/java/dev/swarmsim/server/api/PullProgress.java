@@ -16,7 +16,7 @@ final class PullProgress {
   }
 
   private static void stream(ImagePull pull, HttpResponse.BodyWriter outlet) {
-    Answers.ignore(
+    Responses.ignore(
         pull.follow((id, status) -> writeStatus(outlet, status, id))
             .whenComplete(
                 (done, failure) -> {

@@ -30,7 +30,7 @@ final class ServiceOperations {
     var filter = new ServiceFilter(call.filters());
     boolean counted = call.request().flag("status");
     return call.await(daemon -> daemon.services().list(filter))
-        .thenApply(all -> Answers.ok(all.stream().map(one -> json(one, counted)).toList()));
+        .thenApply(all -> Responses.ok(all.stream().map(one -> json(one, counted)).toList()));
   }
 
   private static Map<String, Object> json(ServiceBackend.Listed listed, boolean counted) {
@@ -57,7 +57,7 @@ final class ServiceOperations {
                     .named(spec)
                     .thenCompose(daemon.networks()::resolve)
                     .thenCompose(daemon.services()::create))
-        .thenApply(service -> Answers.created(service.getId()));
+        .thenApply(service -> Responses.created(service.getId()));
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
@@ -74,7 +74,7 @@ final class ServiceOperations {
                       update ->
                           services.update(update.service(), version, update.spec(), rollback));
             })
-        .thenApply(done -> Answers.ok(Collections.singletonMap("Warnings", null)));
+        .thenApply(done -> Responses.ok(Collections.singletonMap("Warnings", null)));
   }
 
   /** A service and its new spec. */
@@ -85,11 +85,12 @@ final class ServiceOperations {
     return call.await(daemon -> daemon.services().find(call.argument()))
         .thenApply(
             service ->
-                Answers.ok(defaults ? ServiceJson.withDefaults(service) : ServiceJson.of(service)));
+                Responses.ok(
+                    defaults ? ServiceJson.withDefaults(service) : ServiceJson.of(service)));
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> daemon.services().remove(call.argument()))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 }

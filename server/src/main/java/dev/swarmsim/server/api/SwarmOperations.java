@@ -28,7 +28,7 @@ final class SwarmOperations {
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.await(daemon -> daemon.swarm().inspect())
-        .thenApply(cluster -> Answers.ok(ClusterJson.of(cluster, TlsInfo.of(cluster))));
+        .thenApply(cluster -> Responses.ok(ClusterJson.of(cluster, TlsInfo.of(cluster))));
   }
 
   private static CompletableFuture<HttpResponse> init(EngineCall call) {
@@ -38,7 +38,7 @@ final class SwarmOperations {
         // Clients expect to use the node as soon as they have the response.
         .thenCompose(
             id -> call.await(daemon -> daemon.swarm().awaitReady(id)).thenApply(ready -> id))
-        .thenApply(Answers::ok);
+        .thenApply(Responses::ok);
   }
 
   private static CompletableFuture<HttpResponse> join(EngineCall call) {
@@ -46,38 +46,40 @@ final class SwarmOperations {
     String advertised = SwarmBodies.advertiseAddress(call.body());
     return call.node()
         .await(engine -> engine.swarmJoin(request, advertised))
-        .thenApply(role -> Answers.done());
+        .thenApply(role -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> unlock(EngineCall call) {
     String key = SwarmBodies.unlockKey(call.body());
-    return call.node().await(engine -> engine.swarmUnlock(key)).thenApply(done -> Answers.done());
+    return call.node().await(engine -> engine.swarmUnlock(key)).thenApply(done -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> unlockKey(EngineCall call) {
     return call.await(daemon -> daemon.swarm().unlockKey())
-        .thenApply(key -> Answers.ok(Map.of("UnlockKey", key)));
+        .thenApply(key -> Responses.ok(Map.of("UnlockKey", key)));
   }
 
   private static CompletableFuture<HttpResponse> leave(EngineCall call) {
     boolean force = call.request().flag("force");
-    return call.node().await(engine -> engine.swarmLeave(force)).thenApply(done -> Answers.done());
+    return call.node()
+        .await(engine -> engine.swarmLeave(force))
+        .thenApply(done -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
-    ClusterSpec wanted = ClusterJson.readSpec(call.body());
+    ClusterSpec requested = ClusterJson.readSpec(call.body());
     long version = call.objectVersion("swarm");
     var update =
         ControlRequest.UpdateCluster.newBuilder()
             .setVersion(version)
 
             // Clients omit a heartbeat period of 0, and an update replaces the whole spec.
-            .setSpec(wanted.toBuilder().setHeartbeatPeriod(wanted.getHeartbeatPeriod()))
+            .setSpec(requested.toBuilder().setHeartbeatPeriod(requested.getHeartbeatPeriod()))
             .setRotateWorkerToken(call.request().flag("rotateWorkerToken"))
             .setRotateManagerToken(call.request().flag("rotateManagerToken"))
             .setRotateUnlockKey(call.request().flag("rotateManagerUnlockKey"));
     return call.await(daemon -> daemon.swarm().inspect())
         .thenCompose(known -> call.await(daemon -> daemon.swarm().update(update.build())))
-        .thenApply(done -> Answers.done());
+        .thenApply(done -> Responses.done());
   }
 }

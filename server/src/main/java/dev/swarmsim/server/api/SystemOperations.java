@@ -67,7 +67,7 @@ final class SystemOperations {
                       .put("MinAPIVersion", ApiVersion.OLDEST.toString())
                       .put("Os", "linux")
                       .build();
-              return Answers.ok(
+              return Responses.ok(
                   new JsonObject()
                       .put("Platform", Map.of("Name", "swarmsim"))
                       .put(
@@ -94,7 +94,7 @@ final class SystemOperations {
   private static CompletableFuture<HttpResponse> info(EngineCall call) {
     return call.node()
         .world()
-        .submit(stage -> Answers.ok(call.node().daemon(stage).system().info()));
+        .submit(stage -> Responses.ok(call.node().daemon(stage).system().info()));
   }
 
   private static CompletableFuture<HttpResponse> diskUsage(EngineCall call) {
@@ -107,7 +107,7 @@ final class SystemOperations {
               List<Container> containers = engine.containers();
               List<ImageInfo> images = engine.images().list();
               long now = stage.nowNanos();
-              return Answers.ok(
+              return Responses.ok(
                   new JsonObject()
                       .put("LayersSize", images.stream().mapToLong(ImageInfo::sizeBytes).sum())
                       .put("Images", images.stream().map(ImageJson::used).toList())

@@ -18,7 +18,7 @@ final class TaskOperations {
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.await(daemon -> daemon.tasks().find(call.argument()))
-        .thenApply(task -> Answers.ok(TaskJson.of(task)));
+        .thenApply(task -> Responses.ok(TaskJson.of(task)));
   }
 
   private static CompletableFuture<HttpResponse> list(EngineCall call) {
@@ -26,6 +26,6 @@ final class TaskOperations {
     return call.await(daemon -> daemon.tasks().list(filter))
         .thenApply(
             all -> all.stream().map(task -> call.renderings().of(task, TaskJson::of)).toList())
-        .thenApply(Answers::ok);
+        .thenApply(Responses::ok);
   }
 }

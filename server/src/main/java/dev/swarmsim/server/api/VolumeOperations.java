@@ -30,7 +30,8 @@ final class VolumeOperations {
     var filter = new VolumeFilter(call.filters());
     return call.ask(daemon -> daemon.volumes().list(filter).stream().map(VolumeJson::of).toList())
         .thenApply(
-            all -> Answers.ok(new JsonObject().put("Volumes", all).put("Warnings", null).build()));
+            all ->
+                Responses.ok(new JsonObject().put("Volumes", all).put("Warnings", null).build()));
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
@@ -65,7 +66,7 @@ final class VolumeOperations {
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.node()
-        .ask(engine -> Answers.ok(VolumeJson.of(engine.volumes().find(call.argument()))));
+        .ask(engine -> Responses.ok(VolumeJson.of(engine.volumes().find(call.argument()))));
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
@@ -73,7 +74,7 @@ final class VolumeOperations {
         .ask(
             engine -> {
               engine.volumes().remove(call.argument(), call.request().flag("force"));
-              return Answers.noContent();
+              return Responses.noContent();
             });
   }
 
@@ -85,7 +86,7 @@ final class VolumeOperations {
         daemon -> {
           LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
           List<String> names = daemon.volumes().prune(filters);
-          return Answers.ok(
+          return Responses.ok(
               new JsonObject()
                   .put("VolumesDeleted", names)
                   .put("SpaceReclaimed", reclaimed.getAsLong())

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.engine.ImageNames;
+import dev.swarmsim.simulator.engine.ImageNameValidator;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import java.util.ArrayList;
@@ -86,7 +86,8 @@ public final class ComposeLoader {
   public static void checkImages(Compose compose) throws ComposeException {
     for (var service : compose.section("services").entrySet()) {
       String image = service.getValue().text("image");
-      String complaint = image.isEmpty() ? "no image specified" : ImageNames.complaint(image);
+      String complaint =
+          image.isEmpty() ? "no image specified" : ImageNameValidator.errorMessage(image);
       if (!complaint.isEmpty()) {
         throw new ComposeException(
             service.getValue().place(),

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineImages;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.engine.ImageNames;
+import dev.swarmsim.simulator.engine.ImageNameValidator;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,7 @@ public final class ImageBackend {
   }
 
   private static void requireValid(String reference) {
-    String error = ImageNames.complaint(reference);
+    String error = ImageNameValidator.errorMessage(reference);
     if (!error.isEmpty()) {
       throw DaemonErrors.invalid(error);
     }

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.ImageNames;
+import dev.swarmsim.simulator.engine.ImageNameValidator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,7 +41,7 @@ final class ContainerCreation {
     if (images.find(image).isPresent()) {
       return Futures.done();
     }
-    String invalid = ImageNames.complaint(image);
+    String invalid = ImageNameValidator.errorMessage(image);
     if (!invalid.isEmpty()) {
       throw usageError(invalid);
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Creates the common HTTP responses of the Engine API. */
-final class Answers {
-  private Answers() {}
+final class Responses {
+  private Responses() {}
 
   /** Returns 200 with a JSON tree. */
   static HttpResponse ok(Object tree) {

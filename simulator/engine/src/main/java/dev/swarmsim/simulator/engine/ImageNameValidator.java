@@ -4,17 +4,17 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Validates image references (distribution/reference). */
-public final class ImageNames {
+public final class ImageNameValidator {
   private static final Pattern NAME =
       Pattern.compile(
           "([a-zA-Z0-9][a-zA-Z0-9.-]*(:[0-9]+)?/)?"
               + "[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*(/[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*)*"
               + "(:[\\w][\\w.-]{0,127})?(@[A-Za-z0-9+._-]+:[0-9a-fA-F]{32,})?");
 
-  private ImageNames() {}
+  private ImageNameValidator() {}
 
   /** Returns Docker's error message for a reference; empty if it is valid. */
-  public static String complaint(String image) {
+  public static String errorMessage(String image) {
     if (NAME.matcher(image).matches()) {
       return "";
     }
