@@ -185,6 +185,11 @@ public final class Checks {
     }
   }
 
+  /** Checks a container's addresses and host ports. */
+  public void attached(ContainerAttachment attachment) {
+    EndpointConflicts.check(attachment, violations);
+  }
+
   /** Dispatches the result of a control operation. */
   public void controlled(ControlCall call) {
     Group group = groups.get(call.group());

@@ -4,6 +4,7 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.check.AgentTalk;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
+import dev.swarmsim.simulator.check.ContainerAttachment;
 import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
@@ -101,6 +102,11 @@ final class WorldEvents implements DaemonListener {
   @Override
   public void talked(AgentTalk talk) {
     checks.talked(talk);
+  }
+
+  @Override
+  public void attached(ContainerAttachment attachment) {
+    checks.attached(attachment);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.world.daemon;
 
+import dev.swarmsim.simulator.check.ContainerAttachment;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.LocalNetworks;
@@ -103,5 +104,19 @@ final class DaemonEngineHost implements EngineHost {
     return daemon.world().gossip().known(daemon.machine()).stream()
         .map(known -> new KnownTask(known.task(), known.owner().ip().current()))
         .toList();
+  }
+
+  @Override
+  public void attached(Container container) {
+    daemon
+        .world()
+        .listener()
+        .attached(
+            new ContainerAttachment(
+                daemon.world().nowNanos(),
+                hostname(),
+                container,
+                containers()::active,
+                this::containersEverywhere));
   }
 }

@@ -191,6 +191,7 @@ final class ContainerEndpoints {
               own.edit(
                   known -> known.with(known.task().toBuilder().addNetworks(attachment).build()));
               if (own.container().state().alive()) {
+                host.attached(own.container());
                 publish("connect", found, own);
               }
             });

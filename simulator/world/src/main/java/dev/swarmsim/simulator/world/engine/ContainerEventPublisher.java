@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Publishes container events, with the network and volume events that precede a start and follow an
- * exit.
+ * exit. Starts are also reported to the checks.
  */
 final class ContainerEventPublisher {
   private final EngineHost host;
@@ -32,6 +32,7 @@ final class ContainerEventPublisher {
     }
     attributes.putAll(more);
     if (action.equals("start")) {
+      host.attached(container);
       networks(container, "connect");
       volumes(container, "mount");
     }

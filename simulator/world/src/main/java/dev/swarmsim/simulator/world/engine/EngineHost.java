@@ -60,4 +60,7 @@ public interface EngineHost {
 
   /** Returns the tasks on all nodes that are running according to this node's gossip state. */
   List<KnownTask> knownTasks();
+
+  /** Reports a running container's new addresses and ports to the checks. */
+  void attached(Container container);
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.simulator.check.AgentTalk;
+import dev.swarmsim.simulator.check.ContainerAttachment;
 import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
@@ -39,4 +40,7 @@ public interface DaemonListener {
 
   /** Called when a manager's view of the leader changes. */
   void leaderChanged(String node, Optional<String> leaderAddress);
+
+  /** Called when a container has started or has been connected to a network. */
+  void attached(ContainerAttachment attachment);
 }

@@ -1,0 +1,18 @@
+package dev.swarmsim.simulator.check;
+
+import dev.swarmsim.simulator.engine.Container;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A container that has started or has been connected to a network.
+ *
+ * @param onNode supplies the containers of its machine
+ * @param everywhere supplies the containers of all machines
+ */
+public record ContainerAttachment(
+    long timeNanos,
+    String node,
+    Container container,
+    Supplier<List<Container>> onNode,
+    Supplier<List<Container>> everywhere) {}
