@@ -110,7 +110,7 @@ final class NodeEngine implements Engine {
       // The machine's current state does not apply to an Engine that has exited.
       return CompletableFuture.failedFuture(new EngineLostException(hostname()));
     }
-    if (daemon.machine().saved().isEmpty()) {
+    if (daemon.machine().saved().isEmpty() || daemon.membership().error().isPresent()) {
       return CompletableFuture.failedFuture(Refusals.notInSwarm());
     }
     if (daemon.membership().isLocked()) {
@@ -169,7 +169,12 @@ final class NodeEngine implements Engine {
 
   @Override
   public CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request) {
-    return operations.submitAsync(() -> daemon.membership().join(request));
+    return swarmJoin(request, "");
+  }
+
+  @Override
+  public CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request, String advertiseAddress) {
+    return operations.submitAsync(() -> daemon.membership().join(request, advertiseAddress));
   }
 
   @Override

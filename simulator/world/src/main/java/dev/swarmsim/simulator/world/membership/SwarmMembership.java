@@ -198,10 +198,6 @@ public final class SwarmMembership {
         : bootstrap.init(request);
   }
 
-  public CompletableFuture<NodeSpec.Role> join(SwarmJoin request) {
-    return join(request, "");
-  }
-
   public CompletableFuture<NodeSpec.Role> join(SwarmJoin request, String advertiseAddress) {
     return joinClient.join(request, advertiseAddress);
   }
