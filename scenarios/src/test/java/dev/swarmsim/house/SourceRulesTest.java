@@ -59,4 +59,18 @@ class SourceRulesTest {
 
     assertEquals(List.of(), tooLong);
   }
+
+  @Test
+  void onlyPublishedClassesShareASimpleName() {
+    var seen = new TreeSet<String>();
+
+    List<String> repeated =
+        SourceTree.mainSources().stream()
+            .map(source -> source.getFileName().toString().replace(".java", ""))
+            .filter(name -> !name.equals("package-info") && !seen.add(name))
+            .sorted()
+            .toList();
+
+    assertEquals(List.of("Limits", "Member", "Verdict"), repeated);
+  }
 }
