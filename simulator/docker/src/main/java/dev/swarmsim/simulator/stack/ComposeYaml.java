@@ -47,7 +47,14 @@ final class ComposeYaml {
 
   private ComposeYaml(String file, String text) {
     this.file = file;
-    LoadSettings settings = LoadSettings.builder().setLabel(file).setUseMarks(true).build();
+    LoadSettings settings =
+        LoadSettings.builder()
+            .setLabel(file)
+            .setUseMarks(true)
+            // The source of the text limits its size; a small buffer would take quadratic time.
+            .setCodePointLimit(Integer.MAX_VALUE)
+            .setBufferSize(text.length() + 1)
+            .build();
     this.events = new Parse(settings).parseString(text).iterator();
   }
 

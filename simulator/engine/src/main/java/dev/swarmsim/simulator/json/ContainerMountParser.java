@@ -16,13 +16,9 @@ final class ContainerMountParser {
       spec.addMounts(bind(bind));
     }
     for (JsonFields mount : host.objects("Mounts", "Mount")) {
-      String type = mount.text("Type").orElse("");
-      spec.addMounts(
-          Mount.newBuilder()
-              .setType(type(type))
-              .setSource(mount.text("Source").orElse(""))
-              .setTarget(mount.text("Target").orElse(""))
-              .setReadOnly(mount.flag("ReadOnly").orElse(false)));
+      // Validated first, because containers and services have different errors for the type.
+      Mount.Type type = type(mount.text("Type").orElse(""));
+      MountShapes.MOUNT.readInto(mount, spec.addMountsBuilder().setType(type));
     }
     for (String target : config.tree("Volumes").keySet()) {
       boolean mounted =

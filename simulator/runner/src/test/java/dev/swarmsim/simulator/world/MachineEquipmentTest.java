@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Plugins, generic resources and host paths decide where tasks run and appear in responses. */
@@ -36,6 +37,17 @@ class MachineEquipmentTest {
     assertEquals("[local]\n", swarm.docker("m1", "info -f {{.Plugins.Volume}}"));
     swarm.docker("m1", "volume create -d acme/san a");
     swarm.refuses("m1", "volume create -d logship b", "error looking up volume plugin");
+    swarm.docker("m1", "create --mount src=c,dst=/c,volume-driver=acme/san nginx");
+    assertEquals("a\nc\n", swarm.docker("m1", "volume ls -q -f driver=acme/san:latest"));
+    var run =
+        swarm
+            .stage()
+            .docker(
+                "m1",
+                "run -d --mount src=d,dst=/d,volume-driver=nas nginx",
+                TimeUnit.MINUTES.toNanos(1));
+    assertEquals(125, run.exitCode());
+    assertTrue(run.stderr().contains("error looking up volume plugin nas"), run::stderr);
     swarm.refuses("m1", "plugin inspect acme/san:2", "not found");
   }
 

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.json.MountJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -198,11 +199,8 @@ final class StandaloneOptions {
   }
 
   private static Map<String, Object> mountJson(MountSpec.Given given) {
-    return new JsonObject()
-        .put("Type", given.type())
-        .putIfAny("Source", given.mount().getSource())
-        .put("Target", given.mount().getTarget())
-        .putIfAny("ReadOnly", given.mount().getReadOnly())
-        .build();
+    var json = new LinkedHashMap<>(MountJson.of(given.mount()));
+    json.put("Type", given.type());
+    return json;
   }
 }

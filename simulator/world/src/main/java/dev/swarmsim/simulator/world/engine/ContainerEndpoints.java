@@ -43,7 +43,7 @@ final class ContainerEndpoints {
     Task.Builder task = plan.task().toBuilder();
     for (Mount.Builder mount : task.getSpecBuilder().getContainerBuilder().getMountsBuilderList()) {
       if (mount.getType() == Mount.Type.VOLUME) {
-        mount.setSource(volume(mount.getSource()));
+        mount.setSource(volume(mount.getSource(), mount.getVolume()));
       }
     }
     CompletableFuture<Task.Builder> found = CompletableFuture.completedFuture(task);
@@ -67,8 +67,14 @@ final class ContainerEndpoints {
                 plan.host()));
   }
 
-  private String volume(String name) {
-    return volumes.create(name, "", Map.of(), Map.of()).name();
+  private String volume(String name, Mount.VolumeOptions options) {
+    return volumes
+        .create(
+            name,
+            options.getDriver().getName(),
+            options.getLabelsMap(),
+            options.getDriver().getOptionsMap())
+        .name();
   }
 
   private static Map<?, ?> endpoint(ContainerPlan plan, String network) {
