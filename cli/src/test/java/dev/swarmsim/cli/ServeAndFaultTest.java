@@ -90,7 +90,9 @@ class ServeAndFaultTest {
 
   @Test
   void aFaultWithoutAServedSwarmSaysSo() throws IOException {
-    var said = shell.type("fault", "crash", "m1", "--control", LoopbackPorts.freeAddress());
+    var said =
+        new Shell(new WorldSimulator())
+            .type("fault", "crash", "m1", "--control", LoopbackPorts.freeAddress());
 
     assertEquals(2, said.exitCode());
     assertTrue(said.err().contains("start one with: swarmsim serve"), said.err());
