@@ -7,7 +7,7 @@ package dev.swarmsim.raft;
 public enum ElectionRules {
   /**
    * The rules of the Raft paper, and the library's default. A rejected candidate does not delay the
-   * voter's own election, a stale candidate is told the current term (§5.1, §5.2), and a leader
+   * voter's own election, a stale candidate receives the current term (§5.1, §5.2), and a leader
    * sends while it writes (dissertation §10.2.1).
    */
   PAPER,

@@ -24,7 +24,8 @@ import java.util.function.Function;
 /**
  * Replays a recorded session and tells in lines what is in the swarm then: the specs of all
  * objects, and how many tasks of each service run where. Ids are replaced by names. The first line
- * is the trace hash; the second lists the responses that have another status.
+ * identifies the run by its trace hash and object versions; the second lists the responses that
+ * have another status.
  */
 public final class SessionSummary implements Function<String, List<String>> {
   private final Map<String, String> names = new TreeMap<>();
@@ -44,13 +45,19 @@ public final class SessionSummary implements Function<String, List<String>> {
               Journal.NONE);
       RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
       var lines = new ArrayList<String>();
-      lines.add("trace " + world.stage().look().traceHash());
+      lines.add(fingerprint(world.stage()));
       lines.add("other status " + relived.differingResponses());
       lines.addAll(objects(world.stage()));
       return lines;
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static String fingerprint(WorldStage stage) {
+    StoreView objects = stage.objects(stage.facts().leader().orElseThrow()).orElseThrow();
+    return stage.look().traceHash()
+        + objects.all(ObjectKind.NODE).stream().map(node -> node.getMeta().getVersion()).toList();
   }
 
   private List<String> objects(WorldStage stage) {

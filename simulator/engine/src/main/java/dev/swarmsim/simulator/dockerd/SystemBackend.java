@@ -60,7 +60,11 @@ public final class SystemBackend {
   public Map<String, Object> info() {
     EngineInfo info = engine.info();
     Map<String, Object> json =
-        InfoJson.of(info, engine.hostname(), clock.nowNanos(), info.cluster().flatMap(TlsInfo::of));
+        InfoJson.of(
+            info,
+            engine.hostname(),
+            clock.nowNanos() + engine.clockOffsetNanos(),
+            info.cluster().flatMap(TlsInfo::of));
     return InfoDefaults.addedTo(json, engine.images().list().size(), engine.listeners());
   }
 

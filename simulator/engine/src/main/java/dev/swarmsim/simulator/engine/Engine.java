@@ -20,6 +20,11 @@ public interface Engine {
   /** Returns the node's host name. */
   String hostname();
 
+  /** Returns how far the node's wall clock is ahead of virtual time, in nanoseconds. */
+  default long clockOffsetNanos() {
+    return 0;
+  }
+
   /** Returns the data of {@code docker info} immediately, even without a leader. */
   EngineInfo info();
 

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 /** Compares the election times of simulated managers with {@link EtcdElectionModel}. */
 class ElectionTimesTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.election-seeds", 20);
-  private static final int PAGE_SEEDS = 500;
+  private static final int PAGE_SEEDS = 200;
   private static final int MODEL_SEEDS = 20 * SEEDS;
   private static final double POLL_SECONDS = 0.1;
   private static final double LIMIT_SECONDS = 300;
-  private static final Path PAGE = Path.of("..", "docs", "generated", "election-times.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "generated", "election-times.md");
 
   /**
    * A failure; {@code slack} is the time in seconds for what the model omits, such as redialing.

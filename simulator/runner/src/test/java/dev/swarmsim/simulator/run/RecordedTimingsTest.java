@@ -23,7 +23,7 @@ class RecordedTimingsTest {
   private static final int FEW = 6;
   private static final int MANY = 30;
   private static final int SEEDS = Integer.getInteger("swarmsim.timing-seeds", FEW);
-  private static final Path TABLE = Path.of("..", "docs", "generated", "timings.md");
+  private static final Path TABLE = Path.of("..", "..", "docs", "generated", "timings.md");
 
   /**
    * What was recorded.

@@ -35,6 +35,18 @@ class WallClockTest {
   }
 
   @Test
+  void infoShowsTheStepUntilItIsUndone() {
+    var told =
+        Told.with(
+            "",
+            "{at: 10s, clock: w1, jump: 5h, for: 10s}",
+            "{at: 15s, on: w1, docker: 'info -f {{.SystemTime}}', shows: 'T05:00'}",
+            "{at: 25s, on: w1, docker: 'info -f {{.SystemTime}}', shows: 'T00:00'}");
+
+    assertTrue(told.result().held(), told.toString());
+  }
+
+  @Test
   void aNewLeaderMeasuresTheRestOfARestartDelayOnItsWallClock() {
     var told =
         Told.with(

@@ -95,6 +95,11 @@ final class NodeEngine implements Engine {
   }
 
   @Override
+  public long clockOffsetNanos() {
+    return daemon.process().wallNanos() - daemon.world().nowNanos();
+  }
+
+  @Override
   public String hostname() {
     return daemon.hostname();
   }
