@@ -68,11 +68,16 @@ final class ServiceEndpoints {
       return Optional.empty();
     }
     had.stream().filter(vip -> !vips.get().contains(vip)).forEach(this::release);
+    boolean wasAllocated =
+        !had.isEmpty()
+            || service.getEndpoint().getPortsCount() > 0
+            || service.getEndpoint().getReleased();
     return Optional.of(
         Endpoint.newBuilder()
             .setSpec(service.getSpec().getEndpoint())
             .addAllPorts(given.get())
             .addAllVirtualIps(vips.get())
+            .setReleased(wasAllocated && given.get().isEmpty() && vips.get().isEmpty())
             .build());
   }
 

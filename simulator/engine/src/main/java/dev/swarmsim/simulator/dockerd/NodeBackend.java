@@ -47,8 +47,10 @@ public final class NodeBackend {
 
   /** Replaces the spec if the node is still at the given version. */
   public CompletableFuture<Void> update(Node node, long version, NodeSpec spec) {
+    // The API's spec has no membership, so dockerd resets it to SwarmKit's zero value.
+    NodeSpec converted = spec.toBuilder().setMembershipPending(true).build();
     return control.write(
-        r -> r.getUpdateNodeBuilder().setId(node.getId()).setVersion(version).setSpec(spec));
+        r -> r.getUpdateNodeBuilder().setId(node.getId()).setVersion(version).setSpec(converted));
   }
 
   /** Removes a node, which must be down unless {@code force} is set. */

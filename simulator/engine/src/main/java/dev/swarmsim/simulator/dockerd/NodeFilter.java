@@ -18,7 +18,8 @@ public record NodeFilter(Filters filters) {
     return filters.matches("id", node.getId()::startsWith)
         && filters.matches("name", node.getDescription().getHostname()::startsWith)
         && filters.matchesConstant("role", node.getRole().name())
-        && filters.matchesConstant("membership", "accepted")
+        && filters.matchesConstant(
+            "membership", node.getSpec().getMembershipPending() ? "pending" : "accepted")
         && filters.matchesSwarmLabels("label", node.getDescription().getEngineLabelsMap())
         && filters.matchesSwarmLabels("node.label", node.getSpec().getAnnotations().getLabelsMap());
   }

@@ -45,14 +45,16 @@ final class EndpointShapes {
 
   private EndpointShapes() {}
 
-  /** Where neither ports nor addresses were allocated, Docker shows an empty spec. */
+  /** Where neither ports nor addresses were ever allocated, Docker shows an empty spec. */
   static Part allocated() {
     Part filled = NestedParts.object("Endpoint", "endpoint", ALLOCATED);
     return new Part() {
       @Override
       public void write(Message from, JsonObject to) {
         Endpoint endpoint = ((Service) from).getEndpoint();
-        if (endpoint.getPortsCount() == 0 && endpoint.getVirtualIpsCount() == 0) {
+        if (endpoint.getPortsCount() == 0
+            && endpoint.getVirtualIpsCount() == 0
+            && !endpoint.getReleased()) {
           to.put("Endpoint", Map.of("Spec", Map.of()));
         } else {
           filled.write(from, to);

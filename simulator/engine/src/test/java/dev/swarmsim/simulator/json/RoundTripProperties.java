@@ -32,9 +32,12 @@ class RoundTripProperties {
 
   @Property(tries = 100, seed = "20261124")
   void nodeSpecsComeBackAsTheyWere(@ForAll long seed) {
-    Message spec = random(NodeSpec.newBuilder(), new Dice(seed), DEPTH);
+    // The API's spec has no membership.
+    NodeSpec spec =
+        ((NodeSpec) random(NodeSpec.newBuilder(), new Dice(seed), DEPTH))
+            .toBuilder().clearMembershipPending().build();
 
-    Object json = Json.parse(Json.compact(NodeJson.spec((NodeSpec) spec)));
+    Object json = Json.parse(Json.compact(NodeJson.spec(spec)));
 
     assertEquals(spec, NodeJson.readSpec(json));
   }

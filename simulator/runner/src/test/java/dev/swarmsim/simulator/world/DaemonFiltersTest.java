@@ -20,6 +20,29 @@ class DaemonFiltersTest {
   }
 
   @Test
+  void updatedNodeHasPendingMembership() {
+    assertEquals("", docker("node ls -q -f membership=pending"));
+
+    docker("node update --label-add zone=a m1");
+
+    assertEquals("m1", docker("node ls -f membership=pending --format {{.Hostname}}"));
+    assertEquals("", docker("node ls -q -f membership=accepted"));
+  }
+
+  @Test
+  void endpointKeepsItsModeAfterItsLastPort() {
+    String endpoint = "service inspect -f '{{json .Endpoint}}' web";
+    docker("service create --name web nginx");
+    assertEquals("{\"Spec\":{}}", docker(endpoint));
+
+    docker("service update --publish-add 8080:80 web");
+    docker("service update --publish-rm 80 web");
+    docker("service scale web=2");
+
+    assertEquals("{\"Spec\":{\"Mode\":\"vip\"}}", docker(endpoint));
+  }
+
+  @Test
   void ancestorIsAnyReferenceToTheImage() {
     docker("run -d --name web nginx");
     docker("run -d redis");
