@@ -64,6 +64,10 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
     }
 
     private Comparison compare(Source other) {
+      if (file.equals(DefaultCampaign.NAME) && other.file.equals(DefaultCampaign.NAME)) {
+        // The built-in campaign changes with the version, and results of all versions count.
+        return Comparison.SAME;
+      }
       if (text.isPresent() && other.text.isPresent()) {
         return text.equals(other.text) ? Comparison.SAME : compare(text.get(), other.text.get());
       }
