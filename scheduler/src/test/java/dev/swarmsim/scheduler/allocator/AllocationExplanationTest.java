@@ -102,8 +102,8 @@ class AllocationExplanationTest {
     small.create(service("web", "b"));
 
     assertEquals(
-        "network b has no subnet: no subnet is left in the pools 10.1.0.0/24, or its number is"
-            + " taken",
+        "network b has no subnet: no subnet is left in the pools 10.1.0.0/24, or its VXLAN ID is"
+            + " in use",
         AllocationExplanation.join(
             AllocationExplanation.of(small.view(), small.serviceNow("web"))));
   }
