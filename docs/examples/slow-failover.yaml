@@ -1,7 +1,7 @@
 scenario: 1
 name: slow-failover
 about: >-
-  Fails on purpose. It expects a new leader within 13 s of the leader's crash, but managers
+  Fails on purpose. It expects a new leader within 10 s of the leader's crash, but managers
   wait 10 to 20 s before they start an election. The other steps are there for shrink to remove.
 cluster: {managers: 3, workers: 2}
 steps:
@@ -11,4 +11,4 @@ steps:
   - {at: 60s, id: loss, crash: leader}
 expect:
   eventually:
-    - {after: loss, within: 13s, that: leader exists}
+    - {after: loss, within: 10s, that: leader exists}

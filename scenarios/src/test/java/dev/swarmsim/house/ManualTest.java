@@ -1,7 +1,13 @@
 package dev.swarmsim.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The manual refers only to pages, headings, scripts and scenarios that exist. */
+/** The manual's links resolve, and its examples do what it says. */
 class ManualTest {
   private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]*)(?:#([\\w-]+))?\\)");
   private static final Pattern FILE =
@@ -40,6 +46,25 @@ class ManualTest {
     }
 
     assertEquals(List.of(), broken);
+  }
+
+  @Test
+  void theFailingExampleFails() throws IOException, ScenarioException {
+    assertFalse(run("docs/examples/slow-failover.yaml").held());
+  }
+
+  @Test
+  void theReadmeShowsTheCurrentRun() throws IOException, ScenarioException {
+    String hash = run("scenarios/quorum-loss.yaml").traceHash();
+
+    assertTrue(Files.readString(SourceTree.root().resolve("README.md")).contains(hash), hash);
+  }
+
+  private static RunResult run(String file) throws IOException, ScenarioException {
+    return ScenarioRunner.run(
+        ScenarioRunner.reader().read(SourceTree.root().resolve(file)),
+        RunOptions.DEFAULT,
+        line -> {});
   }
 
   private static List<String> anchors(Path page) throws IOException {

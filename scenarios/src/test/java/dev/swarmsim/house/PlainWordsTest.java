@@ -7,11 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Words that stand in for a technical term may only become rarer in main sources and docs. */
 class PlainWordsTest {
   private static final Path LIMITS = Path.of("src/test/resources/plain-words.txt");
+
+  /** Released types that cannot get another name, and that new code has to use. */
+  private static final Pattern PUBLISHED =
+      Pattern.compile(
+          "\\b(StoryLine|TaskLife|Moment|Answer|RequestDesk|BreachDesk|Surroundings)\\b");
 
   @Test
   void wordsAreFoundInNamesAndAcrossCommentLines() {
@@ -56,6 +62,6 @@ class PlainWordsTest {
     for (Path page : SourceTree.pages()) {
       text.append(Files.readString(page));
     }
-    return text.toString();
+    return PUBLISHED.matcher(text).replaceAll("");
   }
 }
