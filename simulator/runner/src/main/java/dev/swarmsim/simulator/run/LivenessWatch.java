@@ -72,7 +72,16 @@ final class LivenessWatch {
         world.targets().managers().stream()
             .filter(name -> !world.faults().disks().damaged(name))
             .toList();
-    Optional<List<String>> chosen = core.draw(intact, world.streams().stream("liveness"));
+    // Healing repairs neither addresses nor certificates, so prefer a core that needs no such
+    // repair.
+    List<String> candidates =
+        intact.stream().filter(name -> world.canConnect(List.of(name))).toList();
+    var random = world.streams().stream("liveness");
+    Optional<List<String>> chosen = core.draw(candidates, random);
+    if (chosen.isEmpty() && !candidates.equals(intact)) {
+      candidates = intact;
+      chosen = core.draw(candidates, random);
+    }
     if (chosen.isEmpty()) {
       ledger.decide(
           number,
@@ -85,7 +94,7 @@ final class LivenessWatch {
     managers =
         switch (plan.core()) {
           case RANDOM_MAJORITY -> chosen.get();
-          case ALL -> intact;
+          case ALL -> candidates;
         };
     var healed = new ArrayList<>(managers);
     world.targets().workers().stream().filter(node -> !healed.contains(node)).forEach(healed::add);

@@ -15,6 +15,16 @@ final class LivenessVerdictTest {
   }
 
   @Test
+  void managerWithANewAddressDoesNotExcuseTheOthers() {
+    var late =
+        Told.with(
+            "liveness: {heal: 30s, core: all, converge-within: 1ms}\nverdict: {breaks: liveness}\n",
+            "{at: 20s, readdress: leader, ip: 10.4.0.1}");
+
+    assertTrue(late.result().held(), late.toString());
+  }
+
+  @Test
   void aSwarmThatMustNotComeToLifeInTimeFailsIfItDoes() {
     var late = breaking("1ms");
     var inTime = breaking("1m");
