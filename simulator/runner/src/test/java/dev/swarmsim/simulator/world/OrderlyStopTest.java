@@ -45,6 +45,33 @@ final class OrderlyStopTest {
   }
 
   @Test
+  void negativeStopTimeoutWaitsForTheExit() {
+    Swarm.holds(
+        "managers: 1, workers: 1",
+        """
+        steps:
+          - {at: 10s, on: w1, docker: run -d --stop-timeout -1 alpine sleep 60}
+          - {at: 30s, stop: w1, for: 1s}
+        expect:
+          at:
+            - {time: 60s, that: "up(workers) == 0"}
+            - {time: 80s, that: "up(workers) == 1"}
+        """);
+  }
+
+  @Test
+  void livenessDoesNotWaitForTheGracePeriod() {
+    Swarm.holds(
+        "managers: 1",
+        """
+        steps:
+          - {at: 10s, on: m1, docker: service create -d --name api --stop-grace-period 1h alpine sleep 9999}
+          - {at: 30s, shutdown: m1}
+        liveness: {heal: 1m, converge-within: 2m}
+        """);
+  }
+
+  @Test
   void powerLossInterruptsTheStop() {
     Swarm.holds(
         "managers: 1, workers: 1",

@@ -287,7 +287,8 @@ public final class ContainerLifecycle {
    */
   public void stopByUser(long graceNanos) {
     if (runs()) {
-      terminate(graceNanos, code -> exited(code, "", false));
+      // In Docker, a negative timeout means no limit.
+      terminate(graceNanos < 0 ? Long.MAX_VALUE : graceNanos, code -> exited(code, "", false));
     }
   }
 

@@ -255,6 +255,8 @@ public final class Faults {
       machine.containers().platform().registryDown(false);
       Optional<Daemon> daemon = world.daemon(name);
       if (daemon.isEmpty()) {
+        // A grace period can be longer than the time allowed for recovery.
+        stops().interrupt(name);
         restart(List.of(name));
       } else if (daemon.get().process().paused()) {
         resume(List.of(name));

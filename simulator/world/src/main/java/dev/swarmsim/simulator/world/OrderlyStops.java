@@ -83,7 +83,7 @@ public final class OrderlyStops {
     return true;
   }
 
-  /** Abandons a stop in progress, because the machine has lost power. */
+  /** Abandons a stop in progress, because the machine has lost power or must start now. */
   void interrupt(String name) {
     stops.computeIfPresent(name, (key, stop) -> stop.finished ? stop : null);
   }
