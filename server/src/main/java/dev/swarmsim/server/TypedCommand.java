@@ -5,12 +5,13 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * A command of {@code swarmsim docker}, as the report of a session shows it. Standard input and
- * standard output are omitted, because they may contain secrets.
+ * A command of {@code swarmsim docker}, as the report of a session shows it. Variables, standard
+ * input and standard output are omitted, because they may contain secrets.
  *
  * @param line the command without the word {@code docker}
  */
@@ -24,8 +25,9 @@ record TypedCommand(long startNanos, String node, String line) {
         || !request.path().equals("/docker")) {
       return Optional.empty();
     }
+    String typed = request.body().strip().replaceFirst("^docker ", "");
     String line =
-        request.body().strip().replaceFirst("^docker ", "").replaceFirst("(?s)<<<.*", "<<< ...");
+        typed.substring(DockerCommandLine.commandStart(typed)).replaceFirst("(?s)<<<.*", "<<< ...");
     return request
         .parameter("on")
         .or(() -> stage.names().stream().findFirst())

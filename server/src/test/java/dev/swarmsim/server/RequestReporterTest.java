@@ -86,6 +86,13 @@ class RequestReporterTest {
   }
 
   @Test
+  void typedCommandsAreShownWithoutTheirVariables() {
+    ask("control", "POST", "/docker", "'PIN=four <<< two' TAG=2 service ls -f name=web");
+
+    assertEquals("service ls -f name=web", camera.timeline().commands().getFirst().line());
+  }
+
+  @Test
   void whatIsChangedIsCalledByItsName() {
     ask("engine m1", "POST", "/v1.41/services/412kv5ldkbdrablyvj7mfq201/update", WEB);
 

@@ -3,6 +3,7 @@ package dev.swarmsim.cli.report;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.function.Consumer;
 
@@ -53,9 +54,13 @@ public final class LogPrinter {
         + text;
   }
 
-  /** Prefixes a command with "docker" if it runs on a node. */
+  /** Puts "docker" between the variables and the command, if it runs on a node. */
   private static String typed(StoryLine line) {
-    boolean whole = line.node().isEmpty() || line.text().startsWith("docker ");
-    return whole ? line.text() : "docker " + line.text();
+    if (line.node().isEmpty()) {
+      return line.text();
+    }
+    String command = line.text().replaceFirst("^docker ", "");
+    int start = DockerCommandLine.commandStart(command);
+    return command.substring(0, start) + "docker " + command.substring(start);
   }
 }

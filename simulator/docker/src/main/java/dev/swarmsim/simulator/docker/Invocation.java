@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * A command line split into environment, command and standard input: {@code [NAME=VALUE...] COMMAND
@@ -14,14 +14,12 @@ import java.util.regex.Pattern;
  * bash, {@code <<<} adds no newline.
  */
 record Invocation(SortedMap<String, String> variables, List<String> words, Optional<String> stdin) {
-  private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][\\w.-]*=");
-
   static Invocation of(List<String> line) {
     boolean hasInput = line.size() >= 2 && line.get(line.size() - 2).equals("<<<");
     int end = hasInput ? line.size() - 2 : line.size();
     var variables = new TreeMap<String, String>();
     int start = 0;
-    while (start < end && isAssignment(line.get(start))) {
+    while (start < end && DockerCommandLine.isAssignment(line.get(start))) {
       String[] pair = line.get(start++).split("=", 2);
       variables.put(pair[0], pair[1]);
     }
@@ -29,9 +27,5 @@ record Invocation(SortedMap<String, String> variables, List<String> words, Optio
         variables,
         List.copyOf(line.subList(start, end)),
         hasInput ? Optional.of(line.getLast()) : Optional.empty());
-  }
-
-  static boolean isAssignment(String word) {
-    return ASSIGNMENT.matcher(word).lookingAt();
   }
 }

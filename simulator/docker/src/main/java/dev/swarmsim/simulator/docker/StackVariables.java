@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
 import java.util.List;
@@ -45,6 +46,6 @@ public final class StackVariables {
     } catch (ComposeException invalid) {
       // With the variables read so far, the command reaches the same error and reports it.
     }
-    return used.stream().filter(Invocation::isAssignment).toList();
+    return used.stream().filter(DockerCommandLine::isAssignment).toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Splits a line into words as a POSIX shell does: blanks separate, quotes and backslashes keep
@@ -9,6 +10,8 @@ import java.util.List;
  * Language, 2.2).
  */
 public final class DockerCommandLine {
+  private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][\\w.-]*=");
+
   private final String line;
   private final List<String> words = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
@@ -28,8 +31,36 @@ public final class DockerCommandLine {
     return new DockerCommandLine(line).split();
   }
 
+  /** Returns whether a word has the form {@code NAME=VALUE}. */
+  public static boolean isAssignment(String word) {
+    return ASSIGNMENT.matcher(word).lookingAt();
+  }
+
+  /** Returns the index after a line's leading assignments and the blank that follows them. */
+  public static int commandStart(String line) {
+    var reader = new DockerCommandLine(line);
+    int start = 0;
+    try {
+      while (reader.readWord() && isAssignment(reader.words.getLast())) {
+        start = reader.at;
+      }
+    } catch (IllegalArgumentException malformed) {
+      // The malformed word counts as the command; parse reports it.
+    }
+    return start;
+  }
+
   private List<String> split() {
     while (at < line.length()) {
+      readWord();
+    }
+    return List.copyOf(words);
+  }
+
+  /** Reads the next word and returns whether there was one. */
+  private boolean readWord() {
+    int count = words.size();
+    while (at < line.length() && words.size() == count) {
       char next = line.charAt(at++);
       switch (next) {
         case ' ', '\t', '\n', '\r' -> endWord();
@@ -40,7 +71,7 @@ public final class DockerCommandLine {
       }
     }
     endWord();
-    return List.copyOf(words);
+    return words.size() > count;
   }
 
   private void singleQuoted() {

@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class DockerCommandLineTest {
   @Test
+  void theCommandStartsAfterLeadingAssignments() {
+    assertEquals(0, DockerCommandLine.commandStart("run -e A=1 nginx"));
+    assertEquals(12, DockerCommandLine.commandStart("A=1 B='x y' ps"));
+    assertEquals(4, DockerCommandLine.commandStart("A=1 'ps"));
+  }
+
+  @Test
   void blanksSeparateWords() {
     assertEquals(List.of("service", "ls", "-q"), DockerCommandLine.parse("  service\tls   -q "));
   }
