@@ -140,6 +140,10 @@ class OwnContainersApiTest {
       assertEquals(
           "\1\0\0\0\0\0\0\4one\n\1\0\0\0\0\0\0\4two\n", attached.rest(), "frames of both lines");
     }
+    String filter = "%7B%22container%22:%5B%22" + id + "%22%5D%7D";
+    try (var events = new Raw("GET /events?since=1&filters=" + filter)) {
+      assertTrue(events.until("\"start\"").contains("\"Action\":\"attach\""));
+    }
   }
 
   @Test

@@ -175,6 +175,7 @@ final class ContainerViewOperations {
               if (call.request().flag("stdin") && reads) {
                 return typed(call, container);
               }
+              engine.life().reportAttach(container.id());
               return LogStream.attached(call, container, engine.logs(container.id()).size());
             });
   }

@@ -100,6 +100,9 @@ public interface EngineContainers {
    */
   Typing attach(String reference, ExecReader reader);
 
+  /** Publishes the {@code attach} event for a client that reads the output from the log. */
+  default void reportAttach(String reference) {}
+
   /**
    * Returns the changes to a container's files, sorted by path.
    *

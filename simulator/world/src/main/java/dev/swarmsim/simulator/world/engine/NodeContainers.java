@@ -296,9 +296,14 @@ public final class NodeContainers implements EngineContainers {
   }
 
   @Override
+  public void reportAttach(String reference) {
+    events.publish(containers().find(reference).container(), "attach", Map.of());
+  }
+
+  @Override
   public Typing attach(String reference, ExecReader reader) {
     HostContainer found = containers().find(reference);
-    events.publish(found.container(), "attach", Map.of());
+    reportAttach(reference);
     boolean terminal = found.container().task().getSpec().getContainer().getTty();
     return new Terminal(
         found.lifecycle().attach(terminal ? Terminal.output(reader) : reader), terminal, reader);
