@@ -51,7 +51,7 @@ class PageInBrowserTest {
             steps:
               - {at: 20s, id: loss, crash: leader}
             expect:
-              eventually: [{after: loss, within: 13s, that: leader exists}]
+              eventually: [{after: loss, within: 10s, that: leader exists}]
             ends: 40s
             """);
     Path page = folder.resolve("run.html");

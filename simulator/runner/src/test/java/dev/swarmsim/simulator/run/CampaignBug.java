@@ -72,7 +72,7 @@ record CampaignBug(
             "R10",
             "the membership is changed while the last change is not committed",
             BrokenMembers.changingHastily()),
-        raft("R11", "a leader that hears no quorum stays", BrokenMembers.keepingOffice()),
+        raft("R11", "a leader without a quorum does not step down", BrokenMembers.keepingOffice()),
         raft(
             "R12", "an entry is committed when one member has it", BrokenMembers.committingAlone()),
         halfRule(),
