@@ -30,23 +30,23 @@ final class ContainerLifecycleOperations {
         .add(
             "POST",
             "/containers/{}/restart",
-            done((call, engine) -> engine.life().restart(call.argument(), grace(call))))
+            done((call, engine) -> engine.lifecycle().restart(call.argument(), grace(call))))
         .add(
             "POST",
             "/containers/{}/kill",
             done(
                 (call, engine) ->
                     engine
-                        .life()
+                        .lifecycle()
                         .kill(call.argument(), call.request().parameter("signal").orElse(""))))
         .add(
             "POST",
             "/containers/{}/pause",
-            done((call, engine) -> engine.life().pause(call.argument(), true)))
+            done((call, engine) -> engine.lifecycle().pause(call.argument(), true)))
         .add(
             "POST",
             "/containers/{}/unpause",
-            done((call, engine) -> engine.life().pause(call.argument(), false)))
+            done((call, engine) -> engine.lifecycle().pause(call.argument(), false)))
         .add("POST", "/containers/{}/rename", ContainerLifecycleOperations::rename)
         .add("POST", "/containers/{}/update", ContainerLifecycleOperations::update)
         .add("POST", "/containers/{}/wait", ContainerLifecycleOperations::await)
@@ -56,7 +56,7 @@ final class ContainerLifecycleOperations {
             done(
                 (call, engine) ->
                     engine
-                        .life()
+                        .lifecycle()
                         .remove(
                             call.argument(),
                             call.request().flag("force"),
@@ -89,13 +89,13 @@ final class ContainerLifecycleOperations {
 
   private static CompletableFuture<HttpResponse> start(EngineCall call) {
     return call.node()
-        .await(engine -> engine.life().start(call.argument()))
+        .await(engine -> engine.lifecycle().start(call.argument()))
         .thenApply(ContainerLifecycleOperations::changed);
   }
 
   private static CompletableFuture<HttpResponse> stop(EngineCall call) {
     return call.node()
-        .await(engine -> engine.life().stop(call.argument(), grace(call)))
+        .await(engine -> engine.lifecycle().stop(call.argument(), grace(call)))
         .thenApply(ContainerLifecycleOperations::changed);
   }
 
@@ -165,7 +165,10 @@ final class ContainerLifecycleOperations {
                       .formatted(call.request().parameter("condition").get()));
         };
     return call.node()
-        .ask(engine -> waiting(engine.life().end(engine.life().find(call.argument()).id(), until)));
+        .ask(
+            engine ->
+                waiting(
+                    engine.lifecycle().end(engine.lifecycle().find(call.argument()).id(), until)));
   }
 
   private static HttpResponse waiting(CompletableFuture<Integer> end) {

@@ -40,7 +40,7 @@ final class ContainerViewOperations {
             engine -> {
               ProcessTable processes =
                   ProcessTable.of(
-                      engine.life(),
+                      engine.lifecycle(),
                       call.argument(),
                       options.isEmpty() ? List.of() : List.of(options.split("\\s+")));
               return Responses.ok(
@@ -56,7 +56,7 @@ final class ContainerViewOperations {
         .ask(
             engine -> {
               List<Object> changes = new ArrayList<>();
-              for (ChangedFile file : engine.life().changedFiles(call.argument())) {
+              for (ChangedFile file : engine.lifecycle().changedFiles(call.argument())) {
                 changes.add(
                     new JsonObject()
                         .put("Path", file.path())
@@ -71,7 +71,7 @@ final class ContainerViewOperations {
     return call.node()
         .ask(
             engine -> {
-              var unused = engine.life().find(call.argument());
+              var unused = engine.lifecycle().find(call.argument());
               return Responses.done();
             });
   }
@@ -85,7 +85,7 @@ final class ContainerViewOperations {
         .submit(
             stage -> {
               var engine = call.node().engine(stage);
-              Container container = engine.life().find(call.argument());
+              Container container = engine.lifecycle().find(call.argument());
               if (once) {
                 return Responses.ok(statsJson(call, stage, container));
               }
@@ -159,7 +159,7 @@ final class ContainerViewOperations {
                                   terminal,
                                   call.request().flag("stdout"),
                                   call.request().flag("stderr"));
-                          Typing typing = engine.life().attach(container.id(), reader);
+                          Typing typing = engine.lifecycle().attach(container.id(), reader);
                           outlet.onInput(new TypedInput(outlet, reader, typing::type, typing::end));
                           return typing;
                         })));
@@ -170,12 +170,12 @@ final class ContainerViewOperations {
     return call.node()
         .ask(
             engine -> {
-              Container container = engine.life().find(call.argument());
+              Container container = engine.lifecycle().find(call.argument());
               boolean reads = container.task().getSpec().getContainer().getOpenStdin();
               if (call.request().flag("stdin") && reads) {
                 return typed(call, container);
               }
-              engine.life().reportAttach(container.id());
+              engine.lifecycle().reportAttach(container.id());
               return LogStream.attached(call, container, engine.logs(container.id()).size());
             });
   }

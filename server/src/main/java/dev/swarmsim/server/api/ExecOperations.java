@@ -73,7 +73,7 @@ final class ExecOperations {
     boolean detached = !call.request().body().isBlank() && flag(body(call), "Detach");
     if (detached) {
       return call.node()
-          .await(engine -> engine.execs().start(call.argument(), ExecReader.NOBODY))
+          .await(engine -> engine.execs().start(call.argument(), ExecReader.DISCARD))
           .thenApply(begun -> Responses.done());
     }
     return call.node()

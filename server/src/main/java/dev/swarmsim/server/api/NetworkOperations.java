@@ -63,7 +63,7 @@ final class NetworkOperations {
     var endpoint = new TreeMap<String, Object>();
     object(body.get("EndpointConfig")).forEach((key, value) -> endpoint.put(key + "", value));
     return call.node()
-        .await(engine -> engine.life().connect(call.argument(), container(body), endpoint))
+        .await(engine -> engine.lifecycle().connect(call.argument(), container(body), endpoint))
         .thenApply(done -> Responses.done());
   }
 
@@ -71,7 +71,7 @@ final class NetworkOperations {
     Map<?, ?> body = object(call.body());
     boolean force = Boolean.TRUE.equals(body.get("Force"));
     return call.node()
-        .await(engine -> engine.life().disconnect(call.argument(), container(body), force))
+        .await(engine -> engine.lifecycle().disconnect(call.argument(), container(body), force))
         .thenApply(done -> Responses.done());
   }
 

@@ -168,6 +168,7 @@ final class FakeEngine implements Engine {
   }
 
   @Override
+  @SuppressWarnings("deprecation")
   public EngineContainers life() {
     throw new UnsupportedOperationException("this node has no containers of its own");
   }

@@ -66,16 +66,16 @@ public final class ContainerBackend {
     if (plan.task().getSpec().getContainer().getImage().isEmpty()) {
       throw DaemonErrors.invalid("No command specified");
     }
-    return engine.life().create(plan);
+    return engine.lifecycle().create(plan);
   }
 
   /** Returns the warnings for a container that was just created. */
   public List<String> warnings(String id) {
-    return engine.life().warnings(id);
+    return engine.lifecycle().warnings(id);
   }
 
   public CompletableFuture<Void> rename(String reference, String name) {
-    return engine.life().rename(reference, withoutSlash(name));
+    return engine.lifecycle().rename(reference, withoutSlash(name));
   }
 
   /**
@@ -94,7 +94,7 @@ public final class ContainerBackend {
     Optional<ContainerPlan.Restart> restart =
         named ? Optional.of(parsed(() -> ContainerCreateJson.restart(policy))) : Optional.empty();
     host.values().removeIf(value -> value == null || value.equals(0L) || value.equals(""));
-    return engine.life().update(reference, restart, host);
+    return engine.lifecycle().update(reference, restart, host);
   }
 
   /**
@@ -108,14 +108,14 @@ public final class ContainerBackend {
     long limit = container.task().getSpec().getLimits().getMemoryBytes();
     return new Stats(
         limit > 0 ? limit : engine.info().description().getResources().getMemoryBytes(),
-        engine.life().processes(container.id()).size());
+        engine.lifecycle().processes(container.id()).size());
   }
 
   /** Removes the stopped containers that match, and returns their ids. */
   public CompletableFuture<List<String>> prune(Filters filters) {
     var filter = new PruneFilter(filters, clock, "label", "label!", "until");
     return engine
-        .life()
+        .lifecycle()
         .prune(
             container ->
                 filter.matches(ContainerJson.labels(container), container.createdAtNanos()));

@@ -22,7 +22,7 @@ public final class DiskUsage {
 
   /** Returns the size of the files that a container has created or changed ({@code SizeRw}). */
   public long writtenBytes(Container container) {
-    return engine.life().writtenBytes(container.id());
+    return engine.lifecycle().writtenBytes(container.id());
   }
 
   /** Returns the size of a container including its image ({@code SizeRootFs}). */

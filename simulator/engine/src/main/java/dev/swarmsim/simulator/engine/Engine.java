@@ -99,6 +99,16 @@ public interface Engine {
   EngineNetworks networks();
 
   /** Returns the container lifecycle operations. */
+  default EngineContainers lifecycle() {
+    return life();
+  }
+
+  /**
+   * The former name of {@link #lifecycle}; implementations still provide this one.
+   *
+   * @deprecated call {@link #lifecycle}
+   */
+  @Deprecated
   EngineContainers life();
 
   /** Returns the exec operations. */

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.engine;
 /** Receives the output and exit code of a process, in virtual time on the simulation thread. */
 public interface ExecReader {
   /** Discards all output. */
-  ExecReader NOBODY =
+  ExecReader DISCARD =
       new ExecReader() {
         @Override
         public void printed(String text, boolean error) {}
@@ -11,6 +11,13 @@ public interface ExecReader {
         @Override
         public void ended(int exitCode) {}
       };
+
+  /**
+   * Discards all output.
+   *
+   * @deprecated use {@link #DISCARD}
+   */
+  @Deprecated ExecReader NOBODY = DISCARD;
 
   /** Receives output, which may be a partial line. */
   void printed(String text, boolean error);

@@ -117,7 +117,7 @@ final class UpdateDiagnosis {
         rolledBack || update.isRollback()
             ? "raise the ratio to tolerate failures"
             : "run docker service rollback; --update-failure-action rollback does that"
-                  + " automatically";
+                + " automatically";
     return new Conclusion(
         "the %s was %s, because the failure of %s exceeded the tolerated ratio"
             .formatted(kind, rolledBack ? "rolled back" : "paused", name),

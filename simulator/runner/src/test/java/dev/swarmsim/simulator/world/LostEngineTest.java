@@ -41,7 +41,7 @@ class LostEngineTest {
     Engine engine = swarm.stage().engine("m2").orElseThrow();
 
     swarm.stage().crash(List.of("m2"));
-    var pruned = engine.life().prune();
+    var pruned = engine.lifecycle().prune();
 
     assertTrue(pruned.isDone());
     var lost = assertThrows(CompletionException.class, pruned::join);

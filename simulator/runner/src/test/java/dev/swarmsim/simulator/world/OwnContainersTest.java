@@ -48,30 +48,30 @@ class OwnContainersTest {
     String id =
         got(
             engine()
-                .life()
+                .lifecycle()
                 .create(ContainerCreateJson.read(Json.parse(body.replace('\'', '"')), name)));
-    assertTrue(got(engine().life().start(id)));
+    assertTrue(got(engine().lifecycle().start(id)));
     return id;
   }
 
   private Container now(String reference) {
-    return engine().life().find(reference);
+    return engine().lifecycle().find(reference);
   }
 
   @Test
   void aContainerIsMadeOnlyOfAnImageThatIsHere() {
     var plan = ContainerCreateJson.read(Json.parse("{\"Image\":\"nginx\"}"), "web");
 
-    assertEquals("404 No such image: nginx:latest", refusal(engine().life().create(plan)));
+    assertEquals("404 No such image: nginx:latest", refusal(engine().lifecycle().create(plan)));
     got(engine().images().pull("nginx").done());
-    String id = got(engine().life().create(plan));
+    String id = got(engine().lifecycle().create(plan));
 
     assertEquals(Container.State.CREATED, now("web").state());
     assertEquals(
         "409 Conflict. The container name \"/web\" is already in use by container \"%s\". You have"
                 .formatted(id)
             + " to remove (or rename) that container to be able to reuse that name.",
-        refusal(engine().life().create(plan)));
+        refusal(engine().lifecycle().create(plan)));
   }
 
   @Test
@@ -81,29 +81,29 @@ class OwnContainersTest {
     run("server", "{'Image':'alpine'}");
 
     long began = swarm.stage().nowNanos();
-    got(engine().life().stop("deaf", OptionalLong.of(TimeUnit.SECONDS.toNanos(3))));
+    got(engine().lifecycle().stop("deaf", OptionalLong.of(TimeUnit.SECONDS.toNanos(3))));
     long took = swarm.stage().nowNanos() - began;
-    got(engine().life().stop("init", OptionalLong.empty()));
-    got(engine().life().stop("server", OptionalLong.empty()));
+    got(engine().lifecycle().stop("init", OptionalLong.empty()));
+    got(engine().lifecycle().stop("server", OptionalLong.empty()));
 
     assertEquals(137, now("deaf").exitCode());
     assertTrue(took >= TimeUnit.SECONDS.toNanos(3), () -> "killed after " + took);
     assertEquals(143, now("init").exitCode());
     assertEquals(0, now("server").exitCode());
-    assertFalse(got(engine().life().stop("server", OptionalLong.empty())));
+    assertFalse(got(engine().lifecycle().stop("server", OptionalLong.empty())));
   }
 
   @Test
   void aSignalThatAProcessDoesNotHandleDoesNothing() {
     run("deaf", SLEEPER.replace("HOST", ""));
 
-    got(engine().life().kill("deaf", "SIGTERM"));
-    got(engine().life().kill("deaf", "HUP"));
+    got(engine().lifecycle().kill("deaf", "SIGTERM"));
+    got(engine().lifecycle().kill("deaf", "HUP"));
     swarm.pass(30);
 
     assertEquals(Container.State.RUNNING, now("deaf").state());
-    assertEquals("400 Invalid signal: NOPE", refusal(engine().life().kill("deaf", "NOPE")));
-    got(engine().life().kill("deaf", ""));
+    assertEquals("400 Invalid signal: NOPE", refusal(engine().lifecycle().kill("deaf", "NOPE")));
+    got(engine().lifecycle().kill("deaf", ""));
     assertEquals(137, now("deaf").exitCode());
   }
 
@@ -123,7 +123,7 @@ class OwnContainersTest {
     assertEquals(3, now("often").restarts());
     assertEquals(Container.State.EXITED, now("often").state());
     assertTrue(now("always").restarts() > 3);
-    got(engine().life().stop("always", OptionalLong.of(0)));
+    got(engine().lifecycle().stop("always", OptionalLong.of(0)));
     swarm.pass(60);
     assertEquals(Container.State.EXITED, now("always").state());
   }
@@ -132,10 +132,10 @@ class OwnContainersTest {
   void aPauseStopsTheClockOfItsProcess() {
     run("brief", "{'Image':'alpine','Cmd':['sleep','5']}");
 
-    got(engine().life().pause("brief", true));
+    got(engine().lifecycle().pause("brief", true));
     swarm.pass(60);
     assertEquals(Container.State.PAUSED, now("brief").state());
-    got(engine().life().pause("brief", false));
+    got(engine().lifecycle().pause("brief", false));
     swarm.pass(6);
 
     assertEquals(Container.State.EXITED, now("brief").state());
@@ -147,7 +147,7 @@ class OwnContainersTest {
     String id = run("echo", "{'Image':'alpine','Cmd':['echo','hi']}");
     swarm.pass(1);
 
-    got(engine().life().start(id));
+    got(engine().lifecycle().start(id));
     swarm.pass(1);
 
     assertEquals(List.of("hi", "hi"), engine().logs(id).stream().map(LogLine::text).toList());
@@ -162,13 +162,13 @@ class OwnContainersTest {
                 "{\"Image\":\"alpine\",\"Cmd\":[\"sh\",\"-c\",\"sleep 1; exit 7\"],"
                     + "\"HostConfig\":{\"AutoRemove\":true}}"),
             "gone");
-    String id = got(engine().life().create(plan));
-    CompletableFuture<Integer> end = engine().life().end(id, EngineContainers.Until.NEXT_EXIT);
-    CompletableFuture<Integer> gone = engine().life().end(id, EngineContainers.Until.REMOVED);
+    String id = got(engine().lifecycle().create(plan));
+    CompletableFuture<Integer> end = engine().lifecycle().end(id, EngineContainers.Until.NEXT_EXIT);
+    CompletableFuture<Integer> gone = engine().lifecycle().end(id, EngineContainers.Until.REMOVED);
 
     swarm.pass(5);
     assertFalse(end.isDone(), "it has not begun");
-    got(engine().life().start(id));
+    got(engine().lifecycle().start(id));
 
     assertEquals(7, got(end));
     assertEquals(7, got(gone));
@@ -181,13 +181,13 @@ class OwnContainersTest {
     swarm.pass(20);
     Container task = engine().containers().getFirst();
 
-    got(engine().life().stop(task.id(), OptionalLong.empty()));
+    got(engine().lifecycle().stop(task.id(), OptionalLong.empty()));
     assertEquals(0, now(task.id()).exitCode());
     swarm.pass(20);
 
     assertEquals(Container.State.RUNNING, engine().containers().getFirst().state());
     assertFalse(engine().containers().getFirst().id().equals(task.id()));
-    assertTrue(refusal(engine().life().start(task.id())).startsWith("409 container web.1."));
+    assertTrue(refusal(engine().lifecycle().start(task.id())).startsWith("409 container web.1."));
   }
 
   @Test
@@ -214,7 +214,7 @@ class OwnContainersTest {
     String id =
         got(
             engine()
-                .life()
+                .lifecycle()
                 .create(
                     ContainerCreateJson.read(
                         Json.parse(
@@ -224,10 +224,10 @@ class OwnContainersTest {
                         "two")));
 
     assertTrue(
-        refusal(engine().life().start(id))
+        refusal(engine().lifecycle().start(id))
             .endsWith("Bind for 0.0.0.0:8080 failed: port is already allocated"));
-    got(engine().life().remove("one", true, true));
-    assertTrue(got(engine().life().start(id)));
+    got(engine().lifecycle().remove("one", true, true));
+    assertTrue(got(engine().lifecycle().start(id)));
   }
 
   @Test
@@ -262,14 +262,14 @@ class OwnContainersTest {
     swarm.docker("w1", "network create lan");
     run("one", SLEEPER.replace("HOST", ",'HostConfig':{'NetworkMode':'lan'}"));
     run("two", SLEEPER.replace("HOST", ""));
-    got(engine().life().connect("lan", "two", java.util.Map.of()));
+    got(engine().lifecycle().connect("lan", "two", java.util.Map.of()));
 
     assertEquals("172.19.0.2/16", address("one", 0));
     assertEquals("172.17.0.2/16", address("two", 0));
     assertEquals("172.19.0.3/16", address("two", 1));
     swarm.refuses("w1", "network rm lan", "has active endpoints");
-    got(engine().life().disconnect("lan", "two", false));
-    got(engine().life().remove("one", true, false));
+    got(engine().lifecycle().disconnect("lan", "two", false));
+    got(engine().lifecycle().remove("one", true, false));
     swarm.docker("w1", "network rm lan");
   }
 
@@ -285,7 +285,7 @@ class OwnContainersTest {
     assertEquals(List.of("alpine:latest", "mine:v1"), engine().images().list().getFirst().tags());
     assertEquals(1, engine().images().remove("mine:v1", false).size());
     assertThrows(EngineException.class, () -> engine().images().remove("alpine", false));
-    got(engine().life().remove("one", true, false));
+    got(engine().lifecycle().remove("one", true, false));
     assertEquals(3, engine().images().remove("alpine", false).size());
     assertEquals(List.of(), engine().images().list());
   }

@@ -31,7 +31,7 @@ abstract class SingleEngineFixture {
             .stage()
             .engine("m1")
             .orElseThrow()
-            .life()
+            .lifecycle()
             .create(ContainerCreateJson.read(body, "box"));
     swarm.pass(1);
     assertTrue(created.isDone());

@@ -34,7 +34,7 @@ final class AttachCommand extends Subcommand {
       case RUNNING -> {}
     }
     var output = new ProcessOutput(context);
-    Typing input = context.engine().life().attach(container.id(), output);
+    Typing input = context.engine().lifecycle().attach(container.id(), output);
     if (!noStdin
         && context.stdin().isPresent()
         && container.task().getSpec().getContainer().getOpenStdin()) {

@@ -56,7 +56,7 @@ final class ContainerRunCommand extends Subcommand {
   private static CompletableFuture<?> start(CommandContext context, String id) {
     return context
         .engine()
-        .life()
+        .lifecycle()
         .start(id)
         .exceptionallyCompose(
             failure -> CompletableFuture.failedFuture(ContainerCreation.runError(failure)));
@@ -67,7 +67,7 @@ final class ContainerRunCommand extends Subcommand {
     var end =
         context
             .engine()
-            .life()
+            .lifecycle()
             .end(id, EngineContainers.Until.NEXT_EXIT)
             .thenApply(
                 code -> {
@@ -75,12 +75,12 @@ final class ContainerRunCommand extends Subcommand {
                   return code;
                 });
     CompletableFuture<Integer> over =
-        context.engine().life().find(id).own().filter(ContainerPlan::autoRemove).isPresent()
+        context.engine().lifecycle().find(id).own().filter(ContainerPlan::autoRemove).isPresent()
             ? end.thenCombine(
-                context.engine().life().end(id, EngineContainers.Until.REMOVED),
+                context.engine().lifecycle().end(id, EngineContainers.Until.REMOVED),
                 (code, gone) -> code)
             : end;
-    Typing typing = context.engine().life().attach(id, ExecReader.NOBODY);
+    Typing typing = context.engine().lifecycle().attach(id, ExecReader.DISCARD);
     if (reads) {
       typing.type(context.stdin().orElse(""));
       typing.end();

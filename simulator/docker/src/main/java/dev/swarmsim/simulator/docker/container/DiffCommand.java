@@ -21,7 +21,7 @@ final class DiffCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    for (ChangedFile file : context.engine().life().changedFiles(arguments().getFirst())) {
+    for (ChangedFile file : context.engine().lifecycle().changedFiles(arguments().getFirst())) {
       context.print(file.kind().letter() + " " + file.path());
     }
     return Futures.done();

@@ -71,7 +71,7 @@ final class ExecCommand extends Subcommand {
     EngineExecs execs = context.engine().execs();
     return execs
         .create(arguments().getFirst(), plan)
-        .thenCompose(id -> detach ? execs.start(id, ExecReader.NOBODY) : watched(context, id));
+        .thenCompose(id -> detach ? execs.start(id, ExecReader.DISCARD) : watched(context, id));
   }
 
   private CompletableFuture<Void> watched(CommandContext context, String id) {

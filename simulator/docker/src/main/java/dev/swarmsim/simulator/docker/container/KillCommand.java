@@ -36,6 +36,6 @@ final class KillCommand extends Subcommand {
     var engine = context.engine();
     return signal.matches("|(SIG)?KILL|9")
         ? engine.kill(container)
-        : engine.life().kill(container, signal);
+        : engine.lifecycle().kill(container, signal);
   }
 }

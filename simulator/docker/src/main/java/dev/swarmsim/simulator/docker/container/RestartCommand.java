@@ -15,6 +15,6 @@ final class RestartCommand extends EachContainerCommand {
 
   @Override
   CompletableFuture<?> act(CommandContext context, String reference) {
-    return context.engine().life().restart(reference, grace.nanos());
+    return context.engine().lifecycle().restart(reference, grace.nanos());
   }
 }

@@ -41,7 +41,7 @@ final class RmCommand extends Subcommand {
   private CompletableFuture<Void> remove(CommandContext context, String reference) {
     return context
         .engine()
-        .life()
+        .lifecycle()
         .remove(reference, force, volumes)
         .thenRun(() -> context.print(reference))
         .exceptionallyCompose(

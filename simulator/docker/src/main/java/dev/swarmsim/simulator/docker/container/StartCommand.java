@@ -12,6 +12,6 @@ import picocli.CommandLine.Command;
 final class StartCommand extends EachContainerCommand {
   @Override
   CompletableFuture<?> act(CommandContext context, String reference) {
-    return context.engine().life().start(reference);
+    return context.engine().lifecycle().start(reference);
   }
 }

@@ -89,7 +89,7 @@ final class StatsCommand extends Subcommand {
           .list(new ContainerFilter(Filters.NONE), all, 0)
           .forEach(container -> rows.add(row(context, container)));
     } else {
-      arguments().forEach(name -> rows.add(row(context, context.engine().life().find(name))));
+      arguments().forEach(name -> rows.add(row(context, context.engine().lifecycle().find(name))));
     }
     context.printText(LISTING.print(rows, format));
     return Futures.done();

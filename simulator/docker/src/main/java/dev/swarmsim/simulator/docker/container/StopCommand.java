@@ -15,6 +15,6 @@ final class StopCommand extends EachContainerCommand {
 
   @Override
   CompletableFuture<?> act(CommandContext context, String reference) {
-    return context.engine().life().stop(reference, grace.nanos());
+    return context.engine().lifecycle().stop(reference, grace.nanos());
   }
 }

@@ -31,7 +31,7 @@ final class TopCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     List<String> options = arguments().subList(1, arguments().size());
-    var processes = ProcessTable.of(context.engine().life(), arguments().getFirst(), options);
+    var processes = ProcessTable.of(context.engine().lifecycle(), arguments().getFirst(), options);
     var table = new TabWriter(MIN_COLUMN_WIDTH);
     table.add(processes.titles());
     processes.rows().forEach(table::add);

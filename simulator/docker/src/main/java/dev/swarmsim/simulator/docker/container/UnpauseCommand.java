@@ -12,6 +12,6 @@ import picocli.CommandLine.Command;
 final class UnpauseCommand extends EachContainerCommand {
   @Override
   CompletableFuture<?> act(CommandContext context, String reference) {
-    return context.engine().life().pause(reference, false);
+    return context.engine().lifecycle().pause(reference, false);
   }
 }

@@ -26,7 +26,7 @@ final class WaitCommand extends Subcommand {
         reference ->
             context
                 .engine()
-                .life()
+                .lifecycle()
                 .end(reference, EngineContainers.Until.NOT_RUNNING)
                 .thenAccept(code -> context.print(Integer.toString(code))));
   }

@@ -39,7 +39,7 @@ final class NetworkConnectCommand extends Subcommand {
     }
     return context
         .engine()
-        .life()
+        .lifecycle()
         .connect(arguments().get(0), arguments().get(1), endpoint.build());
   }
 }

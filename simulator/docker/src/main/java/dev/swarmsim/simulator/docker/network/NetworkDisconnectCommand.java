@@ -25,6 +25,6 @@ final class NetworkDisconnectCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return context.engine().life().disconnect(arguments().get(0), arguments().get(1), force);
+    return context.engine().lifecycle().disconnect(arguments().get(0), arguments().get(1), force);
   }
 }

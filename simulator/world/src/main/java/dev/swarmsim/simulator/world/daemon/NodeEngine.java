@@ -65,6 +65,7 @@ final class NodeEngine implements Engine {
   }
 
   @Override
+  @SuppressWarnings("deprecation")
   public EngineContainers life() {
     return containers;
   }
