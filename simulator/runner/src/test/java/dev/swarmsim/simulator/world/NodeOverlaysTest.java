@@ -74,4 +74,14 @@ class NodeOverlaysTest {
   private static String shown(EngineEvent event) {
     return event.type() + " " + event.action();
   }
+
+  @Test
+  void overlayWithoutTasksListsItsStandaloneContainers() {
+    swarm.docker("m1", "network create -d overlay --attachable front");
+    swarm.docker("m1", "run -d --name lone --network front busybox sleep 1000");
+
+    assertEquals(
+        "lone\n",
+        swarm.docker("m1", "network inspect -f '{{range .Containers}}{{.Name}}{{end}}' front"));
+  }
 }

@@ -93,8 +93,25 @@ public final class NodeNetworks implements EngineNetworks {
         .thenApply(
             all -> {
               NetworkInfo found = Lookup.NETWORKS.find(merged(all), reference);
-              return onMachine().overlay(found.id()).map(here -> here(here, verbose)).orElse(found);
+              return onMachine()
+                  .overlay(found.id())
+                  .map(here -> here(here, verbose))
+                  .orElseGet(() -> withStandaloneContainers(found));
             });
+  }
+
+  /** Adds the local endpoints to an overlay that no task on this node uses. */
+  private NetworkInfo withStandaloneContainers(NetworkInfo found) {
+    List<NetworkInfo.Attachment> attachments = attached(found.id(), "");
+    if (attachments.isEmpty() || !found.driver().equals(Networks.OVERLAY)) {
+      return found;
+    }
+    long created = found.network().getMeta().getCreatedAt();
+    return new NetworkInfo(
+        found.network(),
+        true,
+        Optional.of(
+            new NetworkInfo.Presence(created, attachments, host.peersOn(found.id()), List.of())));
   }
 
   private NetworkInfo here(Network own) {
