@@ -165,7 +165,7 @@ final class Elections {
     }
     Optional<MemberId> votedFor = step.raft().votedFor();
     if (!ballot.preVote() && step.raft().term() == ballot.term() && votedFor.isPresent()) {
-      return votedFor.get().equals(self)
+      return votedFor.get().equals(self) && step.raft().role() == Effect.Role.CANDIDATE
           ? "it is a candidate itself"
           : "it has already voted for %s".formatted(name(votedFor.get()));
     }
