@@ -35,7 +35,8 @@ class FuzzKilledTest {
     Process killed = fuzz();
     while (killed.isAlive() && finished.size() < ENOUGH) {
       killed.waitFor(10, TimeUnit.MILLISECONDS);
-      if (Files.exists(results)) {
+      // The file exists before its header line is complete.
+      if (Files.exists(results) && Files.readString(results).contains("\n")) {
         finished = read(results);
       }
     }
