@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -162,6 +163,34 @@ public final class ContainerLifecycle {
     stopping = false;
     processes.begin();
     exitTimer.begin(planExit());
+    beginProbe(check);
+    host.publish(container.orElseThrow(), "start");
+    host.running(task);
+    reportStarted();
+  }
+
+  /**
+   * Takes over the container of an imported task, without delays, checks or events.
+   *
+   * @param startedNanos since when it has been running and healthy; empty if it is only created
+   */
+  public void adopt(String command, OptionalLong startedNanos) {
+    container = Optional.of(startup.existing(command));
+    processes.put(host.payloads(task));
+    if (startedNanos.isPresent()) {
+      Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
+      var health = check.isPresent() ? Container.Health.HEALTHY : Container.Health.NONE;
+      edit(known -> known.running(startedNanos.getAsLong(), health));
+      processes.begin();
+      exitTimer.adopt(
+          planExit(),
+          processes.ageNanos(),
+          !behaviour.exits().isEmpty() || behaviour.memory().isPresent());
+      beginProbe(check);
+    }
+  }
+
+  private void beginProbe(Optional<HealthCheck> check) {
     probe =
         check.map(
             known ->
@@ -172,9 +201,6 @@ public final class ContainerLifecycle {
                     random.apply("health"),
                     new HealthListener()));
     probe.ifPresent(HealthProbe::begin);
-    host.publish(container.orElseThrow(), "start");
-    host.running(task);
-    reportStarted();
   }
 
   private Optional<PlannedExit> planExit() {

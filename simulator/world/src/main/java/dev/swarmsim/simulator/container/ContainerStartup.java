@@ -69,7 +69,7 @@ record ContainerStartup(
     if (failure.happens(host.nowNanos(), random.apply("create"))) {
       reject(failure.error().orElse("Error response from daemon: no space left on device"));
     } else {
-      made.accept(container(command));
+      made.accept(container(newId(), command, host.nowNanos()));
     }
   }
 
@@ -77,16 +77,33 @@ record ContainerStartup(
     host.notifyAgent(new ContainerEvent.PrepareFailed(task.getId(), reason));
   }
 
-  private Container container(String command) {
+  /** Returns the container of an imported task, and marks its image as present. */
+  Container existing(String command) {
+    long now = host.nowNanos();
+    var unused =
+        host.images()
+            .fetch(
+                task.getSpec().getContainer().getImage(),
+                now,
+                () -> new ImageStore.Pull(now, true));
+    String id = task.getStatus().getContainerId();
+    return container(id.isEmpty() ? newId() : id, command, task.getMeta().getCreatedAt());
+  }
+
+  private String newId() {
     RandomGenerator digits = random.apply("id");
+    return "%016x%016x%016x%016x"
+        .formatted(digits.nextLong(), digits.nextLong(), digits.nextLong(), digits.nextLong());
+  }
+
+  private Container container(String id, String command, long createdNanos) {
     return new Container(
-        "%016x%016x%016x%016x"
-            .formatted(digits.nextLong(), digits.nextLong(), digits.nextLong(), digits.nextLong()),
+        id,
         standalone.map(ContainerPlan::name).orElseGet(() -> Templates.name(task)),
         task,
         command,
         Container.State.CREATED,
-        host.nowNanos(),
+        createdNanos,
         0,
         0,
         0,

@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 
 /** Pausable timer that triggers a container's {@link PlannedExit}, if it has one. */
 final class ExitTimer {
+  private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
+
   private final ContainerHost host;
   private final OneShotTimer timer;
   private final Consumer<PlannedExit> onExit;
@@ -23,6 +25,20 @@ final class ExitTimer {
   void begin(Optional<PlannedExit> plan) {
     ending = plan;
     plan.ifPresent(end -> runFor(end, end.afterNanos()));
+  }
+
+  /**
+   * Schedules the exit of a container that is known to run at the given age.
+   *
+   * @param recurs whether an exit that is already overdue counts from now; otherwise it is ignored
+   */
+  void adopt(Optional<PlannedExit> plan, long ageNanos, boolean recurs) {
+    ending = plan;
+    plan.ifPresent(
+        end -> {
+          long overdue = recurs ? end.afterNanos() : NEVER_NANOS;
+          runFor(end, end.afterNanos() > ageNanos ? end.afterNanos() - ageNanos : overdue);
+        });
   }
 
   /** Reschedules the exit if the plan has changed. {@code ageNanos} is the time since the start. */

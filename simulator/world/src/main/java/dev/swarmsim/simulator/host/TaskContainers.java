@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -99,6 +100,12 @@ public final class TaskContainers {
   /** Pulls the image and creates the container. */
   public void prepare(Task task) {
     lifecycle(task).prepare(platform.command(task));
+  }
+
+  /** Takes over the container of an imported task; see {@link ContainerLifecycle#adopt}. */
+  public void adopt(Task task, OptionalLong startedNanos) {
+    lifecycle(task).adopt(platform.command(task), startedNanos);
+    of(task.getId()).ifPresent(this::createVolumes);
   }
 
   private ContainerLifecycle lifecycle(Task task) {
