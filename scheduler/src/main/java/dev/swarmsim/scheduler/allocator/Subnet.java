@@ -2,6 +2,7 @@ package dev.swarmsim.scheduler.allocator;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * An IPv4 subnet, as in {@code 10.0.1.0/24}.
@@ -11,11 +12,12 @@ import java.util.OptionalLong;
  */
 public record Subnet(long base, int prefix) {
   private static final int BITS = 32;
+  private static final Pattern PREFIX = Pattern.compile("[0-9]{1,2}");
 
   /** Parses CIDR notation. Host bits are dropped, as in Docker. */
   public static Optional<Subnet> parse(String text) {
     int slash = text.indexOf('/');
-    if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,2}")) {
+    if (slash < 0 || !PREFIX.matcher(text.substring(slash + 1)).matches()) {
       return Optional.empty();
     }
     int prefix = Integer.parseInt(text.substring(slash + 1));
@@ -56,6 +58,17 @@ public record Subnet(long base, int prefix) {
   /** Returns the address at an offset from the base, as in {@code 10.0.1.3/24}. */
   public String address(long offset) {
     return Ipv4.format(base + offset) + "/" + prefix;
+  }
+
+  /**
+   * Returns the inverse of {@link #address} for an address without prefix length; empty if it is
+   * outside.
+   */
+  public OptionalLong offset(String address) {
+    OptionalLong number = Ipv4.parse(address);
+    return number.isPresent() && contains(number.getAsLong())
+        ? OptionalLong.of(number.getAsLong() - base)
+        : OptionalLong.empty();
   }
 
   @Override

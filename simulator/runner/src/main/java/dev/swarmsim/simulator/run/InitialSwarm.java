@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.world.SimWorld;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +35,11 @@ final class InitialSwarm {
   private static final long LABEL_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final String ADVICE = "use fewer nodes or a faster disk and network";
+
+  // How many joins a leader commits in 10 s with the standard disk and network.
+  private static final int MAX_JOINS = 2000;
+  private static final int MAX_JOINS_AT_SINGLE_MANAGER = 4800;
+  private static final int JOIN_WINDOW = 100;
 
   private final SimWorld world;
   private final Settings settings;
@@ -159,12 +165,33 @@ final class InitialSwarm {
       managersJoined =
           managersJoined.thenCompose(before -> join(manager, cluster.getJoinTokens().getManager()));
     }
-    return managersJoined.thenCompose(
-        before ->
-            CompletableFuture.allOf(
-                workers.stream()
-                    .map(worker -> join(worker, cluster.getJoinTokens().getWorker()))
-                    .toArray(CompletableFuture[]::new)));
+    return managersJoined.thenCompose(before -> joinWorkers(cluster.getJoinTokens().getWorker()));
+  }
+
+  /**
+   * Joins all workers concurrently, or {@link #JOIN_WINDOW} at a time if there are many. The leader
+   * commits one join after the other, and a join that waits for 10 s is retried as a new node,
+   * which makes the queue longer still.
+   */
+  private CompletableFuture<Void> joinWorkers(String token) {
+    int limit = managers.size() == 1 ? MAX_JOINS_AT_SINGLE_MANAGER : MAX_JOINS;
+    var chains = new CompletableFuture<?>[workers.size() <= limit ? workers.size() : JOIN_WINDOW];
+    Arrays.fill(chains, CompletableFuture.completedFuture(null));
+    for (int i = 0; i < workers.size(); i++) {
+      NodePlan worker = workers.get(i);
+      chains[i % chains.length] =
+          chains[i % chains.length].thenCompose(before -> join(worker, token));
+    }
+    return CompletableFuture.allOf(chains);
+  }
+
+  /**
+   * Returns the virtual time that forming may take: a minute, or 20 ms per node if that is more.
+   */
+  long timeoutNanos() {
+    return Math.max(
+        TimeUnit.MINUTES.toNanos(1),
+        TimeUnit.MILLISECONDS.toNanos(20) * (managers.size() + workers.size()));
   }
 
   private CompletableFuture<Void> join(NodePlan node, String token) {

@@ -36,7 +36,6 @@ import java.util.function.Consumer;
  */
 public final class WorldStage implements Stage {
   private static final int TIMED_OUT = 124;
-  private static final long FORMATION_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /**
    * Startup time of a docker process. Keeps consecutive commands from having the same timestamp.
@@ -139,8 +138,8 @@ public final class WorldStage implements Stage {
     }
     var formation = new InitialSwarm(stage.world, scenario.settings(), scenario.cluster().nodes());
     CompletableFuture<Void> formed = formation.form().thenCompose(done -> formation.ready());
-    if (!stage.await(formed, FORMATION_NANOS)) {
-      throw formation.timedOut(FORMATION_NANOS);
+    if (!stage.await(formed, formation.timeoutNanos())) {
+      throw formation.timedOut(formation.timeoutNanos());
     }
     if (formed.isCompletedExceptionally()
         && formed.exceptionNow() instanceof SwarmFormationException unformed) {

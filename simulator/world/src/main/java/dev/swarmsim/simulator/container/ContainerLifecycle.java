@@ -49,6 +49,7 @@ public final class ContainerLifecycle {
   private final List<CompletableFuture<Integer>> awaitEnd = new ArrayList<>();
   private Optional<Container> container = Optional.empty();
   private Optional<HealthProbe> probe = Optional.empty();
+  private Runnable changed = () -> {};
 
   /** Numbers of active faults that fail the health check and that hang the process. */
   private int healthFaults;
@@ -123,7 +124,7 @@ public final class ContainerLifecycle {
   public void prepare(String command) {
     if (container.isPresent()) {
       // The agent repeats the request after a daemon restart.
-      starting = false;
+      setStarting(false);
       timer.after(0, () -> host.notifyAgent(new ContainerEvent.Prepared(task.getId())));
       return;
     }
@@ -151,15 +152,15 @@ public final class ContainerLifecycle {
       }
       return;
     }
-    starting = true;
-    startup.start(this::started, () -> starting = false);
+    setStarting(true);
+    startup.start(this::started, () -> setStarting(false));
   }
 
   private void started() {
     Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
     var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
-    container = container.map(known -> known.running(host.nowNanos(), health));
-    starting = false;
+    edit(known -> known.running(host.nowNanos(), health));
+    setStarting(false);
     stopping = false;
     processes.begin();
     exitTimer.begin(planExit());
@@ -248,7 +249,7 @@ public final class ContainerLifecycle {
 
     @Override
     public void probed(HealthLog.Entry entry, long failures) {
-      container = container.map(known -> known.with(known.healthLog().with(entry, failures)));
+      edit(known -> known.with(known.healthLog().with(entry, failures)));
     }
 
     @Override
@@ -296,7 +297,7 @@ public final class ContainerLifecycle {
   /** Stops the container for the agent: SIGTERM, then SIGKILL after the grace period. */
   public void stop(long graceNanos) {
     if (!runs()) {
-      starting = false;
+      setStarting(false);
       int code = container.map(Container::exitCode).orElse(0);
       timer.after(0, () -> host.notifyAgent(new ContainerEvent.Stopped(task.getId(), code)));
       return;
@@ -347,9 +348,9 @@ public final class ContainerLifecycle {
     hang(paused);
     if (paused) {
       exitTimer.pause();
-      container = container.map(known -> known.with(Container.State.PAUSED));
+      edit(known -> known.with(Container.State.PAUSED));
     } else {
-      container = container.map(known -> known.with(Container.State.RUNNING));
+      edit(known -> known.with(Container.State.RUNNING));
       exitTimer.resume();
       processes.resume();
     }
@@ -365,6 +366,20 @@ public final class ContainerLifecycle {
   /** Updates container attributes other than its lifecycle state. */
   public void edit(UnaryOperator<Container> change) {
     container = container.map(change);
+    changed.run();
+  }
+
+  private void setStarting(boolean now) {
+    starting = now;
+    changed.run();
+  }
+
+  /**
+   * Sets the callback that follows every edit of the container and every change of {@link
+   * #isActive}.
+   */
+  public void onChange(Runnable callback) {
+    changed = callback;
   }
 
   /** Kills the container with the given exit code. The agent sees an unrequested exit. */
@@ -388,7 +403,7 @@ public final class ContainerLifecycle {
     if (runs()) {
       stopping = true;
       processes.end(code);
-      container = container.map(known -> known.ended(host.nowNanos(), code, outOfMemory));
+      edit(known -> known.ended(host.nowNanos(), code, outOfMemory));
     }
   }
 
@@ -449,7 +464,7 @@ public final class ContainerLifecycle {
 
   /** Cancels the pending transition and health probes. */
   public void cancel() {
-    starting = false;
+    setStarting(false);
     timer.cancel();
     probe.ifPresent(HealthProbe::end);
   }

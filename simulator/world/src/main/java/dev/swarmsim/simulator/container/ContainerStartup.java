@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,6 +31,8 @@ record ContainerStartup(
 
   /** Time to create a container once its image is available. */
   private static final long CREATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private static final int ID_DIGITS = 64;
 
   private static final String NOT_RUNNABLE =
       "failed to create shim task: OCI runtime create failed: runc create failed: "
@@ -92,8 +95,11 @@ record ContainerStartup(
 
   private String newId() {
     RandomGenerator digits = random.apply("id");
-    return "%016x%016x%016x%016x"
-        .formatted(digits.nextLong(), digits.nextLong(), digits.nextLong(), digits.nextLong());
+    var id = new StringBuilder(ID_DIGITS);
+    while (id.length() < ID_DIGITS) {
+      id.append(HexFormat.of().toHexDigits(digits.nextLong()));
+    }
+    return id.toString();
   }
 
   private Container container(String id, String command, long createdNanos) {

@@ -47,7 +47,7 @@ final class Templates {
    */
   static String name(Task task) {
     String slot = task.getSlot() == 0 ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
-    return "%s.%s.%s".formatted(task.getServiceAnnotations().getName(), slot, task.getId());
+    return task.getServiceAnnotations().getName() + "." + slot + "." + task.getId();
   }
 
   private Task filled() {

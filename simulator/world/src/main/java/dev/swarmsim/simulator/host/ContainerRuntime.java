@@ -67,8 +67,18 @@ public final class ContainerRuntime {
 
   /** Returns the starting and running containers, which hold addresses and host ports. */
   public List<Container> active() {
-    return Stream.concat(
-            tasks.lifecycles(), standalone.all().stream().map(StandaloneContainer::lifecycle))
+    return activeWithStandalone(tasks.lifecycles());
+  }
+
+  /**
+   * Returns those of {@link #active} that may share a host port or an address with the container.
+   */
+  public List<Container> competingWith(Container container) {
+    return activeWithStandalone(tasks.active().competingWith(container).stream());
+  }
+
+  private List<Container> activeWithStandalone(Stream<ContainerLifecycle> ofTasks) {
+    return Stream.concat(ofTasks, standalone.all().stream().map(StandaloneContainer::lifecycle))
         .filter(ContainerLifecycle::isActive)
         .map(lifecycle -> lifecycle.container().orElseThrow())
         .toList();

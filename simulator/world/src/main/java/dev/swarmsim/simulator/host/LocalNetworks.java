@@ -29,6 +29,9 @@ public final class LocalNetworks {
   /** The networks that cannot be removed. */
   static final List<String> PREDEFINED = List.of("bridge", "host", "none");
 
+  /** The subnet of the default bridge. */
+  public static final Subnet BRIDGE_SUBNET = Subnet.parse("172.17.0.0/16").orElseThrow();
+
   private static final String BRIDGE_OPTION = "com.docker.network.bridge.";
   private static final int FIRST_POOL = 17;
   private static final int LAST_POOL = 31;
@@ -52,7 +55,7 @@ public final class LocalNetworks {
 
   private void makePredefined() {
     add(
-        network("bridge", "bridge", Optional.of("172.17.0.0/16"), Optional.empty())
+        network("bridge", "bridge", Optional.of(BRIDGE_SUBNET.toString()), Optional.empty())
             .setDriverState(
                 Driver.newBuilder()
                     .setName("bridge")

@@ -9,8 +9,8 @@ import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,11 +25,12 @@ public final class TaskContainers {
   private final ContainerPlatform platform;
   private final ContainerHost host;
   private final Volumes volumes;
+  private final ActiveTaskIndex active = new ActiveTaskIndex();
   private final Supplier<List<Container>> activeContainers;
   private final TreeMap<String, ContainerLifecycle> byTask = new TreeMap<>();
 
   /** The number of containers created on this machine for each service slot. */
-  private final TreeMap<String, Integer> countBySlot = new TreeMap<>();
+  private final Map<String, Integer> countBySlot = new HashMap<>();
 
   private Consumer<ContainerEvent> listener = event -> {};
   private Function<Task, Map<String, String>> payloads = task -> Map.of();
@@ -113,11 +114,23 @@ public final class TaskContainers {
   }
 
   private ContainerLifecycle newLifecycle(Task task) {
-    String slot =
-        String.format(Locale.ROOT, "%s.%d", task.getServiceAnnotations().getName(), task.getSlot());
+    String slot = task.getServiceAnnotations().getName() + "." + task.getSlot();
     int number = countBySlot.merge(slot, 1, Integer::sum);
-    return new ContainerLifecycle(
-        host, task, platform.behaviour(task), slot, Integer.toString(number));
+    var lifecycle =
+        new ContainerLifecycle(
+            host, task, platform.behaviour(task), slot, Integer.toString(number));
+    lifecycle.onChange(() -> active.update(lifecycle));
+    return lifecycle;
+  }
+
+  /** Returns the index of the containers that are starting, running or paused. */
+  public ActiveTaskIndex active() {
+    return active;
+  }
+
+  /** Replaces the state of an existing container. */
+  public void replace(Container container) {
+    byTask.get(container.task().getId()).edit(known -> container);
   }
 
   /** Starts the container that was prepared. */

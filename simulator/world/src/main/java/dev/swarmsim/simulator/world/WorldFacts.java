@@ -10,7 +10,6 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
-import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
@@ -132,19 +131,10 @@ public final class WorldFacts implements Facts {
     for (String name : node.map(List::of).orElse(world.names())) {
       Machine machine = world.machine(name);
       if (machine.powered()) {
-        for (Container container : machine.containers().tasks().all()) {
-          if (container.state() == Container.State.RUNNING && of(container, service)) {
-            running++;
-          }
-        }
+        running += machine.containers().tasks().active().running(service);
       }
     }
     return running;
-  }
-
-  private static boolean of(Container container, Optional<String> service) {
-    return service.isEmpty()
-        || container.task().getServiceAnnotations().getName().equals(service.get());
   }
 
   @Override

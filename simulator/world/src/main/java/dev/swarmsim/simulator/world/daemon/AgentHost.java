@@ -149,7 +149,7 @@ public final class AgentHost {
       for (AgentEffect effect : agent.step(daemon.nowNanos(), inputs.poll())) {
         perform(effect);
       }
-      daemon.machine().agentState(agent.saved());
+      daemon.machine().agentState(agent::saved);
       wasInSession |= agent.isInSession();
     }
     stepping = false;

@@ -116,7 +116,7 @@ final class DaemonEngineHost implements EngineHost {
                 daemon.world().nowNanos(),
                 hostname(),
                 container,
-                containers()::active,
+                () -> containers().competingWith(container),
                 this::containersEverywhere));
   }
 }

@@ -21,6 +21,23 @@ final class ContainerEventPublisher {
   }
 
   void publish(Container container, String action, Map<String, String> more) {
+
+    if (action.equals("start")) {
+      host.attached(container);
+      networks(container, "connect");
+      volumes(container, "mount");
+    }
+    host.events()
+        .publishLazily(
+            "container", action, container.id(), () -> attributes(container, action, more));
+    if (action.equals("die")) {
+      networks(container, "disconnect");
+      volumes(container, "unmount");
+    }
+  }
+
+  private static SortedMap<String, String> attributes(
+      Container container, String action, Map<String, String> more) {
     SortedMap<String, String> attributes = new TreeMap<>(ContainerJson.labels(container));
     attributes.put("image", container.task().getSpec().getContainer().getImage());
     attributes.put("name", container.name());
@@ -31,16 +48,7 @@ final class ContainerEventPublisher {
       attributes.put("signal", ContainerEvents.SIGKILL);
     }
     attributes.putAll(more);
-    if (action.equals("start")) {
-      host.attached(container);
-      networks(container, "connect");
-      volumes(container, "mount");
-    }
-    host.events().publish("local", "container", action, container.id(), attributes);
-    if (action.equals("die")) {
-      networks(container, "disconnect");
-      volumes(container, "unmount");
-    }
+    return attributes;
   }
 
   private void networks(Container container, String action) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Publishes a daemon's events to listeners and keeps the last 256, as the Engine does.
@@ -27,7 +28,7 @@ public final class EventLog {
   private long count;
 
   /** A stored event. It is converted lazily because most events are never read. */
-  private sealed interface Entry {
+  private interface Entry {
     EngineEvent toEngineEvent();
 
     record Local(EngineEvent toEngineEvent) implements Entry {}
@@ -83,6 +84,13 @@ public final class EventLog {
         keep(new Entry.InSwarm(clock.nowNanos(), event));
       }
     }
+  }
+
+  /** Publishes a local event whose attributes are built only if it is read. */
+  void publishLazily(
+      String type, String action, String id, Supplier<SortedMap<String, String>> attributes) {
+    long timeNanos = clock.nowNanos();
+    keep(() -> new EngineEvent(timeNanos, "local", type, action, id, attributes.get()));
   }
 
   private void keep(Entry entry) {

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.host.StandaloneContainer;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -38,9 +39,11 @@ public final class NodeOverlays {
   }
 
   private boolean isUsed(String networkId) {
-    return host.containers().all().stream()
-        .filter(container -> container.state().alive())
-        .anyMatch(container -> !Dns.address(container.task(), networkId).isEmpty());
+    return host.containers().tasks().active().usesNetwork(networkId)
+        || host.containers().standalone().all().stream()
+            .map(StandaloneContainer::container)
+            .filter(container -> container.state().alive())
+            .anyMatch(container -> !Dns.address(container.task(), networkId).isEmpty());
   }
 
   private void publishChanges(Runnable change) {

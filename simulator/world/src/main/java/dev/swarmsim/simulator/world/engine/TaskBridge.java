@@ -1,11 +1,15 @@
 package dev.swarmsim.simulator.world.engine;
 
+import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.host.AddressAllocator;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import dev.swarmsim.simulator.host.ActiveTaskIndex;
+import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.host.StandaloneContainer;
+import java.util.BitSet;
+import java.util.Optional;
 
 /**
  * Connects the container of a task without networks to the default bridge, as the Engine does for
@@ -13,6 +17,9 @@ import java.util.TreeSet;
  */
 final class TaskBridge {
   private static final String NAME = "bridge";
+
+  /** The offset after the network address and the gateway. */
+  private static final int FIRST_OFFSET = 2;
 
   private final EngineHost host;
 
@@ -31,29 +38,29 @@ final class TaskBridge {
             .findFirst()
             .orElseThrow();
     var attachment = NetworkAttachment.newBuilder().setNetwork(bridge);
-    AddressAllocator.next(bridge, taken(bridge.getId()), "", false)
-        .ifPresent(attachment::addAddresses);
+    freeAddress(bridge.getId()).ifPresent(attachment::addAddresses);
     Container connected =
         container.with(container.task().toBuilder().addNetworks(attachment).build());
-    host.containers()
-        .tasks()
-        .withId(container.id())
-        .orElseThrow()
-        .lifecycle()
-        .edit(known -> connected);
+    host.containers().tasks().replace(connected);
     return connected;
   }
 
-  private SortedSet<String> taken(String bridgeId) {
-    var taken = new TreeSet<String>();
-    for (Container container : host.containers().active()) {
-      for (NetworkAttachment at : container.task().getNetworksList()) {
-        boolean holds = at.getNetwork().getId().equals(bridgeId);
-        if (holds && at.getAddressesCount() > 0) {
-          taken.add(at.getAddresses(0).split("/", 2)[0]);
-        }
+  /** Returns the lowest free address; empty if the subnet is exhausted. */
+  private Optional<String> freeAddress(String bridgeId) {
+    Subnet subnet = LocalNetworks.BRIDGE_SUBNET;
+    var standalone = new BitSet();
+    for (StandaloneContainer own : host.containers().standalone().all()) {
+      if (own.lifecycle().isActive()) {
+        subnet
+            .offset(Dns.address(own.container().task(), bridgeId))
+            .ifPresent(at -> standalone.set((int) at));
       }
     }
-    return taken;
+    ActiveTaskIndex tasks = host.containers().tasks().active();
+    int offset = tasks.freeBridgeOffset(bridgeId, FIRST_OFFSET);
+    while (standalone.get(offset)) {
+      offset = tasks.freeBridgeOffset(bridgeId, offset + 1);
+    }
+    return offset < subnet.size() - 1 ? Optional.of(subnet.address(offset)) : Optional.empty();
   }
 }

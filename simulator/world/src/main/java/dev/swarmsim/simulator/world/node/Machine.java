@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -24,7 +25,7 @@ public final class Machine {
   private final ContainerRuntime containers;
   private Optional<DaemonProcess> process = Optional.empty();
   private Optional<SavedNode> saved = Optional.empty();
-  private Optional<AgentState> agentState = Optional.empty();
+  private Optional<Supplier<AgentState>> agentState = Optional.empty();
   private final LocalNetworks networks;
   private final CrashPointTrigger crashPoint = new CrashPointTrigger();
   private boolean powered;
@@ -177,10 +178,11 @@ public final class Machine {
 
   /** Returns the agent's saved task state; empty if there is none yet. */
   public Optional<AgentState> agentState() {
-    return agentState;
+    return agentState.map(Supplier::get);
   }
 
-  public void agentState(AgentState now) {
+  /** Sets the source of the saved state, which is copied only when it is read. */
+  public void agentState(Supplier<AgentState> now) {
     agentState = Optional.of(now);
   }
 
