@@ -42,11 +42,7 @@ public final class EngineServer implements AutoCloseable {
         server
             .open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()),
-                new ControlPortHandler(
-                    world.live(),
-                    world.endpoint(EndpointName.CONTROL),
-                    world.journal()::about,
-                    options.command()))
+                new ControlPortHandler(world, options.command()))
             .address();
     if (options.socketDirectory().isPresent()) {
       Files.createDirectories(options.socketDirectory().get());

@@ -3,14 +3,13 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.SessionWorld;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
- * Entry point of the control port: serves reads directly and passes writes to another handler.
+ * Entry point of the control port: guards the {@link ControlRoutes}.
  *
  * <p>Protects against other sites' pages in a local browser: the Host header must name this
  * machine, and a write must not come from another origin.
@@ -20,18 +19,13 @@ public final class ControlPortHandler implements HttpHandler {
   private static final Map<String, String> SECURITY_HEADERS =
       Map.of("X-Content-Type-Options", "nosniff", "Cache-Control", "no-store");
 
-  private final HttpHandler reads;
-  private final HttpHandler writes;
+  private final HttpHandler routes;
 
   /**
-   * @param writes handles requests that change the world
-   * @param recording supplies the status of the session's recording
    * @param command the command that starts swarmsim on this machine
    */
-  public ControlPortHandler(
-      LiveWorld world, HttpHandler writes, Supplier<String> recording, String command) {
-    this.reads = new ControlViews(world, recording, command);
-    this.writes = writes;
+  public ControlPortHandler(SessionWorld world, String command) {
+    this.routes = new ControlRoutes(world, command);
   }
 
   @Override
@@ -41,12 +35,10 @@ public final class ControlPortHandler implements HttpHandler {
       return CompletableFuture.completedFuture(
           HttpResponse.text(FORBIDDEN, rejection.get() + "\n").with(SECURITY_HEADERS));
     }
-    return (isRead(request) ? reads : writes)
-        .handle(request)
-        .thenApply(response -> response.with(SECURITY_HEADERS));
+    return routes.handle(request).thenApply(response -> response.with(SECURITY_HEADERS));
   }
 
-  private static boolean isRead(HttpRequest request) {
+  static boolean isRead(HttpRequest request) {
     return request.method().equals("GET") || request.method().equals("HEAD");
   }
 

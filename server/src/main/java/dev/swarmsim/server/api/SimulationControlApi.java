@@ -24,7 +24,8 @@ import java.util.concurrent.CompletionException;
  *   <li>{@code POST /docker?on=m1} with a docker command to run on that node (default: the first);
  *       responds in JSON when it exits, {@code {"exit": 0, "out": "...", "err": ""}}
  *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
- *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event)
+ *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event, or
+ *       {@code to=change}: the next log line)
  * </ul>
  *
  * <p>Session journals store a hash of each response, so rewording one makes a replay report a
@@ -72,7 +73,7 @@ public final class SimulationControlApi implements HttpHandler {
     };
   }
 
-  private static HttpResponse errorResponse(Throwable failure) {
+  static HttpResponse errorResponse(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
@@ -93,6 +94,13 @@ public final class SimulationControlApi implements HttpHandler {
   private CompletableFuture<HttpResponse> skip(HttpRequest request) {
     if (request.parameter("to").filter("next"::equals).isPresent()) {
       return world.skipToNext().thenApply(now -> text(200, "one moment on"));
+    }
+    if (request.parameter("to").filter("change"::equals).isPresent()) {
+      return world
+          .skipToChange()
+          .thenApply(
+              changed ->
+                  text(200, changed ? "advanced to the next change" : "nothing happened for 60 s"));
     }
     Optional<String> time = request.parameter("for");
     long nanos =
@@ -116,6 +124,7 @@ public final class SimulationControlApi implements HttpHandler {
                     .or(
                         () ->
                             stage.faults().missed().map(why -> "the fault had no effect: " + why));
+            world.recorder().poll();
             return wrong
                 .map(problem -> text(409, problem))
                 .orElseGet(() -> text(200, step.action().toString()));
@@ -149,7 +158,7 @@ public final class SimulationControlApi implements HttpHandler {
                 .build()));
   }
 
-  private static long duration(String text) {
+  static long duration(String text) {
     try {
       return Durations.parse(text);
     } catch (TextException invalid) {

@@ -1,9 +1,13 @@
 package dev.swarmsim.server.live;
 
+import dev.swarmsim.simulator.picture.StageRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,10 +33,18 @@ public final class LiveWorld implements AutoCloseable {
   /** Maximum sleep, so that the thread ends soon after {@link #close}. */
   private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Maximum virtual time that {@link #skipToChange} advances. */
+  private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  private record Waiter(BooleanSupplier condition, CompletableFuture<Void> met) {}
+
   private final WorldStage stage;
   private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
   private final ViolationLog violations = new ViolationLog();
   private final LiveLog log;
+  private final StageRecorder recorder;
+  private final List<Waiter> waiters = new ArrayList<>();
+  private final CompletableFuture<Void> closing = new CompletableFuture<>();
   private volatile Thread owner = Thread.currentThread();
   private volatile LongSupplier realClock = () -> 0;
   private volatile Pace pace;
@@ -52,6 +64,8 @@ public final class LiveWorld implements AutoCloseable {
     this.speedBeforePause = speed > 0 ? speed : 1;
     this.log = new LiveLog(stage.beganNanos());
     stage.watchedBy(log);
+    this.recorder = new StageRecorder(stage.beganNanos());
+    stage.watchedBy(recorder);
     stage.breaches().listen(violations::add);
   }
 
@@ -105,6 +119,11 @@ public final class LiveWorld implements AutoCloseable {
   /** Returns the recent log lines. Read them on the world's thread. */
   public LiveLog log() {
     return log;
+  }
+
+  /** Returns the recording that the page draws. Use it on the world's thread. */
+  public StageRecorder recorder() {
+    return recorder;
   }
 
   /** Returns the value of the real clock in nanoseconds. */
@@ -167,6 +186,55 @@ public final class LiveWorld implements AutoCloseable {
           }
           return world.nowNanos();
         });
+  }
+
+  /**
+   * Advances virtual time immediately to the next log line, such as a vote or a started task.
+   *
+   * @return false if there was none within 60 virtual seconds
+   */
+  public CompletableFuture<Boolean> skipToChange() {
+    return submit(
+        world -> {
+          long lines = recorder.lines();
+          long limit = world.nowNanos() + MAX_QUIET_NANOS;
+          while (recorder.lines() == lines
+              && world.nowNanos() < limit
+              && failure == null
+              && !closed) {
+            runEvents(Math.min(limit, world.nextNanos()));
+          }
+          runTo(world.nowNanos());
+          return recorder.lines() > lines;
+        });
+  }
+
+  /**
+   * Completes when a condition holds or a real time has passed.
+   *
+   * @param condition tested on the world's thread whenever the world may have changed
+   */
+  public CompletableFuture<Void> await(BooleanSupplier condition, long timeoutMillis) {
+    var met = new CompletableFuture<Void>();
+    posted.add(() -> waiters.add(new Waiter(condition, met)));
+    return met.completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Runs a task that shows the time. The clock otherwise rests at the last event until the next one
+   * is due.
+   */
+  public <T> CompletableFuture<T> submitAtCurrentTime(Function<WorldStage, T> task) {
+    return submit(
+        world -> {
+          runEvents(Math.min(pace.virtualAt(realClock.getAsLong()), world.nextNanos()));
+          return task.apply(world);
+        });
+  }
+
+  /** Adds a callback that runs when the world is closed. */
+  public void onClose(Runnable callback) {
+    CompletableFuture<?> unused = closing.thenRun(callback);
   }
 
   private void runTo(long nanos) {
@@ -249,6 +317,7 @@ public final class LiveWorld implements AutoCloseable {
         runPosted();
         catchUp();
         notifyWatcher();
+        notifyWaiters();
         awaitWork();
       } catch (InterruptedException ended) {
         return;
@@ -256,10 +325,20 @@ public final class LiveWorld implements AutoCloseable {
     }
   }
 
+  /** Runs only the tasks that are already queued, so that busy clients cannot stop the clock. */
   private void runPosted() {
-    for (Runnable task = posted.poll(); task != null && !closed; task = posted.poll()) {
-      task.run();
+    for (int left = posted.size(); left > 0 && !closed; left--) {
+      posted.remove().run();
     }
+  }
+
+  private void notifyWaiters() {
+    for (Waiter waiter : waiters) {
+      if (failure != null || waiter.condition().getAsBoolean()) {
+        waiter.met().complete(null);
+      }
+    }
+    waiters.removeIf(waiter -> waiter.met().isDone());
   }
 
   /** Runs due events, at most one time slice per call. */
@@ -310,6 +389,7 @@ public final class LiveWorld implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    closing.complete(null);
     if (!Thread.currentThread().equals(owner)) {
       owner.interrupt();
     }

@@ -47,7 +47,7 @@ public final class LiveState {
   }
 
   private JsonObject state(String recording) {
-    QuorumState quorum = QuorumState.of(members, machines.cut());
+    QuorumState quorum = QuorumState.of(members, machines.cut(), stage.look());
     Optional<String> sourceManager = sourceManager(quorum);
     Optional<StoreView> store = sourceManager.flatMap(stage::objects);
     var state =
@@ -97,6 +97,7 @@ public final class LiveState {
         .put("voters", quorum.voters())
         .put("together", quorum.together())
         .put("majority", quorum.majority())
+        .put("needed", quorum.needed())
         .put("tolerance", quorum.tolerance())
         .put("leader", quorum.leader())
         .put("writable", quorum.writable())

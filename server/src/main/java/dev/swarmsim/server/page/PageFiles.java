@@ -1,12 +1,15 @@
 package dev.swarmsim.server.page;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.picture.StageAssets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Static files of the page, with a content security policy that blocks other origins. */
 public final class PageFiles {
@@ -18,26 +21,33 @@ public final class PageFiles {
           "Referrer-Policy",
           "no-referrer");
 
+  private static final Pattern FILE = Pattern.compile("/(stage/)?([a-z-]+\\.(?:js|css))");
+
   private PageFiles() {}
 
   /** Returns the file for a URL path; empty if there is none. */
   public static Optional<HttpResponse> at(String path) {
-    return switch (path) {
-      case "/" -> file("live.html", "text/html");
-      case "/live.css" -> file("live.css", "text/css");
-      case "/live.js" -> file("live.js", "text/javascript");
-      case "/live-acts.js" -> file("live-acts.js", "text/javascript");
-      default -> Optional.empty();
-    };
+    if (path.equals("/")) {
+      return resource("live.html").map(text -> response("text/html", text));
+    }
+    Matcher file = FILE.matcher(path);
+    if (!file.matches()) {
+      return Optional.empty();
+    }
+    String type = path.endsWith(".js") ? "text/javascript" : "text/css";
+    return (file.group(1) == null ? resource(file.group(2)) : StageAssets.file(file.group(2)))
+        .map(text -> response(type, text));
   }
 
-  private static Optional<HttpResponse> file(String name, String type) {
+  private static HttpResponse response(String type, String text) {
+    return new HttpResponse.Complete(200, type + "; charset=utf-8", POLICY, text);
+  }
+
+  private static Optional<String> resource(String name) {
     try (InputStream file = PageFiles.class.getResourceAsStream(name)) {
-      if (file == null) {
-        throw new IllegalStateException("page resource " + name + " is missing from the build");
-      }
-      String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      return Optional.of(new HttpResponse.Complete(200, type + "; charset=utf-8", POLICY, text));
+      return file == null
+          ? Optional.empty()
+          : Optional.of(new String(file.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -2,6 +2,7 @@ package dev.swarmsim.server.page;
 
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.run.NodeView;
+import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.List;
@@ -18,8 +19,10 @@ import java.util.TreeSet;
  * @param together largest set of running voters with a two-way link to one of them, including that
  *     one
  * @param leader their leader with the highest term; empty if there is none
+ * @param needed votes that the quorum rule requires: a majority, unless the scenario sets another
+ *     rule
  */
-public record QuorumState(List<String> voters, List<String> together, String leader) {
+public record QuorumState(List<String> voters, List<String> together, String leader, int needed) {
 
   public QuorumState {
     voters = List.copyOf(voters);
@@ -28,7 +31,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
 
   /** Computes the current status. Call it on the world's thread. */
   public static QuorumState of(WorldStage stage) {
-    return of(members(stage), stage.look().machines().cut());
+    return of(members(stage), stage.look().machines().cut(), stage.look());
   }
 
   /** Returns the running Raft members by node name. */
@@ -48,7 +51,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
    * @param members running Raft members by node name
    * @param cut blocked links
    */
-  static QuorumState of(SortedMap<String, RaftPage> members, List<CutLink> cut) {
+  static QuorumState of(SortedMap<String, RaftPage> members, List<CutLink> cut, StageLook look) {
     List<String> voters = List.of();
     RaftPage newest = null;
     for (RaftPage member : members.values()) {
@@ -82,7 +85,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
         term = leads ? member.term() : -1;
       }
     }
-    return new QuorumState(voters, best, leader);
+    return new QuorumState(voters, best, leader, look.quorum(voters.size()));
   }
 
   /** Compares by group (a forced new cluster is newer), then by commit index. */
@@ -103,11 +106,11 @@ public record QuorumState(List<String> voters, List<String> together, String lea
 
   /** Returns how many voters may fail. */
   public int tolerance() {
-    return voters.isEmpty() ? 0 : (voters.size() - 1) / 2;
+    return voters.isEmpty() ? 0 : voters.size() - needed;
   }
 
-  /** Returns whether a majority of voters is connected. */
+  /** Returns whether a quorum of voters is connected. */
   public boolean writable() {
-    return !voters.isEmpty() && together.size() >= majority();
+    return !voters.isEmpty() && together.size() >= needed;
   }
 }

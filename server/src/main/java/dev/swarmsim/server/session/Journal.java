@@ -3,6 +3,7 @@ package dev.swarmsim.server.session;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.WorldStage;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Receives every input and output of a live world. Called only on the world's thread. */
@@ -54,4 +55,13 @@ public interface Journal {
    * @param streamed digest of the data sent to it; empty if the stream had already ended
    */
   default void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {}
+
+  /**
+   * Starts the recording of a branch of this session; empty if branches are not recorded.
+   *
+   * @throws IOException if it cannot be written
+   */
+  default Optional<SessionJournal> beginBranch(int id, SessionHeader header) throws IOException {
+    return Optional.empty();
+  }
 }

@@ -131,6 +131,18 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     file = target;
   }
 
+  /** Records in {@code branch-ID} beside this journal; after a resume, in the next free number. */
+  @Override
+  public synchronized Optional<SessionJournal> beginBranch(int id, SessionHeader header)
+      throws IOException {
+    int free = id;
+    while (Files.exists(file.resolveSibling("branch-" + free))) {
+      free++;
+    }
+    Path directory = Files.createDirectory(file.resolveSibling("branch-" + free));
+    return Optional.of(begin(directory.resolve("session.jsonl"), header, maxBytes));
+  }
+
   /** Returns the number of recorded requests. Thread-safe. */
   public synchronized long calls() {
     return calls;

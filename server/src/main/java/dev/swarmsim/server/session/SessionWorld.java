@@ -6,8 +6,10 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
@@ -16,6 +18,14 @@ import java.util.function.BooleanSupplier;
  * created once and all share one journal, so a restored session continues with the same handlers.
  */
 public final class SessionWorld {
+  /** Virtual time for which a client counts as present after a request. */
+  private static final long CLIENT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final String id = UUID.randomUUID().toString();
+  private final SessionHeader header;
+  private final Scenario scenario;
+  private final InputLog input;
+  private final Branches branches;
   private final WorldStage stage;
   private final LiveWorld live;
   private final BiFunction<LiveWorld, String, HttpHandler> handlerFactory;
@@ -25,6 +35,8 @@ public final class SessionWorld {
   private final Map<String, HttpHandler> endpoints = new ConcurrentHashMap<>();
 
   private SessionWorld(
+      SessionHeader header,
+      Scenario scenario,
       WorldStage stage,
       LiveWorld live,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
@@ -33,6 +45,11 @@ public final class SessionWorld {
     this.live = live;
     this.handlerFactory = handlerFactory;
     this.journal = journal;
+    this.header = header;
+    this.scenario = scenario;
+    this.input = new InputLog(journal);
+    this.branches = new Branches(this);
+    live.onClose(branches::close);
   }
 
   /**
@@ -56,7 +73,7 @@ public final class SessionWorld {
     if (header.steps()) {
       stage.schedule(scenario.steps());
     }
-    return new SessionWorld(stage, live, handlerFactory, journal);
+    return new SessionWorld(header, scenario, stage, live, handlerFactory, journal);
   }
 
   /**
@@ -100,7 +117,34 @@ public final class SessionWorld {
    */
   public HttpHandler endpoint(String name) {
     return endpoints.computeIfAbsent(
-        name,
-        known -> new RecordingHandler(known, handlerFactory.apply(live, known), live, journal));
+        name, known -> new RecordingHandler(known, handlerFactory.apply(live, known), live, input));
+  }
+
+  /** Returns an id by which a page notices that another world is served at its address. */
+  public String id() {
+    return id;
+  }
+
+  /** Returns the worlds that were branched from this one. */
+  public Branches branches() {
+    return branches;
+  }
+
+  /** Returns whether an Engine API or published port is in use. Call it on the world's thread. */
+  public boolean hasClients() {
+    return input.hasClientsSince(stage.nowNanos() - CLIENT_NANOS);
+  }
+
+  SessionHeader header() {
+    return header;
+  }
+
+  InputLog input() {
+    return input;
+  }
+
+  /** Creates this world again in its initial state, not yet started. */
+  SessionWorld reopen(RunOptions options, Journal other) {
+    return open(header, scenario, options, handlerFactory, other);
   }
 }

@@ -109,7 +109,7 @@ final class MemberRecorder {
     memberships.add(new RunTimeline.Membership(step.timeNanos(), step.group(), voters, quorum));
   }
 
-  private static String hostOf(String address) {
+  static String hostOf(String address) {
     int colon = address.lastIndexOf(':');
     return colon < 0 ? address : address.substring(0, colon);
   }

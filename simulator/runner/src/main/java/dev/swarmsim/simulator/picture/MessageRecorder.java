@@ -5,119 +5,59 @@ import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.simulator.check.MemberStep;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * Records when each Raft message is sent and received. An arrival is matched to the oldest equal
- * message on the same link that has not been overtaken, because on a stream an overtaken message is
- * lost.
- */
+/** Records when each Raft message is sent and received. */
 final class MessageRecorder {
   private static final int MAX_MESSAGES = 60_000;
-  private static final int OVERTAKEN_KEPT = 64;
-
-  private record Route(MemberId from, MemberId to) implements Comparable<Route> {
-    @Override
-    public int compareTo(Route other) {
-      int byFrom = from.compareTo(other.from);
-      return byFrom != 0 ? byFrom : to.compareTo(other.to);
-    }
-  }
 
   private static final class Open {
     private final long sentNanos;
-    private final Route route;
+    private final MemberId from;
+    private final MemberId to;
     private final RaftMessageKind.Label label;
     private final long term;
-    private Message message;
     private OptionalLong arrivedNanos = OptionalLong.empty();
 
-    private Open(long sentNanos, Route route, Message message) {
+    private Open(long sentNanos, MemberId from, Effect.Send send) {
       this.sentNanos = sentNanos;
-      this.route = route;
-      this.message = message;
-      this.label = RaftMessageKind.Label.of(message);
-      this.term = message.term();
+      this.from = from;
+      this.to = send.to();
+      this.label = RaftMessageKind.Label.of(send.message());
+      this.term = send.message().term();
     }
   }
 
-  /** Messages in flight from one member to another. */
-  private static final class InFlight {
-    private final ArrayDeque<Open> fresh = new ArrayDeque<>();
-    private final ArrayDeque<Open> overtaken = new ArrayDeque<>();
-  }
-
   private final List<Open> all = new ArrayList<>();
-  private final Map<Route, InFlight> inFlight = new TreeMap<>();
+  private final MessageMatcher<Open> inFlight = new MessageMatcher<>(MAX_MESSAGES);
   private OptionalLong keptTo = OptionalLong.empty();
 
   void stepped(MemberStep step) {
     MemberId self = step.raft().id();
     if (step.input() instanceof Input.Received(MemberId from, Message message)) {
-      arrived(step.timeNanos(), new Route(from, self), message);
+      inFlight
+          .arrived(from, self, message)
+          .ifPresent(entry -> entry.arrivedNanos = OptionalLong.of(step.timeNanos()));
     }
     for (Effect effect : step.effects()) {
       if (effect instanceof Effect.Send send) {
-        sent(new Open(step.timeNanos(), new Route(self, send.to()), send.message()));
+        sent(step.timeNanos(), self, send);
       }
     }
   }
 
-  private void sent(Open entry) {
-    if (all.size() >= MAX_MESSAGES) {
-      if (keptTo.isEmpty()) {
-        keptTo = OptionalLong.of(entry.sentNanos);
-      }
-      return;
+  private void sent(long timeNanos, MemberId from, Effect.Send send) {
+    if (all.size() < MAX_MESSAGES) {
+      var entry = new Open(timeNanos, from, send);
+      all.add(entry);
+      inFlight.sent(from, send.to(), send.message(), entry);
+    } else if (keptTo.isEmpty()) {
+      keptTo = OptionalLong.of(timeNanos);
     }
-    all.add(entry);
-    inFlight.computeIfAbsent(entry.route, route -> new InFlight()).fresh.add(entry);
-  }
-
-  private void arrived(long timeNanos, Route route, Message message) {
-    InFlight queue = inFlight.get(route);
-    if (queue == null) {
-      return;
-    }
-    boolean known = queue.fresh.stream().anyMatch(open -> open.message.equals(message));
-    if (known) {
-      Open next = queue.fresh.poll();
-      while (!next.message.equals(message)) {
-        queue.overtaken.add(next);
-        next = queue.fresh.poll();
-      }
-      arrived(next, timeNanos);
-    } else {
-      late(queue, timeNanos, message);
-    }
-    while (queue.overtaken.size() > OVERTAKEN_KEPT) {
-      queue.overtaken.poll().message = null;
-    }
-  }
-
-  private static void late(InFlight queue, long timeNanos, Message message) {
-    Iterator<Open> overtaken = queue.overtaken.iterator();
-    while (overtaken.hasNext()) {
-      Open open = overtaken.next();
-      if (open.message.equals(message)) {
-        arrived(open, timeNanos);
-        overtaken.remove();
-        return;
-      }
-    }
-  }
-
-  private static void arrived(Open entry, long timeNanos) {
-    entry.arrivedNanos = OptionalLong.of(timeNanos);
-    entry.message = null;
   }
 
   /** Returns all messages, ordered by send time. */
@@ -129,8 +69,8 @@ final class MessageRecorder {
                 new RunTimeline.SentMessage(
                     entry.sentNanos,
                     entry.arrivedNanos,
-                    hosts.apply(entry.route.from),
-                    hosts.apply(entry.route.to),
+                    hosts.apply(entry.from),
+                    hosts.apply(entry.to),
                     entry.label.kind(),
                     entry.term,
                     entry.label.first(),

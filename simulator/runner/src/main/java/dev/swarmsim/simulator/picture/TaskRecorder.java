@@ -53,7 +53,7 @@ final class TaskRecorder {
         || !before.node().equals(now.node());
   }
 
-  private static String host(StoreView store, String nodeId) {
+  static String host(StoreView store, String nodeId) {
     return store
         .get(ObjectKind.NODE, nodeId)
         .map(node -> node.getDescription().getHostname())

@@ -23,6 +23,9 @@ public interface Observer extends SwarmObserver {
     return false;
   }
 
+  /** Called once, when this observer is added to a world. The view stays valid. */
+  default void attached(StageLook look) {}
+
   /**
    * Called when an event is added to the trace.
    *

@@ -17,6 +17,11 @@ public class ObserverList implements Observer {
   }
 
   @Override
+  public void attached(StageLook look) {
+    all.forEach(observer -> observer.attached(look));
+  }
+
+  @Override
   public void recorded(
       long number, long timeNanos, String node, String what, long detail, long hash) {
     for (Observer observer : all) {

@@ -38,6 +38,7 @@ public final class Observers implements WorldObserver {
       world.trace().listen(broadcast::recorded);
     }
     all.add(observer);
+    observer.attached(new StageLook(world, 0));
   }
 
   void add(SwarmObserver observer) {

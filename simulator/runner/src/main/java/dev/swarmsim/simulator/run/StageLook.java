@@ -1,9 +1,13 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.RaftPage;
+import dev.swarmsim.simulator.world.DirectedLink;
 import dev.swarmsim.simulator.world.Inspector;
 import dev.swarmsim.simulator.world.SimWorld;
+import java.util.List;
 import java.util.Optional;
 
 /** Read-only view of a stage's trace, machines, links and Raft members. */
@@ -48,5 +52,45 @@ public final class StageLook {
    */
   public NodePage page(String node) {
     return inspector.page(node);
+  }
+
+  /** Returns the current virtual time in nanoseconds. */
+  public long nowNanos() {
+    return world.nowNanos();
+  }
+
+  /** Returns the names of all machines, in plan order. */
+  public List<String> names() {
+    return world.names();
+  }
+
+  /** Returns whether a machine's saved role is manager, even while it is off. */
+  public boolean isManager(String node) {
+    return world.isManager(node);
+  }
+
+  /** Returns a machine's Raft member, for reading only; empty if none is running. */
+  public Optional<RaftNode> member(String node) {
+    return world.member(node);
+  }
+
+  /** Returns the store of a machine's manager; empty if none is running. */
+  public Optional<StoreView> objects(String node) {
+    return world.objects(node);
+  }
+
+  /** Returns the names, such as {@code web.1}, of the tasks whose containers run on a machine. */
+  public List<String> runningTasks(String node) {
+    return world.runningTasks(node);
+  }
+
+  /** Returns the links that a fault delays. */
+  public List<DirectedLink> slowLinks() {
+    return world.faults().slowLinks();
+  }
+
+  /** Returns the number of votes that this world's quorum rule requires; at least 1. */
+  public int quorum(int voters) {
+    return world.settings().raft().quorumRule().quorum(Math.max(1, voters));
   }
 }

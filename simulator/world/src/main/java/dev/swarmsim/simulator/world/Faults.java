@@ -96,7 +96,7 @@ public final class Faults {
   }
 
   /** Returns the links that are currently delayed. */
-  List<DirectedLink> slowLinks() {
+  public List<DirectedLink> slowLinks() {
     return links.slow();
   }
 

@@ -1,0 +1,2 @@
+/** Tests of the pages in Chromium. Start at {@link dev.swarmsim.cli.browser.Browser}. */
+package dev.swarmsim.cli.browser;

@@ -1,0 +1,101 @@
+package dev.swarmsim.server.session;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+
+/** Builds a branch: repeats a world's input up to a time, and verifies the trace at each input. */
+final class BranchReplay implements JournalReplayer.Comparison {
+  private static final long MAX_SECONDS = 45;
+
+  /** Virtual time between two checks of the time limit. */
+  private static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final List<SessionLine> lines;
+  private final long untilNanos;
+
+  /**
+   * Copies the input. Call it on the parent's thread.
+   *
+   * @param atNanos virtual time since the start of the session
+   * @throws IllegalArgumentException if the input up to that time is not known
+   */
+  BranchReplay(SessionWorld parent, long atNanos) {
+    long began = parent.stage().beganNanos();
+    long now = parent.stage().nowNanos() - began;
+    // The page's times are rounded up to microseconds.
+    if (atNanos < 0 || atNanos >= now + 1_000) {
+      throw new IllegalArgumentException(
+          "cannot branch at that time: the swarm is at " + VirtualTimes.clock(now));
+    }
+    untilNanos = began + Math.min(atNanos, now);
+    if (untilNanos > parent.input().completeToNanos()) {
+      throw new IllegalArgumentException(
+          "cannot branch after %s: the requests exceed 4 MiB; use serve --resume DIR --at TIME"
+              .formatted(VirtualTimes.clock(parent.input().completeToNanos() - began)));
+    }
+    lines = parent.input().until(untilNanos);
+  }
+
+  /** Replays into a world in its initial state, and leaves it paused. */
+  void into(SessionWorld world) {
+    var sliced = new ArrayList<>(lines);
+    long slice = Math.max(SLICE_NANOS, (untilNanos - world.stage().nowNanos()) / 10_000);
+    for (long at = untilNanos; at > world.stage().nowNanos(); at -= slice) {
+      sliced.add(new SessionLine.Checkpoint(new TracePosition(at, 0, "")));
+    }
+    sliced.sort(Comparator.comparingLong(SessionFile::atNanos));
+    long started = System.nanoTime();
+    var replayer = new JournalReplayer(world, sliced, this);
+    try {
+      replayer.replay(() -> System.nanoTime() - started > TimeUnit.SECONDS.toNanos(MAX_SECONDS));
+    } catch (CancellationException slow) {
+      throw new IllegalArgumentException(
+          "cannot branch: the replay takes more than "
+              + MAX_SECONDS
+              + " s; use serve --resume DIR --at TIME",
+          slow);
+    }
+    replayer.disconnectAll();
+    // As a request, so that the branch's recording reaches this time and replays the same speed.
+    world
+        .endpoint("control")
+        .handle(new HttpRequest("POST", "/pause", Map.of(), Map.of(), ""))
+        .join();
+  }
+
+  @Override
+  public void reached(TracePosition expected, TracePosition actual) {
+    if (!expected.equals(actual)) {
+      throw new IllegalStateException(
+          "the branch diverged: expected " + expected + ", got " + actual);
+    }
+  }
+
+  @Override
+  public boolean diverged() {
+    return false;
+  }
+
+  @Override
+  public boolean stopsAtDivergence() {
+    return true;
+  }
+
+  @Override
+  public void submitted(Exchange recorded) {
+    // Only trace positions are compared.
+  }
+
+  @Override
+  public void responded(Exchange recorded, HttpResponse response, WorldStage stage) {
+    // Responses are not kept in memory.
+  }
+}

@@ -1,0 +1,207 @@
+package dev.swarmsim.server.session;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.run.RunOptions;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The worlds of one page: the served world, which is branch 1, and those made from its past.
+ *
+ * <p>A branch is a world of its own, with its own thread and recording. It has no Engine ports, so
+ * going back never changes what API clients see. Thread-safe.
+ */
+public final class Branches {
+  /** The id of the served world. */
+  public static final int MAIN = 1;
+
+  /**
+   * A world and its origin.
+   *
+   * @param parent id of the branch that it was made from; 0 for none
+   * @param atNanos virtual time of the branch point, since the start of the session
+   */
+  public record Branch(int id, String label, int parent, long atNanos, SessionWorld world) {}
+
+  private final SessionWorld main;
+  private final Map<Integer, Branch> open = new TreeMap<>();
+  private final List<Consumer<SessionWorld>> preparations = new CopyOnWriteArrayList<>();
+  private int limit = 4;
+  private int lastId = MAIN;
+  private int building;
+  private boolean closed;
+
+  Branches(SessionWorld main) {
+    this.main = main;
+    open.put(MAIN, new Branch(MAIN, "Main", 0, 0, main));
+  }
+
+  /** Sets the maximum number of worlds, including the served one; 4 by default. */
+  public synchronized void limit(int worlds) {
+    limit = worlds;
+  }
+
+  /** Adds a callback for each new branch before its replay, for example to attach observers. */
+  public void prepare(Consumer<SessionWorld> preparation) {
+    preparations.add(preparation);
+  }
+
+  /** Returns all branches, ordered by id. */
+  public synchronized List<Branch> all() {
+    return List.copyOf(open.values());
+  }
+
+  /** Returns the branch in a request's parameter {@code branch}, by default the served world. */
+  public Optional<Branch> find(HttpRequest request) {
+    String id = request.parameter("branch").orElse(Integer.toString(MAIN));
+    return all().stream().filter(branch -> Integer.toString(branch.id()).equals(id)).findFirst();
+  }
+
+  /**
+   * Returns the world that a request is for.
+   *
+   * @throws IllegalArgumentException if there is no such branch
+   */
+  public SessionWorld select(HttpRequest request) {
+    return find(request).orElseThrow(() -> new IllegalArgumentException("no such branch")).world();
+  }
+
+  /**
+   * Adds a started world that shares no past with the other branches.
+   *
+   * @throws IllegalArgumentException if the limit is reached
+   */
+  public synchronized Branch add(String label, SessionWorld world) {
+    requireRoom();
+    return register(new Branch(++lastId, label, 0, 0, world));
+  }
+
+  /**
+   * Creates a paused branch on another thread.
+   *
+   * @param atNanos virtual time since the start of the session; input at that time is included
+   * @return fails with {@link IllegalArgumentException} if a limit is reached
+   */
+  public CompletableFuture<Branch> fork(Branch parent, long atNanos) {
+    return parent
+        .world()
+        .live()
+        .submit(stage -> new BranchReplay(parent.world(), atNanos))
+        .thenApplyAsync(
+            replay -> build(parent, atNanos, replay),
+            task -> Thread.ofPlatform().daemon().name("swarmsim-branch").start(task));
+  }
+
+  private Branch build(Branch parent, long atNanos, BranchReplay replay) {
+    int id = reserve();
+    try {
+      SessionWorld world = reopen(parent.world(), id);
+      try {
+        preparations.forEach(preparation -> preparation.accept(world));
+        replay.into(world);
+      } catch (RuntimeException failure) {
+        world.live().close();
+        throw failure;
+      }
+      world.live().start(main.live()::realNanos);
+      return register(new Branch(id, "Branch " + id, parent.id(), atNanos, world));
+    } catch (IOException unwritable) {
+      throw new IllegalArgumentException(
+          "cannot record the branch: " + unwritable.getMessage(), unwritable);
+    } finally {
+      synchronized (this) {
+        building--;
+      }
+    }
+  }
+
+  private SessionWorld reopen(SessionWorld parent, int id) throws IOException {
+    Optional<SessionJournal> journal = main.journal().beginBranch(id, parent.header());
+    if (journal.isEmpty()) {
+      return parent.reopen(RunOptions.DEFAULT, Journal.NONE);
+    }
+    SessionWorld world = parent.reopen(RunOptions.DEFAULT.watchedBy(journal.get()), journal.get());
+    world
+        .live()
+        .onClose(
+            () -> {
+              try {
+                journal.get().close();
+              } catch (IOException unwritable) {
+                // Nothing is lost: the journal has no buffer.
+              }
+            });
+    return world;
+  }
+
+  private synchronized int reserve() {
+    requireRoom();
+    building++;
+    return ++lastId;
+  }
+
+  private void requireRoom() {
+    if (open.size() + building >= limit) {
+      throw new IllegalArgumentException(
+          "at most " + limit + " branches can be open; close one first");
+    }
+  }
+
+  private synchronized Branch register(Branch branch) {
+    if (closed) {
+      branch.world().live().close();
+      throw new IllegalArgumentException("the session has ended");
+    }
+    open.put(branch.id(), branch);
+    return branch;
+  }
+
+  /**
+   * Stops a branch. Its recording stays.
+   *
+   * @throws IllegalArgumentException for the served world
+   */
+  public void remove(int id) {
+    if (id == MAIN) {
+      throw new IllegalArgumentException("the main branch cannot be closed");
+    }
+    Branch removed;
+    synchronized (this) {
+      removed = open.remove(id);
+    }
+    if (removed != null) {
+      stop(removed.world());
+    }
+  }
+
+  /** Ends the recording on the world's thread, but waits at most a second for a busy world. */
+  private static void stop(SessionWorld world) {
+    if (world.journal() instanceof SessionJournal journal) {
+      world
+          .live()
+          .submit(
+              stage -> {
+                journal.end(stage);
+                return true;
+              })
+          .exceptionally(failed -> false)
+          .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+          .join();
+    }
+    world.live().close();
+  }
+
+  void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    all().stream().filter(branch -> branch.id() != MAIN).forEach(branch -> remove(branch.id()));
+  }
+}

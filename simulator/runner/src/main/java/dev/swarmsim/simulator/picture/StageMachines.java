@@ -1,0 +1,109 @@
+package dev.swarmsim.simulator.picture;
+
+import dev.swarmsim.simulator.run.StageLook;
+import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.world.DirectedLink;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Writes the rows about machines, links and containers: the facts, whatever managers report. */
+final class StageMachines {
+  private static final long POLL_NANOS = 1_000_000_000;
+
+  /** Machines and containers polled per virtual second; a larger world is polled less often. */
+  private static final int POLLED_PER_SECOND = 500;
+
+  /** A machine with more containers is not read again for each task that it reports. */
+  private static final int FEW_CONTAINERS = 100;
+
+  private final StageRows rows;
+  private final StageLook look;
+  private final Map<String, List<String>> containers = new HashMap<>();
+  private long nextPollNanos;
+
+  StageMachines(StageRows rows, StageLook look) {
+    this.rows = rows;
+    this.look = look;
+    rows.set("names", "", look.names());
+  }
+
+  void changed(WorldChange change) {
+    change
+        .machines()
+        .forEach(
+            (name, state) -> {
+              rows.set(
+                  "machine",
+                  name,
+                  state == WorldChange.MachineState.WITHOUT_ENGINE
+                      ? "killed"
+                      : StageRecorder.word(state));
+              if (state != WorldChange.MachineState.UP) {
+                readContainers(name);
+              }
+            });
+    writeLinks("cut", change.cut().stream().map(link -> new DirectedLink(link.from(), link.to())));
+    pollSoon();
+  }
+
+  void readSlowLinks() {
+    writeLinks("slow", look.slowLinks().stream());
+  }
+
+  /** Omits links between workers: the stage does not draw them, and their number is quadratic. */
+  private void writeLinks(String kind, Stream<DirectedLink> links) {
+    var targets = new TreeMap<String, List<String>>();
+    links
+        .filter(link -> look.isManager(link.from()) || look.isManager(link.to()))
+        .forEach(
+            link -> targets.computeIfAbsent(link.from(), from -> new ArrayList<>()).add(link.to()));
+    rows.retain(kind, targets.keySet());
+    targets.forEach((from, to) -> rows.set(kind, from, to));
+  }
+
+  /** Called when a machine has reported the start or end of a task. */
+  void reported(String name) {
+    if (containers.containsKey(name) && containers.get(name).size() <= FEW_CONTAINERS) {
+      readContainers(name);
+    } else {
+      pollSoon();
+    }
+  }
+
+  private void pollSoon() {
+    nextPollNanos = Math.min(nextPollNanos, look.nowNanos() + POLL_NANOS / 5);
+  }
+
+  boolean isPollDue(long timeNanos) {
+    return timeNanos >= nextPollNanos;
+  }
+
+  /** Reads all containers, because without a quorum no commit reports their changes. */
+  void poll() {
+    long size = 0;
+    for (String name : look.names()) {
+      readContainers(name);
+      size += 1 + containers.get(name).size();
+    }
+    nextPollNanos = look.nowNanos() + POLL_NANOS * (1 + size / POLLED_PER_SECOND);
+  }
+
+  private void readContainers(String name) {
+    List<String> now = look.runningTasks(name);
+    List<String> before = Objects.requireNonNullElse(containers.put(name, now), List.of());
+    if (now.equals(before)) {
+      return;
+    }
+    var counts = new TreeMap<String, Integer>();
+    now.forEach(task -> counts.merge(task, 1, Integer::sum));
+    before.stream()
+        .filter(task -> !counts.containsKey(task))
+        .forEach(task -> rows.remove("containers", name + " " + task));
+    counts.forEach((task, count) -> rows.set("containers", name + " " + task, count));
+  }
+}
