@@ -6,7 +6,7 @@
 
   <groupId>dev.swarmsim</groupId>
   <artifactId>swarmsim-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>swarmsim</name>
   <description>A Docker Swarm you can break on your laptop.</description>
@@ -37,8 +37,8 @@
     <errorprone.version>2.52.0</errorprone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <!-- Pinned: the licence terms change from 1.10 on. -->
     <docker-java.version>3.4.1</docker-java.version>
+    <!-- Pinned: the licence terms change from 1.10 on. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <netty.version>4.2.20.Final</netty.version>
@@ -53,30 +53,39 @@
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
     <maven-enforcer-plugin.version>3.6.1</maven-enforcer-plugin.version>
+    <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
+    <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <maven-resources-plugin.version>3.4.0</maven-resources-plugin.version>
+    <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
+    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
 
-    <!-- The launcher's build tolerates what a newer compiler may find, and leaves Error Prone to the tests' build. -->
+    <!-- The profile "quick" changes these. -->
+    <swarmsim.single.jar.skip>false</swarmsim.single.jar.skip>
     <swarmsim.warnings.fail>true</swarmsim.warnings.fail>
     <swarmsim.compiler.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</swarmsim.compiler.plugin>
 
     <!-- Modules that need more (the formatter's window into javac) append to this. -->
     <swarmsim.test.jvm.args/>
+
+    <!-- A renamed module sets this to "install", and swarmsim.former.name to its old artifactId. -->
+    <swarmsim.former.phase>none</swarmsim.former.phase>
+    <swarmsim.root>${maven.multiModuleProjectDirectory}</swarmsim.root>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>raft</artifactId>
+        <artifactId>swarmsim-raft</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>scheduler</artifactId>
+        <artifactId>swarmsim-scheduler</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -106,17 +115,17 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>server</artifactId>
+        <artifactId>swarmsim-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>testkit</artifactId>
+        <artifactId>swarmsim-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>cli</artifactId>
+        <artifactId>swarmsim-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -235,6 +244,18 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${swarmsim.root}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -256,6 +277,16 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${swarmsim.module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -353,6 +384,126 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocations</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/relocations</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${swarmsim.root}/packaging/relocations</directory>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Each module installs the relocations from its old coordinates, so "-pl testkit -am" includes them. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>${maven-install-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>relocate-snapshot</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocations/snapshot.pom</file>
+              <pomFile>${project.build.directory}/relocations/snapshot.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>relocate-former</id>
+            <phase>${swarmsim.former.phase}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocations/former.pom</file>
+              <pomFile>${project.build.directory}/relocations/former.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>relocate-former-snapshot</id>
+            <phase>${swarmsim.former.phase}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocations/former-snapshot.pom</file>
+              <pomFile>${project.build.directory}/relocations/former-snapshot.pom</pomFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- For users: compiles no tests, skips Error Prone, and tolerates the warnings of a newer compiler. -->
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <swarmsim.single.jar.skip>true</swarmsim.single.jar.skip>
+        <swarmsim.warnings.fail>false</swarmsim.warnings.fail>
+        <swarmsim.compiler.plugin>-XDnone</swarmsim.compiler.plugin>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds a sources jar and a Javadoc jar to each module. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>${maven-source-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${maven-javadoc-plugin.version}</version>
+            <configuration>
+              <!-- Package introductions link to classes that are not public. -->
+              <doclint>none</doclint>
+              <legacyMode>true</legacyMode>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <quiet>true</quiet>
+              <bottom>Apache License 2.0</bottom>
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+              </additionalJOptions>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -7,16 +7,23 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
-  <artifactId>cli</artifactId>
+  <artifactId>swarmsim-cli</artifactId>
+  <name>swarmsim-cli</name>
   <description>The swarmsim command line, its reports and the terminal lessons.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.cli</swarmsim.module.name>
+    <swarmsim.former.name>cli</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>raft</artifactId>
+      <artifactId>swarmsim-raft</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
@@ -24,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>server</artifactId>
+      <artifactId>swarmsim-server</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -76,7 +83,6 @@
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
@@ -100,6 +106,76 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shipped-scenarios</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/dev/swarmsim/cli/shipped</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../scenarios</directory>
+                  <includes>
+                    <include>*.yaml</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The program with its libraries in one jar, for scripts/package. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>${maven-shade-plugin.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <skip>${swarmsim.single.jar.skip}</skip>
+          <outputFile>${project.build.directory}/swarmsim-all.jar</outputFile>
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+          <filters>
+            <filter>
+              <artifact>*:*</artifact>
+              <excludes>
+                <exclude>**/module-info.class</exclude>
+                <exclude>META-INF/MANIFEST.MF</exclude>
+                <exclude>META-INF/LICENSE*</exclude>
+                <exclude>META-INF/io.netty.versions.properties</exclude>
+              </excludes>
+            </filter>
+          </filters>
+          <transformers>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+              <mainClass>dev.swarmsim.cli.Main</mainClass>
+              <manifestEntries>
+                <Class-Path/>
+              </manifestEntries>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>META-INF/LICENSE</resource>
+              <file>${swarmsim.root}/LICENSE</file>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>META-INF/THIRD-PARTY</resource>
+              <file>${swarmsim.root}/packaging/THIRD-PARTY</file>
+            </transformer>
+          </transformers>
+        </configuration>
       </plugin>
     </plugins>
   </build>

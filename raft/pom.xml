@@ -7,11 +7,18 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
-  <artifactId>raft</artifactId>
+  <artifactId>swarmsim-raft</artifactId>
+  <name>swarmsim-raft</name>
   <description>Raft consensus: a pure core, a durable log, a transport over Netty.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.raft</swarmsim.module.name>
+    <swarmsim.former.name>raft</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
 
   <dependencies>
     <dependency>

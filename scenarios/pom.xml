@@ -7,13 +7,17 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
-  <artifactId>scenarios</artifactId>
+  <artifactId>swarmsim-scenarios</artifactId>
+  <name>swarmsim-scenarios</name>
   <description>Stories as data, and the tests of the whole.</description>
 
   <properties>
+    <swarmsim.module.name>dev.swarmsim.scenarios</swarmsim.module.name>
+    <swarmsim.former.name>scenarios</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
     <!-- The formatter works on javac's own syntax trees. -->
     <swarmsim.test.jvm.args>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
@@ -29,7 +33,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>cli</artifactId>
+      <artifactId>swarmsim-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -39,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>testkit</artifactId>
+      <artifactId>swarmsim-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

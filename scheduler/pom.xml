@@ -7,11 +7,18 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
-  <artifactId>scheduler</artifactId>
+  <artifactId>swarmsim-scheduler</artifactId>
+  <name>swarmsim-scheduler</name>
   <description>The swarm's brain: objects, replicated store, orchestrators, placement, dispatcher.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.scheduler</swarmsim.module.name>
+    <swarmsim.former.name>scheduler</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -7,11 +7,18 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
-  <artifactId>server</artifactId>
+  <artifactId>swarmsim-server</artifactId>
+  <name>swarmsim-server</name>
   <description>Serves a simulated swarm in real time: Docker Engine API, control port, live page, session recording.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.server</swarmsim.module.name>
+    <swarmsim.former.name>server</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
 
   <dependencies>
     <dependency>

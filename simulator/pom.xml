@@ -7,11 +7,12 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>swarmsim-simulator</artifactId>
   <packaging>pom</packaging>
+  <name>swarmsim-simulator</name>
   <description>A world on virtual time for managers and workers, and everything that runs in it.</description>
 
   <modules>

@@ -7,18 +7,25 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
-  <artifactId>testkit</artifactId>
-  <description>For tests of one's own: a simulated swarm in a few lines, random faults for jqwik, stories as JUnit tests.</description>
+  <artifactId>swarmsim-testkit</artifactId>
+  <name>swarmsim-testkit</name>
+  <description>A simulated swarm for JUnit and jqwik tests, with random faults, campaigns and shrinking.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.testkit</swarmsim.module.name>
+    <swarmsim.former.name>testkit</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-runner</artifactId>
     </dependency>
-    <!-- Whoever writes properties brings jqwik, whoever runs stories brings JUnit. -->
+    <!-- Optional: users add jqwik for properties, and JUnit for scenario tests. -->
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-api</artifactId>

@@ -7,11 +7,16 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-simulator</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>swarmsim-docker</artifactId>
+  <name>swarmsim-docker</name>
   <description>The docker command in-process, and stack files.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.docker</swarmsim.module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -7,11 +7,16 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-simulator</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>swarmsim-engine</artifactId>
+  <name>swarmsim-engine</name>
   <description>What a Docker Engine answers, its JSON and its templates.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.engine</swarmsim.module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -20,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>scheduler</artifactId>
+      <artifactId>swarmsim-scheduler</artifactId>
     </dependency>
   </dependencies>
 </project>

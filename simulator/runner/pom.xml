@@ -7,11 +7,18 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-simulator</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>swarmsim-runner</artifactId>
+  <name>swarmsim-runner</name>
   <description>Runs of scenarios to their verdict: campaigns, shrinking, replay, reasons, pictures.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.runner</swarmsim.module.name>
+    <swarmsim.former.name>simulator</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -7,16 +7,21 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-simulator</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>swarmsim-scenario</artifactId>
+  <name>swarmsim-scenario</name>
   <description>The scenario language: reading, writing, conditions, durations, virtual time.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.scenario</swarmsim.module.name>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>raft</artifactId>
+      <artifactId>swarmsim-raft</artifactId>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>

@@ -7,11 +7,16 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-simulator</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>swarmsim-world</artifactId>
+  <name>swarmsim-world</name>
   <description>Machines, networks, disks, clocks, containers, faults and checks on virtual time.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.world</swarmsim.module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
  */
 final class CommandTable {
   private static final String HELP = "help";
+  private static final String COMPLETION = "completion";
 
   /** The commands, in the order of the help overview. */
   static final List<Group> GROUPS =
@@ -44,6 +45,7 @@ final class CommandTable {
           group(
               "Other",
               new Row("list", ListCommand::new),
+              new Row(COMPLETION, (simulator, context) -> new CompletionCommand()),
               new Row("version", (simulator, context) -> new VersionCommand()),
               new Row(HELP, (simulator, context) -> new HelpCommand())));
 
@@ -59,12 +61,12 @@ final class CommandTable {
    * Returns the commands that are needed to execute a command line.
    *
    * <p>picocli reflects on every command it is given, which slows down the start. A command line
-   * that starts with a command name therefore gets only that command; help and suggestions need
-   * all.
+   * that starts with a command name therefore gets only that command; help, completion and
+   * suggestions need all.
    */
   static List<Row> neededFor(String... arguments) {
     List<Row> all = GROUPS.stream().flatMap(group -> group.rows().stream()).toList();
-    if (arguments.length == 0 || arguments[0].equals(HELP)) {
+    if (arguments.length == 0 || arguments[0].equals(HELP) || arguments[0].equals(COMPLETION)) {
       return all;
     }
     return all.stream()

@@ -5,6 +5,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -22,8 +23,15 @@ final class HelpCommand extends CliCommand {
 
   @Spec private CommandSpec ownSpec;
 
+  @Option(names = "--man", description = "Print the help of all commands as a man page.")
+  private boolean man;
+
   @Override
   public Integer call() {
+    if (man) {
+      printText(ManPage.of(ownSpec.root()));
+      return ExitCode.HELD;
+    }
     CommandLine program = ownSpec.commandLine().getParent();
     if (name.isPresent() && !program.getSubcommands().containsKey(name.get())) {
       throw new UnmatchedArgumentException(program, List.of(name.get()));

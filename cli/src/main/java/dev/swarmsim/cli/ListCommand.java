@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -27,9 +28,10 @@ final class ListCommand extends CliCommand {
   @Option(
       names = "--in",
       paramLabel = "DIR",
-      defaultValue = "scenarios",
-      description = "Directory of the scenarios (default: scenarios).")
-  private Path directory;
+      description =
+          "Directory of the scenarios (default: scenarios if it exists, otherwise the built-in"
+              + " ones).")
+  private Optional<Path> directory = Optional.empty();
 
   private final Simulator simulator;
   private final CliContext surroundings;
@@ -69,7 +71,7 @@ final class ListCommand extends CliCommand {
   private List<Entry> entries(Topic topic) {
     return switch (topic) {
       case SCENARIOS ->
-          new ScenarioLoader(simulator.reader()).entries(directory, surroundings.command());
+          new ScenarioLoader(simulator.reader()).entries(scenarios(), surroundings.command());
       case FAULTS ->
           ScenarioCatalogue.actions().stream()
               .map(action -> new Entry(action.name(), action.description()))
@@ -79,6 +81,18 @@ final class ListCommand extends CliCommand {
       case MARKS -> ScenarioCatalogue.marks();
       case FACTS -> ScenarioCatalogue.facts();
     };
+  }
+
+  private List<Path> scenarios() {
+    return directory
+        .or(() -> Optional.of(Path.of("scenarios")).filter(Files::isDirectory))
+        .map(List::of)
+        .orElseGet(
+            () ->
+                BuiltInScenarios.names().stream()
+                    .map(Path::of)
+                    .filter(ScenarioLoader::isBuiltIn)
+                    .toList());
   }
 
   private void print(List<Entry> entries, String indent) {

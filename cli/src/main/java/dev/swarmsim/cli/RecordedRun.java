@@ -36,11 +36,11 @@ record RecordedRun(
   /**
    * Finds the files of a run.
    *
-   * @param named a recording directory, a file, or the name of the built-in campaign
+   * @param named a recording directory, a file, or the name of a built-in scenario
    * @throws UserErrorException if there is none
    */
   static RecordedRun find(Path named) {
-    if (ScenarioLoader.isDefaultCampaign(named)) {
+    if (ScenarioLoader.isBuiltIn(named)) {
       return new RecordedRun(named, Optional.empty(), Optional.empty(), false);
     }
     if (SessionDirectory.isSession(named)) {

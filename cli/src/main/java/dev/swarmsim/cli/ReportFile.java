@@ -27,6 +27,10 @@ final class ReportFile extends LineFeedWriter {
   }
 
   static ReportFile open(Path path) throws IOException {
+    Path directory = path.getParent();
+    if (directory != null && !Files.exists(directory)) {
+      Files.createDirectories(directory);
+    }
     FileChannel channel =
         FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     return new ReportFile(path, new Target(channel, Files.isRegularFile(path)));

@@ -46,7 +46,7 @@ final class ReportSink implements AutoCloseable {
   }
 
   /**
-   * Opens a UTF-8 file for writing.
+   * Opens a UTF-8 file for writing, and creates its directory if needed.
    *
    * @return a writer that throws on close if a write failed
    * @throws UserErrorException if it cannot be opened
@@ -55,7 +55,7 @@ final class ReportSink implements AutoCloseable {
     try {
       return ReportFile.open(path);
     } catch (NoSuchFileException missing) {
-      throw error(path, "the directory does not exist");
+      throw error(path, "its directory cannot be created");
     } catch (IOException unwritable) {
       throw error(path, Files.isDirectory(path) ? "it is a directory" : IoErrorText.of(unwritable));
     }

@@ -34,7 +34,8 @@ final class RunCommand extends CliCommand {
       arity = "1..*",
       paramLabel = "FILE|DIR",
       description =
-          "Scenario files or directories, or default-campaign (the built-in scenario of fuzz).")
+          "Scenario files or directories, or the names of built-in scenarios, such as quorum-loss"
+              + " or default-campaign.")
   private List<Path> named;
 
   @Option(

@@ -1,6 +1,5 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -45,7 +44,7 @@ final class ScenarioLoader {
     for (Path path : named) {
       if (Files.isDirectory(path)) {
         files.addAll(inDirectory(path));
-      } else if (Files.exists(path) || isDefaultCampaign(path)) {
+      } else if (Files.exists(path) || isBuiltIn(path)) {
         files.add(path);
       } else {
         throw missing(path);
@@ -56,7 +55,7 @@ final class ScenarioLoader {
 
   /** Returns the error for a missing path, with a suggestion if a similar one exists. */
   static UserErrorException missing(Path path) {
-    var near = new ArrayList<>(List.of(DefaultCampaign.NAME));
+    var near = new ArrayList<>(BuiltInScenarios.names());
     Path directory = path.getParent() == null ? Path.of("") : path.getParent();
     try (var found = Files.list(directory)) {
       found.map(other -> path.resolveSibling(other.getFileName()).toString()).forEach(near::add);
@@ -64,8 +63,10 @@ final class ScenarioLoader {
       // The directory itself is missing or unreadable, so it offers no suggestions.
     }
     near.sort(null);
+    String stem = String.valueOf(path.getFileName()).replaceFirst("\\.ya?ml$", "");
     String hint =
         Suggestions.nearest(path.toString(), near)
+            .or(() -> BuiltInScenarios.text(stem).map(text -> stem))
             .map(meant -> "\n  did you mean: " + meant)
             .orElse("");
     return error("no such file or directory \"" + path + "\"" + hint);
@@ -78,8 +79,8 @@ final class ScenarioLoader {
    * @throws ScenarioException if it is not a scenario
    */
   Scenario read(Path file) throws ScenarioException {
-    if (isDefaultCampaign(file)) {
-      return reader.read(file.toString(), DefaultCampaign.text());
+    if (isBuiltIn(file)) {
+      return reader.read(file.toString(), BuiltInScenarios.text(file.toString()).orElseThrow());
     }
     try {
       byte[] bytes = FileLimit.SCENARIO.read(file);
@@ -98,13 +99,13 @@ final class ScenarioLoader {
   }
 
   /**
-   * Lists the scenarios in a directory, each with the first sentence of its description.
+   * Lists scenarios, each with the first sentence of its description.
    *
    * @param command the command that starts swarmsim
    */
-  List<Entry> entries(Path directory, String command) {
+  List<Entry> entries(List<Path> named, String command) {
     var entries = new ArrayList<Entry>();
-    for (Path file : files(List.of(directory))) {
+    for (Path file : files(named)) {
       String about;
       try {
         about = firstSentence(read(file).about());
@@ -116,9 +117,9 @@ final class ScenarioLoader {
     return List.copyOf(entries);
   }
 
-  /** Returns whether the path means the built-in campaign; a file of that name takes precedence. */
-  static boolean isDefaultCampaign(Path path) {
-    return path.toString().equals(DefaultCampaign.NAME) && !Files.exists(path);
+  /** Returns whether the path means a built-in scenario; a file of that name takes precedence. */
+  static boolean isBuiltIn(Path path) {
+    return !Files.exists(path) && BuiltInScenarios.text(path.toString()).isPresent();
   }
 
   private static List<Path> inDirectory(Path directory) {

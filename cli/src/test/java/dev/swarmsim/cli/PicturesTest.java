@@ -62,15 +62,15 @@ class PicturesTest {
 
   @Test
   void aPageThatCannotBeWrittenIsRefusedBeforeTheRun(@TempDir Path folder) {
-    var said = shell.type("report", STORY, "-o", folder.resolve("no/run.html").toString());
+    var said = shell.type("report", STORY, "-o", folder.toString());
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("the directory does not exist"), said.err());
+    assertTrue(said.err().contains("it is a directory"), said.err());
   }
 
   @Test
   void aPageBesideAReportIsRefusedBeforeTheRunToo(@TempDir Path folder) {
-    String wrong = folder.resolve("no/run.html").toString();
+    String wrong = folder.toString();
 
     var run = shell.type("run", STORY, "--html", wrong);
     var history = shell.type("run", STORY, "--history", wrong);

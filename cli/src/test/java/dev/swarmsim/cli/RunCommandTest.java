@@ -199,14 +199,12 @@ class RunCommandTest {
   @Test
   void aReportThatCannotBeWrittenIsRefusedBeforeAnythingRuns(@TempDir Path folder) {
     var world = FakeSimulator.held();
-    String report = folder.resolve("none").resolve("report.txt").toString();
+    String report = folder.toString();
 
     var said = new Shell(world).type("run", Shell.ONE, "--output", report);
 
     assertEquals(2, said.exitCode());
-    assertEquals(
-        "error: cannot write report \"" + report + "\": the directory does not exist\n",
-        said.err());
+    assertEquals("error: cannot write report \"" + report + "\": it is a directory\n", said.err());
     assertTrue(world.asked().isEmpty());
   }
 
