@@ -34,6 +34,8 @@ public enum Phrase {
   SHELL_SYNTAX(
       "unsupported shell syntax at character %s: %s", "not understood from character %s on: %s"),
   SHELL_SUBSTITUTION("unsupported command in $(…)", "not understood: what stands in $(…)"),
+  SHELL_INTERNET("%s: %s is not in the swarm, and swarmsim simulates no internet"),
+  SHELL_DEPTH("scripts are nested too deeply"),
   SHELL_TEST("not understood: test %s"),
   SHELL_ARITHMETIC("not understood: %s"),
   SHELL_PARENTHESIS("unclosed parenthesis in arithmetic: %s", "a parenthesis is open: %s"),

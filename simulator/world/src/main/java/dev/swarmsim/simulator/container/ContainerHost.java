@@ -63,4 +63,7 @@ public interface ContainerHost {
 
   /** Returns the machine's settings from the scenario. */
   NodePlan plan();
+
+  /** Returns the machine's network. */
+  MachineNetwork network();
 }

@@ -433,6 +433,11 @@ public final class ContainerLifecycle {
     return runs() ? processes.commands() : List.of();
   }
 
+  /** Returns whether the main process has reached a program that the shell does not simulate. */
+  public boolean runsServer() {
+    return processes.runsServer();
+  }
+
   /** Returns a warning if the container's command cannot be simulated. */
   public Optional<String> warning() {
     return processes.warning();

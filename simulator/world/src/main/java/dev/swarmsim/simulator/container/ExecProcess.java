@@ -11,12 +11,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * A process started by {@code docker exec}. Its script is evaluated again from the start whenever
- * it can progress: when a sleep ends or input arrives.
+ * A process started by {@code docker exec}. Its script continues when a wait ends, and is evaluated
+ * again from the start after input or file changes of other processes.
  */
 public final class ExecProcess implements ProcessStdin {
   private final Processes processes;
@@ -36,6 +37,9 @@ public final class ExecProcess implements ProcessStdin {
   /** Changes by other exec processes and other containers. */
   private final List<FileChange> received = new ArrayList<>();
 
+  private final NetworkLog network;
+  private Optional<Shell> suspended = Optional.empty();
+  private int knownChanges;
   private long steppedAtNanos;
   private int written;
   private long printed;
@@ -48,6 +52,7 @@ public final class ExecProcess implements ProcessStdin {
     this.processes = processes;
     this.host = host;
     this.plan = plan;
+    this.network = new NetworkLog(processes, host);
     this.reader = reader;
     this.timer = new OneShotTimer(host);
     this.script = Script.ofWords(plan.command());
@@ -101,6 +106,7 @@ public final class ExecProcess implements ProcessStdin {
     boolean over = !input.isEmpty() && input.getLast() instanceof StandardInput.End;
     if (!over) {
       input.addAll(pieces);
+      suspended = Optional.empty();
       step();
     }
   }
@@ -115,16 +121,8 @@ public final class ExecProcess implements ProcessStdin {
       return;
     }
     steppedAtNanos = host.nowNanos();
-    var context =
-        ProcessContexts.ofExec(
-            processes.container(),
-            plan.environment(),
-            initialFiles,
-            startedAtNanos,
-            foreignChanges(),
-            new StandardInput(plan.terminal(), input),
-            pid);
-    var shell = Shell.evaluate(script, context, ageNanos(), Long.MAX_VALUE);
+    Shell shell = evaluate();
+    suspended = Optional.of(shell);
     for (Printed piece : shell.printedAfter(printed)) {
       reader.printed(piece.text(), piece.error());
     }
@@ -139,6 +137,26 @@ public final class ExecProcess implements ProcessStdin {
     } else {
       wakeAt(shell.wakesNanos());
     }
+  }
+
+  private Shell evaluate() {
+    List<FileChange> changes = foreignChanges();
+    if (changes.size() == knownChanges
+        && suspended.isPresent()
+        && suspended.get().resume(ageNanos())) {
+      return suspended.get();
+    }
+    knownChanges = changes.size();
+    var context =
+        ProcessContexts.ofExec(
+            processes.container(),
+            plan.environment(),
+            initialFiles,
+            startedAtNanos,
+            changes,
+            new StandardInput(plan.terminal(), input),
+            pid);
+    return Shell.evaluate(script, context.with(network.live()), ageNanos(), Long.MAX_VALUE);
   }
 
   private void wakeAt(long afterNanos) {

@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
@@ -49,7 +50,8 @@ final class ProcessContexts {
         fullySimulated,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
-        spec.getInit() ? FIRST_CHILD_PID : 1);
+        spec.getInit() ? FIRST_CHILD_PID : 1,
+        NetworkAccess.NONE);
   }
 
   /** Returns the standard files of a container merged with {@code more}. */
@@ -81,7 +83,8 @@ final class ProcessContexts {
         true,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
-        pid);
+        pid,
+        NetworkAccess.NONE);
   }
 
   /** Returns the context of a health check, in which only files are modelled. */
@@ -96,7 +99,8 @@ final class ProcessContexts {
         false,
         MountTable.NONE,
         UnixPaths.resolve("/", spec.getDir()),
-        FIRST_CHILD_PID);
+        FIRST_CHILD_PID,
+        NetworkAccess.NONE);
   }
 
   /**
@@ -150,11 +154,18 @@ final class ProcessContexts {
    * Builds {@code /etc/hosts}: localhost, the spec's extra hosts, and the container's address on
    * each network.
    */
-  private static String hosts(Container container) {
+  static String hosts(Container container) {
     var text =
         new StringBuilder("127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n");
     for (String entry : container.task().getSpec().getContainer().getHostsList()) {
       text.append(entry.replaceFirst(" +", "\t")).append('\n');
+    }
+    if (container.own().map(plan -> plan.host().get("ExtraHosts")).orElse(null)
+        instanceof List<?> extra) {
+      for (Object entry : extra) {
+        String line = String.valueOf(entry).replaceFirst("^([^:=]*)[:=](.*)", "$2\t$1");
+        text.append(line.replace("host-gateway\t", "172.17.0.1\t")).append('\n');
+      }
     }
     for (NetworkAttachment attachment : container.task().getNetworksList()) {
       for (String address : attachment.getAddressesList()) {

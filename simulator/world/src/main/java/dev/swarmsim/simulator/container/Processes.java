@@ -3,8 +3,10 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
+import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The main process and the exec processes of one container. They share the container's files, which
@@ -36,9 +39,10 @@ final class Processes {
   /** Changes by exec processes and other containers since the start, oldest first. */
   private final List<FileChange> foreignChanges = new ArrayList<>();
 
-  /** Present while a container with volumes or binds runs. */
-  private Optional<SharedFiles> shared = Optional.empty();
+  /** Present while a container with volumes, binds or network tools runs. */
+  private Optional<SteppedProcess> stepped = Optional.empty();
 
+  private final NetworkLog network;
   private int execCount;
 
   /** Files added when the container was created. */
@@ -69,6 +73,7 @@ final class Processes {
     this.container = container;
     this.onInputChanged = onInputChanged;
     this.interrupted = interrupted;
+    this.network = new NetworkLog(this, host);
   }
 
   /** Puts files into the container before it starts. */
@@ -102,7 +107,7 @@ final class Processes {
 
   /** Returns the exit of the main process, as far as it is known. */
   Optional<CommandModel.End> exit() {
-    return shared.isPresent() ? shared.get().exit() : commandModel().end();
+    return stepped.isPresent() ? stepped.get().exit() : commandModel().end();
   }
 
   /** Returns a warning if the command of the new container cannot be simulated. */
@@ -111,15 +116,20 @@ final class Processes {
         container(),
         behaviour,
         ProcessContexts.of(
-            container(),
-            mounts().mountOver(files, host.files()),
-            List.of(),
-            StandardInput.NONE,
-            false));
+                container(),
+                mounts().mountOver(files, host.files()),
+                List.of(),
+                StandardInput.NONE,
+                false)
+            .with(network.recorded()));
   }
 
   /** Returns the model of the main process, given the input and file changes so far. */
   CommandModel commandModel() {
+    return commandModel(network.recorded());
+  }
+
+  private CommandModel commandModel(NetworkAccess access) {
     Container now = container();
     ContainerSpec spec = UnsupportedCommands.spec(now, behaviour);
     // With a terminal, reads block even if standard input is not open.
@@ -130,14 +140,15 @@ final class Processes {
     boolean fullySimulated =
         CommandModel.isInteractive(spec) || UnsupportedCommands.fail(now, behaviour);
     return CommandModel.of(
-            spec, ProcessContexts.of(now, files, foreignChanges, input, fullySimulated))
+            spec,
+            ProcessContexts.of(now, files, foreignChanges, input, fullySimulated).with(access))
         .withSigterm(sigtermNanos);
   }
 
   /** Sends SIGTERM to the main process. */
   void sendSigterm() {
     sigtermNanos = ageNanos();
-    shared.ifPresent(SharedFiles::reevaluate);
+    stepped.ifPresent(SteppedProcess::reevaluate);
   }
 
   Container container() {
@@ -148,7 +159,21 @@ final class Processes {
    * Evaluates the main process up to now; empty if it is not running or its command is unsupported.
    */
   Optional<Shell> evaluate() {
-    return running() ? commandModel().evaluate(ageNanos()) : Optional.empty();
+    if (!running()) {
+      return Optional.empty();
+    }
+    return stepped.isPresent() ? stepped.get().current() : commandModel().evaluate(ageNanos());
+  }
+
+  /** Evaluates the main process up to now, and performs its network steps that are due. */
+  Optional<Shell> evaluateFromStart() {
+    return commandModel(network.live()).evaluate(ageNanos());
+  }
+
+  boolean runsServer() {
+    return stepped
+        .map(SteppedProcess::unknown)
+        .orElseGet(() -> evaluate().map(Shell::unknown).orElse(true));
   }
 
   /** Returns the command lines of the main process and of the child that it waits for. */
@@ -183,7 +208,7 @@ final class Processes {
   }
 
   private void deliver(FileChange change, List<ExecProcess> readers) {
-    foreignChanges.add(shared.isPresent() ? shared.get().deliver(change) : change);
+    foreignChanges.add(stepped.isPresent() ? stepped.get().deliver(change) : change);
     readers.forEach(process -> process.fileChanged(change));
   }
 
@@ -195,7 +220,7 @@ final class Processes {
   /** Starts an exec process. */
   ExecProcess exec(ExecPlan plan, ExecReader reader) {
     execs.removeIf(ExecProcess::exited);
-    shared.ifPresent(SharedFiles::step);
+    stepped.ifPresent(SteppedProcess::step);
     execCount++;
     var process =
         new ExecProcess(this, host, plan, reader, ProcessContexts.FIRST_CHILD_PID + execCount);
@@ -209,7 +234,7 @@ final class Processes {
     List<ExecProcess> readers = execs.stream().filter(process -> process != author).toList();
     for (FileChange change : changes) {
       deliver(change, readers);
-      shared.ifPresent(mounted -> mounted.write(change));
+      stepped.ifPresent(mounted -> mounted.write(change));
     }
     onInputChanged.run();
   }
@@ -235,7 +260,7 @@ final class Processes {
     boolean over = !sent.isEmpty() && sent.getLast() instanceof StandardInput.End;
     if (!over) {
       sent.addAll(pieces);
-      shared.ifPresent(SharedFiles::reevaluate);
+      stepped.ifPresent(SteppedProcess::reevaluate);
       List.copyOf(attached).forEach(Attachment::step);
       onInputChanged.run();
     }
@@ -243,7 +268,7 @@ final class Processes {
 
   /** Resumes all processes after a pause. */
   void resume() {
-    shared.ifPresent(SharedFiles::reevaluate);
+    stepped.ifPresent(SteppedProcess::reevaluate);
     List.copyOf(attached).forEach(Attachment::step);
     List.copyOf(execs).forEach(ExecProcess::step);
   }
@@ -252,6 +277,7 @@ final class Processes {
   void begin() {
     execs.clear();
     foreignChanges.clear();
+    network.clear();
     sigtermNanos = Long.MAX_VALUE;
     filesAtExit.ifPresent(
         last -> {
@@ -271,10 +297,23 @@ final class Processes {
     files.putAll(mounted);
     // Secrets and configs are mounted last.
     files.putAll(initialFiles);
-    if (mounts.sharesFiles()) {
-      shared = Optional.of(new SharedFiles(this, host, mounts, onInputChanged));
-      shared.get().step();
+    if (mounts.sharesFiles() || mayUseNetwork()) {
+      stepped = Optional.of(new SteppedProcess(this, host, mounts, onInputChanged));
+      stepped.get().step();
     }
+  }
+
+  private boolean mayUseNetwork() {
+    ContainerSpec spec = UnsupportedCommands.spec(container(), behaviour);
+    List<String> words = CommandModel.words(spec);
+    if (words.isEmpty() || spec.getOpenStdin()) {
+      return spec.getOpenStdin();
+    }
+    Stream<String> scripts =
+        files.entrySet().stream()
+            .filter(file -> file.getKey().endsWith(".sh") || file.getValue().startsWith("#!"))
+            .map(Map.Entry::getValue);
+    return Stream.concat(words.stream(), scripts).anyMatch(NetworkTools::appearIn);
   }
 
   /**
@@ -283,8 +322,8 @@ final class Processes {
    * @param code exit code of the main process
    */
   void end(int code) {
-    shared.ifPresent(SharedFiles::close);
-    shared = Optional.empty();
+    stepped.ifPresent(SteppedProcess::close);
+    stepped = Optional.empty();
     if (container().isOwn()) {
       // Only standalone containers can restart.
       filesAtExit = Optional.of(files());

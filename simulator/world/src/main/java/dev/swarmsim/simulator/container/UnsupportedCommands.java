@@ -28,8 +28,9 @@ final class UnsupportedCommands {
               + "|mktemp|mount|mv|netstat|nproc|nslookup|printf|ps|readlink|rmdir|sed|seq|sha256sum"
               + "|sort|stat|tar|tr|tty|uname|uniq|uptime|wc|wget|which|whoami)|/hello");
 
-  /** Implemented commands whose arguments can name any program. */
-  private static final Pattern LAUNCHER = Pattern.compile("(.*/)?(ash|bash|env|exec|sh)");
+  /** Implemented commands whose arguments can name any program, or make them run forever. */
+  private static final Pattern LAUNCHER =
+      Pattern.compile("(.*/)?(ash|bash|env|exec|nc|ping|sh|tail)");
 
   /** Images whose real default command is a shell, which exits immediately without input. */
   private static final Set<String> BASE_IMAGES = Set.of("alpine", "busybox", "debian", "ubuntu");

@@ -14,7 +14,7 @@
  *   <li>{@link CommandModel}, {@link Logs}: what the command does and prints.
  *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes
  *       share the container's files.
- *   <li>{@link SharedFiles}: volumes and binds, on the file model in {@code container.files}.
+ *   <li>{@link SteppedProcess}: volumes and binds, on the file model in {@code container.files}.
  *   <li>{@link UnsupportedCommands}: whether a command that cannot be simulated fails or counts as
  *       a server.
  * </ul>

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.Behaviour;
@@ -11,6 +12,7 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +29,7 @@ public final class MachinePlatform implements ContainerPlatform {
   private final ImageStore images = new ImageStore();
   private final HostFiles files = new HostFiles();
   private BiConsumer<Container, String> listener = (container, action) -> {};
+  private Optional<MachineNetwork> network = Optional.empty();
   private NodePlan plan;
   private double slowness = 1;
   private long slowed;
@@ -61,6 +64,15 @@ public final class MachinePlatform implements ContainerPlatform {
   /** Returns the machine's settings from the scenario. */
   public NodePlan plan() {
     return plan;
+  }
+
+  /** Connects the machine to the network of its world. */
+  public void connectTo(MachineNetwork connected) {
+    network = Optional.of(connected);
+  }
+
+  public MachineNetwork network() {
+    return network.orElseThrow();
   }
 
   /** Changes the machine's resources. */
@@ -202,6 +214,11 @@ public final class MachinePlatform implements ContainerPlatform {
     @Override
     public ImageStore images() {
       return images;
+    }
+
+    @Override
+    public MachineNetwork network() {
+      return MachinePlatform.this.network();
     }
 
     @Override

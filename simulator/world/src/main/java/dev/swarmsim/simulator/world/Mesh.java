@@ -4,15 +4,15 @@ import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.mesh.RoutingMesh;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.Machines;
+import dev.swarmsim.simulator.world.traffic.IngressRouter;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -25,11 +25,21 @@ import java.util.stream.Stream;
 public final class Mesh {
   private final Machines machines;
   private final Gossip gossip;
-  private final TreeMap<String, RoutingMesh> balancers = new TreeMap<>();
+  private final IngressRouter router;
 
   Mesh(Machines machines, Gossip gossip) {
     this.machines = machines;
     this.gossip = gossip;
+    this.router = new IngressRouter(gossip);
+  }
+
+  IngressRouter router() {
+    return router;
+  }
+
+  /** Opens a connection as {@link #request} does, and returns the container that it reaches. */
+  public Route route(String node, PortConfig.Protocol protocol, int port) {
+    return router.route(machines.named(node), protocol, port);
   }
 
   /**
@@ -38,24 +48,17 @@ public final class Mesh {
    * @param node the machine's name; it is reachable as long as it has power
    */
   public Answer request(String node, PortConfig.Protocol protocol, int port) {
-    Machine entry = machines.named(node);
-    if (!entry.powered()) {
-      return new Answer.Silent(node + " has no power");
+    Route route = route(node, protocol, port);
+    if (route instanceof Route.Open open) {
+      Container container = open.container().container().orElseThrow();
+      return new Answer.Served(
+          IngressRouter.name(container),
+          open.node(),
+          container.task().getSpec().getContainer().getImage());
     }
-    Optional<Container> standalone = standalone(entry, protocol, port);
-    if (standalone.isPresent()) {
-      return served(standalone.get(), entry);
-    }
-    Optional<Task> own = onHost(entry, protocol, port);
-    if (own.isPresent()) {
-      return served(own.get(), entry);
-    }
-    List<Gossip.Known> known = gossip.known(entry);
-    return balancers
-        .computeIfAbsent(node, name -> new RoutingMesh())
-        .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
-        .map(backend -> forward(entry, backend, known))
-        .orElseGet(Answer.Refused::new);
+    return route instanceof Route.Silent silent
+        ? new Answer.Silent(silent.why())
+        : new Answer.Refused();
   }
 
   private static Stream<Container> standalone(Machine machine) {
@@ -64,70 +67,11 @@ public final class Mesh {
         .filter(container -> container.state().alive());
   }
 
-  private static Optional<Container> standalone(
-      Machine machine, PortConfig.Protocol protocol, int port) {
-    return standalone(machine)
-        .filter(container -> hostPorts(container, protocol).contains(port))
-        .findFirst();
-  }
-
   private static List<Integer> hostPorts(Container container, PortConfig.Protocol protocol) {
     return container.hostPorts().stream()
         .filter(port -> port.getProtocol() == protocol)
         .map(PortConfig::getPublishedPort)
         .toList();
-  }
-
-  private static Optional<Task> onHost(Machine entry, PortConfig.Protocol protocol, int port) {
-    return Gossip.serving(entry).stream()
-        .filter(task -> RoutingMesh.publishes(task, protocol, port, PortConfig.PublishMode.HOST))
-        .findFirst();
-  }
-
-  private Answer forward(Machine entry, Task backend, List<Gossip.Known> known) {
-    Machine owner =
-        known.stream()
-            .filter(candidate -> candidate.task().equals(backend))
-            .map(Gossip.Known::owner)
-            .findFirst()
-            .orElseThrow();
-    if (!owner.powered()) {
-      return new Answer.Silent(
-          "%s still sends to %s on %s, which has no power"
-              .formatted(entry.hostname(), name(backend), owner.hostname()));
-    }
-    if (!gossip.connected(entry, owner)) {
-      return new Answer.Silent(
-          "%s still sends to %s on %s, which it cannot reach"
-              .formatted(entry.hostname(), name(backend), owner.hostname()));
-    }
-    boolean runs =
-        Gossip.serving(owner).stream().anyMatch(task -> task.getId().equals(backend.getId()));
-    return runs
-        ? served(backend, owner)
-        : new Answer.Silent(
-            "%s still sends to %s on %s, which has ended"
-                .formatted(entry.hostname(), name(backend), owner.hostname()));
-  }
-
-  private static Answer served(Container container, Machine owner) {
-    return container.state() == Container.State.PAUSED
-        ? new Answer.Silent("%s on %s is paused".formatted(container.name(), owner.hostname()))
-        : new Answer.Served(
-            container.name(),
-            owner.hostname(),
-            container.task().getSpec().getContainer().getImage());
-  }
-
-  private static Answer served(Task task, Machine owner) {
-    return new Answer.Served(
-        name(task), owner.hostname(), task.getSpec().getContainer().getImage());
-  }
-
-  /** Returns a name such as {@code web.1}; a global task has its node's id instead of a slot. */
-  private static String name(Task task) {
-    String container = Dns.containerName(task);
-    return container.substring(0, container.lastIndexOf('.'));
   }
 
   /** Returns the TCP ports that a node publishes for the tasks known to it. */
@@ -159,22 +103,7 @@ public final class Mesh {
 
   /** Returns whether a request to this port is served now, whichever backend is chosen. */
   public boolean answers(String node, PortConfig.Protocol protocol, int port) {
-    Machine entry = machines.named(node);
-    if (!entry.powered()) {
-      return false;
-    }
-    Optional<Container> standalone = standalone(entry, protocol, port);
-    if (standalone.isPresent()) {
-      return served(standalone.get(), entry) instanceof Answer.Served;
-    }
-    if (onHost(entry, protocol, port).isPresent()) {
-      return true;
-    }
-    List<Gossip.Known> known = gossip.known(entry);
-    List<Task> backends =
-        RoutingMesh.backends(known.stream().map(Gossip.Known::task).toList(), protocol, port);
-    return !backends.isEmpty()
-        && backends.stream().allMatch(task -> forward(entry, task, known) instanceof Answer.Served);
+    return router.serves(machines.named(node), protocol, port);
   }
 
   /**

@@ -29,6 +29,7 @@ import dev.swarmsim.simulator.world.node.Machines;
 import dev.swarmsim.simulator.world.node.RaftGroups;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import dev.swarmsim.simulator.world.node.TransactionCache;
+import dev.swarmsim.simulator.world.traffic.MachineTraffic;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,9 @@ public class SimWorld implements Connectivity, Environment {
     this.gossip = new Gossip(machines, network, this);
     this.mesh = new Mesh(machines, gossip);
     for (NodePlan node : plan.nodes()) {
-      machines.add(plan.machine(node, queue, streams));
+      Machine machine = plan.machine(node, queue, streams);
+      machines.add(machine);
+      machine.containers().platform().connectTo(new MachineTraffic(this, mesh.router(), machine));
       long drift = plan.clocks().drift(streams.stream("clock", node.name()));
       network.clock(node.name()).drift(drift);
     }

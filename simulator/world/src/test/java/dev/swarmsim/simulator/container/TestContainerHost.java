@@ -91,4 +91,9 @@ final class TestContainerHost implements ContainerHost {
     return new NodePlan(
         "w1", NodePlan.Part.WORKER, 2_000_000_000L, 1L << 30, new TreeMap<>(), new TreeMap<>());
   }
+
+  @Override
+  public MachineNetwork network() {
+    throw new AssertionError("the container used the network");
+  }
 }

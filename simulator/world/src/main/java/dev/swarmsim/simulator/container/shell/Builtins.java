@@ -10,11 +10,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * The supported commands: {@code : break cat continue date echo env exec exit export false hostname
- * ls mkdir printenv pwd read rm set sh sleep test touch trap true [}. They may have a standard
- * directory prefix such as {@code /bin/}.
+ * The table of supported commands. They may have a standard directory prefix such as {@code /bin/}.
  */
 final class Builtins {
   private static final Pattern SLEEP = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)([smhd]?)");
@@ -29,6 +28,9 @@ final class Builtins {
   private static final Set<String> PROGRAMS =
       Set.of(
           "cat",
+          "cp",
+          "mv",
+          "seq",
           "date",
           "echo",
           "env",
@@ -49,19 +51,24 @@ final class Builtins {
           "[");
 
   private static final Set<String> SHELL_BUILTINS =
-      Set.of(":", "break", "continue", "exec", "exit", "export", "read", "set", "trap");
+      Set.of(":", "break", "cd", "continue", "exec", "exit", "export", "read", "set", "trap");
 
   private final Shell shell;
   private final FileCommands files;
+  private final ToolCommands tools;
+  private final ScriptFiles scripts;
 
   Builtins(Shell shell) {
     this.shell = shell;
     this.files = new FileCommands(shell);
+    this.tools = new ToolCommands(shell);
+    this.scripts = new ScriptFiles(shell);
   }
 
   /** Returns whether a name or path is a supported executable. */
   static boolean isProgram(String word) {
-    return PROGRAMS.contains(DIRECTORY.matcher(word).replaceFirst(""));
+    String name = DIRECTORY.matcher(word).replaceFirst("");
+    return PROGRAMS.contains(name) || ToolCommands.has(name);
   }
 
   /** Returns whether a name is a supported executable or shell builtin. */
@@ -74,29 +81,33 @@ final class Builtins {
    *
    * @throws IllegalArgumentException if its arguments cannot be parsed
    */
-  ControlFlow run(List<String> words, OutputTarget output) {
+  ControlFlow run(List<String> words) {
     List<String> rest = words.subList(1, words.size());
-    return switch (DIRECTORY.matcher(words.getFirst()).replaceFirst("")) {
-      case "true", ":" -> print("", output);
+    String name = DIRECTORY.matcher(words.getFirst()).replaceFirst("");
+    return switch (name) {
+      case "true", ":" -> shell.ended(0);
       case "false" -> shell.ended(1);
       case "break" -> ControlFlow.BREAK;
       case "continue" -> ControlFlow.CONTINUE;
-      case "cat" -> files.cat(rest, output);
-      case "date" -> rest.isEmpty() ? print(date() + "\n", output) : ControlFlow.UNKNOWN;
-      case "echo" -> echo(rest, output);
-      case "env", "printenv" -> rest.isEmpty() ? print(environment(), output) : env(rest, output);
-      case "exec" -> exec(rest, output);
+      case "cat" -> files.cat(rest);
+      case "cd" -> files.changeDirectory(rest);
+      case "cp", "mv" -> files.copy(name, rest);
+      case "date" -> rest.isEmpty() ? print(date() + "\n") : ControlFlow.UNKNOWN;
+      case "echo" -> echo(rest);
+      case "env", "printenv" -> rest.isEmpty() ? print(environment()) : env(rest);
+      case "exec" -> exec(rest);
       case "exit" -> exit(rest);
       case "export" -> export(rest);
-      case "hostname" -> print(shell.context().host() + "\n", output);
-      case "ls" -> files.ls(rest, output);
+      case "hostname" -> print(shell.context().host() + "\n");
+      case "ls" -> files.ls(rest);
       case "mkdir" -> files.mkdir(rest);
       case "touch" -> files.touch(rest);
-      case "pwd" -> print(shell.context().directory() + "\n", output);
+      case "pwd" -> print(shell.tree().directory() + "\n");
       case "read" -> read(rest);
       case "rm" -> files.remove(rest);
+      case "seq" -> seq(rest);
       case "set" -> set(rest);
-      case "sh", "bash", "ash" -> nested(rest);
+      case "sh", "bash", "ash" -> scripts.sh(rest);
       case "sleep" -> {
         shell.runs(String.join(" ", words));
         yield sleep(rest);
@@ -104,19 +115,20 @@ final class Builtins {
       case "test" -> shell.ended(holds(rest) ? 0 : 1);
       case "trap" -> trap(rest);
       case "[" -> bracket(rest);
-      default -> ControlFlow.UNKNOWN;
+      default ->
+          ToolCommands.has(name) ? tools.run(name, rest) : scripts.execute(words.getFirst(), rest);
     };
   }
 
-  private ControlFlow print(String text, OutputTarget output) {
-    shell.print(text, output);
+  private ControlFlow print(String text) {
+    shell.print(text);
     return shell.ended(0);
   }
 
-  private ControlFlow echo(List<String> words, OutputTarget output) {
+  private ControlFlow echo(List<String> words) {
     boolean open = !words.isEmpty() && words.getFirst().equals("-n");
     String text = String.join(" ", open ? words.subList(1, words.size()) : words);
-    return print(open ? text : text + "\n", output);
+    return print(open ? text : text + "\n");
   }
 
   /** Reads an input line into a variable. The status is 1 at end of input. */
@@ -141,20 +153,19 @@ final class Builtins {
   }
 
   /** Prints one variable. Running a command with a modified environment is unsupported. */
-  private ControlFlow env(List<String> rest, OutputTarget output) {
+  private ControlFlow env(List<String> rest) {
     String value = shell.variables().get(rest.getFirst());
     if (rest.size() > 1 || value == null) {
       return ControlFlow.UNKNOWN;
     }
-    return print(value + "\n", output);
+    return print(value + "\n");
   }
 
-  private ControlFlow exec(List<String> rest, OutputTarget output) {
+  private ControlFlow exec(List<String> rest) {
     if (rest.isEmpty()) {
       return shell.ended(0);
     }
-    return shell.then(
-        run(rest, output), flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
+    return shell.then(run(rest), flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
   }
 
   private ControlFlow exit(List<String> rest) {
@@ -183,20 +194,22 @@ final class Builtins {
         return ControlFlow.UNKNOWN;
       }
       if (word.contains("e")) {
-        shell.strict();
+        shell.strict(true);
       }
     }
     return shell.ended(0);
   }
 
-  private ControlFlow nested(List<String> rest) {
-    if (rest.stream().allMatch(word -> word.matches("-[il]"))) {
-      return shell.stdin().commands();
-    }
-    if (rest.size() < 2 || !rest.getFirst().matches("-[eux]*c")) {
+  private ControlFlow seq(List<String> rest) {
+    if (!String.join(" ", rest).matches("([0-9]{1,5} )?[0-9]{1,5}")
+        || rest.getFirst().contains(" ")) {
       return ControlFlow.UNKNOWN;
     }
-    return shell.runSubshell(ShellReader.read(rest.get(1)));
+    int first = rest.size() == 2 ? Integer.parseInt(rest.getFirst()) : 1;
+    return print(
+        IntStream.rangeClosed(first, Integer.parseInt(rest.getLast()))
+            .mapToObj(n -> n + "\n")
+            .collect(Collectors.joining()));
   }
 
   private ControlFlow sleep(List<String> rest) {

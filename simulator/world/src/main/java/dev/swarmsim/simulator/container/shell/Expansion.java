@@ -2,32 +2,73 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Word expansion: substitutes variables, arithmetic and commands, and splits unquoted results at
  * whitespace.
  */
 final class Expansion {
+  /** {@code "$@"}, which gives a field for each argument. */
+  private static final Word ALL_ARGUMENTS = new WordReader("\"$@\"").word();
+
   private final Shell shell;
 
   Expansion(Shell shell) {
     this.shell = shell;
   }
 
-  /** Expands a word into a single string. */
-  String text(Word word) {
-    return String.join(" ", fields(word));
+  /** Expands a word and passes on its fields. Its command substitutions may take time. */
+  ControlFlow expand(Word word, Consumer<List<String>> fields) {
+    if (word.parts().size() == 1 && word.parts().getFirst() instanceof Word.Literal literal) {
+      fields.accept(List.of(literal.text()));
+      return ControlFlow.NEXT;
+    }
+    var values = new ArrayList<String>();
+    return shell.ifNext(
+        shell.repeat(0, word.parts().size(), i -> expand(word.parts().get(i), values)),
+        () -> {
+          fields.accept(fields(word, values));
+          return ControlFlow.NEXT;
+        });
   }
 
-  /** Expands a word and splits it into fields. */
-  List<String> fields(Word word) {
+  private ControlFlow expand(Word.Part part, List<String> values) {
+    if (part instanceof Word.Substitution substitution) {
+      return substitute(substitution.script(), values::add);
+    }
+    values.add(value(part));
+    return ControlFlow.NEXT;
+  }
+
+  private ControlFlow substitute(Script script, Consumer<String> value) {
+    var text = new StringBuilder();
+    return shell.ifNext(
+        shell.outputs().capture(text, () -> shell.subshell(() -> shell.run(script))),
+        () -> {
+          value.accept(text.toString().stripTrailing());
+          return ControlFlow.NEXT;
+        });
+  }
+
+  /** Expands a word into a single string. */
+  String text(Word word) {
+    return String.join(" ", fields(word, word.parts().stream().map(this::value).toList()));
+  }
+
+  /** Joins the values of a word's parts and splits them into fields. */
+  private List<String> fields(Word word, List<String> values) {
+    if (word.equals(ALL_ARGUMENTS)) {
+      return shell.arguments();
+    }
+    Iterator<String> remaining = values.iterator();
     List<String> fields = new ArrayList<>();
     var field = new StringBuilder();
     boolean there = false;
     for (Word.Part part : word.parts()) {
-      String value = value(part);
+      String value = remaining.next();
       if (!splits(part)) {
         field.append(value);
         there = true;
@@ -73,6 +114,13 @@ final class Expansion {
         switch (variable.name()) {
           case "?" -> Integer.toString(shell.status());
           case "$" -> Integer.toString(shell.context().pid());
+          case "@", "*" -> String.join(" ", shell.arguments());
+          case "#" -> Integer.toString(shell.arguments().size());
+          case "1", "2", "3", "4", "5", "6", "7", "8", "9" ->
+              shell.arguments().stream()
+                  .skip(Long.parseLong(variable.name()) - 1)
+                  .findFirst()
+                  .orElse("");
           default -> shell.variables().getOrDefault(variable.name(), "");
         };
     return value.isEmpty() && variable.fallback().isPresent()
@@ -80,12 +128,24 @@ final class Expansion {
         : value;
   }
 
+  /** Runs a substitution in arithmetic, a default value or a file name, which cannot be resumed. */
   private String result(Script script) {
-    Optional<String> text = shell.outputs().capture(() -> shell.run(script).finished());
-    if (text.isEmpty()) {
+    var text = new StringBuilder();
+    ControlFlow flow = substitute(script, text::append);
+    if (flow == ControlFlow.SUSPENDED) {
       shell.preventResume();
+      throw new SuspendedException();
     }
-    return text.orElseThrow(() -> new IllegalArgumentException(Phrase.SHELL_SUBSTITUTION.with()))
-        .stripTrailing();
+    if (flow == ControlFlow.UNKNOWN) {
+      throw new IllegalArgumentException(Phrase.SHELL_SUBSTITUTION.with());
+    }
+    return text.toString();
+  }
+
+  /** Ends an expansion whose substitution has not finished yet. */
+  static final class SuspendedException extends RuntimeException {
+    SuspendedException() {
+      super(null, null, false, false);
+    }
   }
 }

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.List;
 import java.util.Optional;
 
-/** The file commands: {@code cat ls mkdir rm touch}. */
+/** The file commands: {@code cat cd cp ls mkdir mv rm touch}. */
 final class FileCommands {
   private final Shell shell;
 
@@ -11,10 +11,12 @@ final class FileCommands {
     this.shell = shell;
   }
 
-  ControlFlow cat(List<String> names, OutputTarget output) {
+  ControlFlow cat(List<String> names) {
     if (names.isEmpty() || names.equals(List.of("-"))) {
-      shell.print("", output);
-      return shell.stdin().each(line -> shell.print(line + "\n", output.further()));
+      return shell.stdin().each(line -> shell.print(line + "\n"));
+    }
+    if (shell.needsExactOutput() && !expand(names).stream().allMatch(shell.tree()::isKnown)) {
+      return ControlFlow.UNKNOWN;
     }
     boolean all = true;
     var whole = new StringBuilder();
@@ -26,23 +28,26 @@ final class FileCommands {
         printError(name, "cat: can't open '%s': No such file or directory".formatted(name));
       }
     }
-    shell.print(whole.toString(), output);
+    shell.print(whole.toString());
     return shell.ended(all ? 0 : 1);
   }
 
   /** Reports a missing file, unless the image may have it. */
   private void printError(String path, String text) {
     if (shell.tree().isKnown(path)) {
-      shell.outputs().print(text + "\n", OutputTarget.Kind.STDERR, "");
+      shell.printError(text + "\n");
     }
   }
 
   /** Lists names only, one per line. */
-  ControlFlow ls(List<String> words, OutputTarget output) {
+  ControlFlow ls(List<String> words) {
     if (words.stream().anyMatch(word -> word.startsWith("-") && !word.equals("-1"))) {
       return ControlFlow.UNKNOWN;
     }
     List<String> paths = paths(words);
+    if (shell.needsExactOutput() && !paths.stream().allMatch(shell.tree()::isKnown)) {
+      return ControlFlow.UNKNOWN;
+    }
     boolean all = true;
     var listed = new StringBuilder();
     for (String path : paths.isEmpty() ? List.of(".") : paths) {
@@ -53,8 +58,41 @@ final class FileCommands {
         printError(path, "ls: %s: No such file or directory".formatted(path));
       }
     }
-    shell.print(listed.toString(), output);
+    shell.print(listed.toString());
     return shell.ended(all ? 0 : 1);
+  }
+
+  /** Changes to any path that is not a file, because an image's directories are not all known. */
+  ControlFlow changeDirectory(List<String> words) {
+    String path = words.isEmpty() ? shell.variables().getOrDefault("HOME", "/") : words.getFirst();
+    if (path.startsWith("-")) {
+      return ControlFlow.UNKNOWN;
+    }
+    if (shell.tree().isFile(path)) {
+      throw new FileAccessException("sh: cd: can't cd to %s: Not a directory".formatted(path));
+    }
+    shell.tree().changeDirectory(path);
+    return shell.ended(0);
+  }
+
+  /** Runs {@code cp} or {@code mv}. */
+  ControlFlow copy(String name, List<String> words) {
+    List<String> paths = paths(words);
+    if (paths.size() < 2
+        || words.stream().anyMatch(word -> word.startsWith("-") && !word.matches("-[afprR]+"))) {
+      return ControlFlow.UNKNOWN;
+    }
+    for (String source : paths.subList(0, paths.size() - 1)) {
+      if (!shell.tree().isKnown(source)) {
+        return ControlFlow.UNKNOWN;
+      }
+      if (!shell.tree().exists(source)) {
+        throw new FileAccessException(
+            "%s: can't stat '%s': No such file or directory".formatted(name, source));
+      }
+      shell.tree().copy(source, paths.getLast() + (paths.size() > 2 ? "/" : ""), name.equals("mv"));
+    }
+    return shell.ended(0);
   }
 
   ControlFlow mkdir(List<String> words) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * One process's view of the files: the initial contents, its own changes, and those of other
@@ -17,11 +18,13 @@ final class FileTree {
   private final ProcessContext context;
   private final FileLayer files;
   private final List<FileChange> own = new ArrayList<>();
+  private String directory;
   private int taken;
 
   FileTree(Shell shell, ProcessContext context) {
     this.shell = shell;
     this.context = context;
+    this.directory = context.directory();
     this.files = new FileLayer(context.files());
   }
 
@@ -40,7 +43,15 @@ final class FileTree {
   }
 
   private String resolve(String path) {
-    return UnixPaths.resolve(context.directory(), path);
+    return UnixPaths.resolve(directory, path);
+  }
+
+  String directory() {
+    return directory;
+  }
+
+  void changeDirectory(String path) {
+    directory = resolve(path);
   }
 
   /** Makes a change, or fails with a message that begins with {@code error}. */
@@ -57,6 +68,38 @@ final class FileTree {
   void write(FileChange.Kind kind, String path, String text) {
     if (!path.equals("/dev/null")) {
       change(kind, resolve(path), text, "sh: can't create " + path);
+    }
+  }
+
+  /** Creates or truncates a file, and returns the function that appends to it. */
+  Consumer<String> open(FileChange.Kind kind, String name) {
+    String path = resolve(name);
+    if (kind == FileChange.Kind.WRITE || !isFile(path) || context.mounts().isReadOnly(path)) {
+      write(kind, name, "");
+    }
+    return text -> write(FileChange.Kind.APPEND, path, text);
+  }
+
+  /** Copies or moves a file or directory tree. An existing directory as target receives it. */
+  void copy(String source, String target, boolean move) {
+    String from = resolve(source);
+    boolean into = (isDirectory(target) || target.endsWith("/")) && !("/" + source).endsWith("/.");
+    String to = resolve(into ? target + from.substring(from.lastIndexOf('/')) : target);
+    String error = (move ? "mv" : "cp") + ": can't create '" + target + "'";
+    if (UnixPaths.asDirectory(to).startsWith(UnixPaths.asDirectory(from))) {
+      throw new FileAccessException(error + ": Invalid argument");
+    }
+    files
+        .snapshot(from)
+        .forEach(
+            (path, text) ->
+                change(
+                    FileChange.Kind.WRITE,
+                    (to + path.substring(from.length())).replace("//", "/"),
+                    text,
+                    error));
+    if (move) {
+      remove(source);
     }
   }
 
@@ -91,7 +134,7 @@ final class FileTree {
 
   boolean exists(String path) {
     return !path.isEmpty()
-        && (resolve(path).equals(context.directory()) || !files.paths(resolve(path)).isEmpty());
+        && (resolve(path).equals(directory) || !files.paths(resolve(path)).isEmpty());
   }
 
   boolean isFile(String path) {
@@ -111,9 +154,9 @@ final class FileTree {
 
   /** Returns the sorted names in a directory, without hidden ones. */
   List<String> list(String path) {
-    String directory = UnixPaths.asDirectory(resolve(path));
-    return files.paths(directory).stream()
-        .map(entry -> entry.substring(directory.length()).split("/", 2)[0])
+    String prefix = UnixPaths.asDirectory(resolve(path));
+    return files.paths(prefix).stream()
+        .map(entry -> entry.substring(prefix.length()).split("/", 2)[0])
         .filter(name -> !name.isEmpty() && !name.startsWith("."))
         .distinct()
         .sorted()

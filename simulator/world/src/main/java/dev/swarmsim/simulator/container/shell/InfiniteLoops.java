@@ -30,6 +30,8 @@ final class InfiniteLoops {
           simple.words().isEmpty()
               || firstWord(simple).filter(word -> !WAYS_OUT.contains(word)).isPresent();
       case ShellCommand.Loop loop -> staysIn(loop.condition()) && staysIn(loop.body());
+      case ShellCommand.Redirected redirected -> staysIn(redirected.command());
+      case ShellCommand.Pipe pipe -> true;
       case ShellCommand.Each each -> staysIn(each.body());
       case ShellCommand.Choice choice ->
           choice.branches().stream()

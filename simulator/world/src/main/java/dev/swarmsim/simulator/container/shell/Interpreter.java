@@ -3,8 +3,7 @@ package dev.swarmsim.simulator.container.shell;
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Executes the lists, loops and conditionals of a script. */
 final class Interpreter {
@@ -14,7 +13,7 @@ final class Interpreter {
   private final Expansion expansion;
   private final Builtins builtins;
   private int steps;
-  private boolean strict;
+  private int pipes;
 
   Interpreter(Shell shell, Expansion expansion) {
     this.shell = shell;
@@ -22,30 +21,12 @@ final class Interpreter {
     this.builtins = new Builtins(shell);
   }
 
-  /** Enables {@code set -e}: a failing command ends the script. */
-  void strict() {
-    strict = true;
+  boolean writesToPipe() {
+    return pipes > 0;
   }
 
   ControlFlow run(Script script) {
-    return repeat(0, script.steps().size(), i -> step(script, script.steps().get(i)));
-  }
-
-  /** Runs numbered iterations until one changes the control flow. */
-  private ControlFlow repeat(int from, int count, IntFunction<ControlFlow> iteration) {
-    for (int i = from; i < count; i++) {
-      ControlFlow flow = iteration.apply(i);
-      if (flow != ControlFlow.NEXT) {
-        int next = i + 1;
-        return ifNext(flow, () -> repeat(next, count, iteration));
-      }
-    }
-    return ControlFlow.NEXT;
-  }
-
-  /** Runs {@code rest} once a command has completed normally, now or after a suspension. */
-  private ControlFlow ifNext(ControlFlow first, Supplier<ControlFlow> rest) {
-    return shell.then(first, flow -> flow == ControlFlow.NEXT ? rest.get() : flow);
+    return shell.repeat(0, script.steps().size(), i -> step(script, script.steps().get(i)));
   }
 
   private ControlFlow step(Script script, Script.Step step) {
@@ -61,14 +42,14 @@ final class Interpreter {
     if (++steps > Shell.MAX_STEPS) {
       return ControlFlow.SUSPENDED;
     }
-    return ifNext(run(step.command()), () -> checkStatus(script, step));
+    return shell.ifNext(run(step.command()), () -> checkStatus(script, step));
   }
 
   private ControlFlow checkStatus(Script script, Script.Step step) {
     if (step.negated()) {
       return shell.ended(shell.status() == 0 ? 1 : 0);
     }
-    return strict && shell.status() != 0 && last(script, step)
+    return shell.isStrict() && shell.status() != 0 && last(script, step)
         ? ControlFlow.EXIT
         : ControlFlow.NEXT;
   }
@@ -84,35 +65,82 @@ final class Interpreter {
   private ControlFlow run(ShellCommand command) {
     return switch (command) {
       case ShellCommand.Simple simple -> simple(simple);
+      case ShellCommand.Redirected redirected ->
+          shell.guarded(
+              () ->
+                  shell
+                      .outputs()
+                      .redirect(
+                          redirected.redirections(), expansion, () -> run(redirected.command())));
+      case ShellCommand.Pipe pipe -> pipe(pipe);
       case ShellCommand.Loop loop -> loop(loop);
       case ShellCommand.Each each -> each(each);
       case ShellCommand.Choice choice -> choice(choice, 0);
       case ShellCommand.Group group ->
-          group.subshell() ? shell.runSubshell(group.script()) : run(group.script());
+          group.subshell() ? shell.subshell(() -> run(group.script())) : run(group.script());
     };
   }
 
+  private ControlFlow pipe(ShellCommand.Pipe pipe) {
+    var text = new StringBuilder();
+    int assumed = shell.assumed().size();
+    pipes++;
+    return shell.then(
+        shell.outputs().capture(text, () -> shell.subshell(() -> run(pipe.writer()))),
+        flow -> {
+          pipes--;
+          if (flow != ControlFlow.NEXT || shell.assumed().size() > assumed) {
+            return flow;
+          }
+          return shell
+              .stdin()
+              .piped(text.toString(), () -> shell.subshell(() -> run(pipe.reader())));
+        });
+  }
+
   private ControlFlow simple(ShellCommand.Simple command) {
-    try {
-      for (ShellCommand.Assignment assignment : command.assignments()) {
-        shell.variables().put(assignment.name(), expansion.text(assignment.value()));
-      }
-      List<String> words = new ArrayList<>();
-      command.words().forEach(word -> words.addAll(expansion.fields(word)));
-      if (words.isEmpty()) {
-        return shell.ended(0);
-      }
-      ControlFlow flow = builtins.run(words, command.output());
-      return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
-    } catch (FileAccessException denied) {
-      shell.outputs().print(denied.getMessage() + "\n", OutputTarget.Kind.STDERR, "");
-      return shell.ended(1);
-    } catch (IllegalArgumentException notUnderstood) {
-      return shell.reject(notUnderstood.getMessage(), Shell.USAGE_ERROR);
-    }
+    List<ShellCommand.Assignment> assignments = command.assignments();
+    return shell.guarded(
+        () ->
+            shell.ifNext(
+                shell.repeat(0, assignments.size(), i -> assign(assignments.get(i))),
+                () ->
+                    expanded(
+                        command.words(),
+                        words -> words.isEmpty() ? assigned(assignments) : execute(words))));
+  }
+
+  private ControlFlow assign(ShellCommand.Assignment assignment) {
+    return expansion.expand(
+        assignment.value(),
+        fields -> shell.variables().put(assignment.name(), String.join(" ", fields)));
+  }
+
+  /** Assignments alone have the status of their last command substitution, or 0. */
+  private ControlFlow assigned(List<ShellCommand.Assignment> assignments) {
+    boolean substituted =
+        assignments.stream()
+            .flatMap(assignment -> assignment.value().parts().stream())
+            .anyMatch(Word.Substitution.class::isInstance);
+    return substituted ? ControlFlow.NEXT : shell.ended(0);
+  }
+
+  private ControlFlow expanded(List<Word> words, Function<List<String>, ControlFlow> command) {
+    List<String> fields = new ArrayList<>();
+    return shell.ifNext(
+        shell.repeat(0, words.size(), i -> expansion.expand(words.get(i), fields::addAll)),
+        () -> command.apply(fields));
+  }
+
+  private ControlFlow execute(List<String> words) {
+    ControlFlow flow = builtins.run(words);
+    return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
   }
 
   private ControlFlow unknown(List<String> words) {
+    if (shell.assume(words.getFirst())) {
+      return shell.ended(0);
+    }
     return Builtins.known(words.getFirst())
         ? shell.reject(Phrase.SHELL_ARGUMENTS.with(words.getFirst()), Shell.USAGE_ERROR)
         : shell.reject(words.getFirst() + ": not found", NOT_FOUND);
@@ -124,30 +152,32 @@ final class Interpreter {
 
   /** Runs a condition, which is exempt from {@code set -e}. */
   private ControlFlow condition(Script condition) {
-    boolean before = strict;
-    strict = false;
+    boolean before = shell.isStrict();
+    shell.strict(false);
     return shell.then(
         run(condition),
         flow -> {
-          strict = before;
+          shell.strict(before);
           return flow;
         });
   }
 
   private ControlFlow loop(ShellCommand.Loop loop) {
     return breakable(
-        repeat(
-            0, Shell.MAX_STEPS, i -> ifNext(condition(loop.condition()), () -> iteration(loop))));
+        shell.repeat(
+            0,
+            Shell.MAX_STEPS,
+            i -> shell.ifNext(condition(loop.condition()), () -> iteration(loop))));
   }
 
   private ControlFlow iteration(ShellCommand.Loop loop) {
     if (succeeded(loop.condition()) == loop.until()) {
       return ControlFlow.BREAK;
     }
-    return ifNext(
+    return shell.ifNext(
         body(loop.body()),
         () ->
-            shell.unbounded() && !strict && InfiniteLoops.is(loop)
+            shell.unbounded() && !shell.isStrict() && InfiniteLoops.is(loop)
                 ? ControlFlow.SUSPENDED
                 : ControlFlow.NEXT);
   }
@@ -161,14 +191,12 @@ final class Interpreter {
   }
 
   private ControlFlow each(ShellCommand.Each each) {
-    List<String> values = new ArrayList<>();
-    try {
-      each.words().forEach(word -> values.addAll(expansion.fields(word)));
-    } catch (IllegalArgumentException unsupported) {
-      return shell.reject(unsupported.getMessage(), Shell.USAGE_ERROR);
-    }
+    return shell.guarded(() -> expanded(each.words(), values -> each(each, values)));
+  }
+
+  private ControlFlow each(ShellCommand.Each each, List<String> values) {
     return breakable(
-        repeat(
+        shell.repeat(
             0,
             values.size(),
             i -> {
@@ -183,7 +211,7 @@ final class Interpreter {
       return choice.otherwise().isPresent() ? run(choice.otherwise().get()) : ControlFlow.NEXT;
     }
     ShellCommand.Branch branch = choice.branches().get(index);
-    return ifNext(
+    return shell.ifNext(
         condition(branch.condition()),
         () -> succeeded(branch.condition()) ? run(branch.then()) : choice(choice, index + 1));
   }

@@ -29,9 +29,6 @@ public record Script(List<Step> steps) {
             new Step(
                 Joint.ALWAYS,
                 false,
-                new ShellCommand.Simple(
-                    List.of(),
-                    words.stream().map(Word::literal).toList(),
-                    OutputTarget.TO_STDOUT))));
+                new ShellCommand.Simple(List.of(), words.stream().map(Word::literal).toList()))));
   }
 }

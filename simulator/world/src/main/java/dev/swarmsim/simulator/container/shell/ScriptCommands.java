@@ -22,6 +22,8 @@ public final class ScriptCommands {
               ? Stream.empty()
               : Stream.of(simple.words().stream().map(ScriptCommands::text).toList());
       case ShellCommand.Loop loop -> Stream.concat(of(loop.condition()), of(loop.body()));
+      case ShellCommand.Redirected redirected -> of(redirected.command());
+      case ShellCommand.Pipe pipe -> Stream.concat(of(pipe.writer()), of(pipe.reader()));
       case ShellCommand.Each each -> of(each.body());
       case ShellCommand.Group group -> of(group.script());
       case ShellCommand.Choice choice ->

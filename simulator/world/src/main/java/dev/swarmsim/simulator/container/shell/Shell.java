@@ -1,12 +1,16 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,6 +33,8 @@ public final class Shell {
   /** Exit status of an interrupted command: 128 + SIGINT. */
   private static final int INTERRUPTED = 130;
 
+  private static final int MAX_DEPTH = 24;
+
   private final ProcessContext context;
 
   private final Trap trap;
@@ -42,6 +48,12 @@ public final class Shell {
   /** The rest of each command that encloses the current sleep, innermost first. */
   private final List<UnaryOperator<ControlFlow>> continuation = new ArrayList<>();
 
+  /** The unsupported commands that were assumed to succeed; empty unless that is allowed. */
+  private Optional<List<String>> assumed = Optional.empty();
+
+  private List<String> arguments = List.of();
+  private boolean strict;
+  private int depth;
   private boolean resumable = true;
   private long untilNanos;
   private long nanos;
@@ -70,10 +82,38 @@ public final class Shell {
   public static Shell evaluate(
       Script script, ProcessContext context, long untilNanos, long sigtermNanos) {
     var shell = new Shell(context, untilNanos, sigtermNanos);
-    shell.tree.advanceTo(context.startedAtNanos());
-    shell.end = shell.run(script);
-    shell.tree.advanceTo(Long.MAX_VALUE);
+    shell.start(script);
     return shell;
+  }
+
+  /** Evaluates a script to its end. Unsupported commands succeed without output, as in a build. */
+  public static Shell evaluateAssuming(Script script, ProcessContext context) {
+    var shell = new Shell(context, Long.MAX_VALUE, Long.MAX_VALUE);
+    shell.assumed = Optional.of(new ArrayList<>());
+    shell.start(script);
+    return shell;
+  }
+
+  private void start(Script script) {
+    tree.advanceTo(context.startedAtNanos());
+    end = run(script);
+    tree.advanceTo(Long.MAX_VALUE);
+  }
+
+  /** Returns the names of the commands that were assumed to succeed, in order. */
+  public List<String> assumed() {
+    return Collections.unmodifiableList(assumed.orElse(List.of()));
+  }
+
+  /** Records that a command is assumed to succeed, and returns whether that is allowed. */
+  boolean assume(String name) {
+    assumed.ifPresent(names -> names.add(name));
+    return assumed.isPresent();
+  }
+
+  /** Returns whether a command must not guess about files that only the real image has. */
+  boolean needsExactOutput() {
+    return assumed.isPresent() || interpreter.writesToPipe();
   }
 
   /**
@@ -94,7 +134,7 @@ public final class Shell {
     wakesNanos = Long.MAX_VALUE;
     untilNanos = laterNanos;
     end = waitUntil(goalNanos);
-    enclosing.forEach(rest -> end = then(end, rest));
+    enclosing.forEach(rest -> end = guarded(() -> then(end, rest)));
     return true;
   }
 
@@ -110,6 +150,41 @@ public final class Shell {
     }
     continuation.add(rest);
     return flow;
+  }
+
+  /** Runs {@code rest} once a command has completed normally, now or after a suspension. */
+  ControlFlow ifNext(ControlFlow first, Supplier<ControlFlow> rest) {
+    return then(first, flow -> flow == ControlFlow.NEXT ? rest.get() : flow);
+  }
+
+  /** Runs numbered iterations until one changes the control flow. */
+  ControlFlow repeat(int from, int count, IntFunction<ControlFlow> iteration) {
+    for (int i = from; i < count; i++) {
+      ControlFlow flow = iteration.apply(i);
+      if (flow != ControlFlow.NEXT) {
+        int next = i + 1;
+        return ifNext(flow, () -> repeat(next, count, iteration));
+      }
+    }
+    return ControlFlow.NEXT;
+  }
+
+  /** Runs a command and turns its exceptions into messages and exit codes. */
+  ControlFlow guarded(Supplier<ControlFlow> command) {
+    try {
+      return command.get();
+    } catch (Expansion.SuspendedException suspended) {
+      return ControlFlow.SUSPENDED;
+    } catch (FileAccessException denied) {
+      return fail(denied);
+    } catch (IllegalArgumentException unsupported) {
+      return assume("sh") ? ended(0) : reject(unsupported.getMessage(), USAGE_ERROR);
+    }
+  }
+
+  ControlFlow fail(FileAccessException denied) {
+    printError(denied.getMessage() + "\n");
+    return ended(1);
   }
 
   /** Records that the script is in a construct that saves no continuation. */
@@ -222,8 +297,12 @@ public final class Shell {
   }
 
   /** Writes text to a possibly redirected output. */
-  void print(String text, OutputTarget output) {
-    outputs.print(text, output.kind(), expansion.text(output.file()));
+  void print(String text) {
+    outputs.print(text, false);
+  }
+
+  void printError(String text) {
+    outputs.print(text, true);
   }
 
   /** Sets the exit status of the current command. */
@@ -270,14 +349,50 @@ public final class Shell {
     return interpreter.run(script);
   }
 
-  /** Runs a script in which {@code exit} ends only that script. */
-  ControlFlow runSubshell(Script script) {
-    return then(run(script), flow -> flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow);
+  /**
+   * Runs a command whose {@code exit}, variables, options and directory do not affect the caller.
+   */
+  ControlFlow subshell(Supplier<ControlFlow> command) {
+    if (depth == MAX_DEPTH) {
+      return reject(Phrase.SHELL_DEPTH.with(), USAGE_ERROR);
+    }
+    var outerVariables = new TreeMap<>(variables);
+    List<String> outerArguments = arguments;
+    String outerDirectory = tree.directory();
+    boolean outerStrict = strict;
+    boolean caughtBefore = trap.caught();
+    boolean outerTrap = trap.isSet();
+    depth++;
+    return then(
+        command.get(),
+        flow -> {
+          depth--;
+          variables.clear();
+          variables.putAll(outerVariables);
+          arguments = outerArguments;
+          tree.changeDirectory(outerDirectory);
+          strict = outerStrict;
+          boolean byOuterTrap = outerTrap && !caughtBefore && trap.caught();
+          return flow == ControlFlow.EXIT && !byOuterTrap ? ControlFlow.NEXT : flow;
+        });
   }
 
-  /** Enables {@code set -e}: a failing command ends the script. */
-  void strict() {
-    interpreter.strict();
+  /** Returns the positional parameters, from {@code $1}. */
+  List<String> arguments() {
+    return arguments;
+  }
+
+  void arguments(List<String> values) {
+    arguments = values;
+  }
+
+  /** Switches {@code set -e}, with which a failing command ends the script. */
+  void strict(boolean on) {
+    strict = on;
+  }
+
+  boolean isStrict() {
+    return strict;
   }
 
   /** Returns whether there is neither a time limit nor a pending trap. */
@@ -290,10 +405,10 @@ public final class Shell {
    * process keeps running instead, because the command may exist in its image.
    */
   ControlFlow reject(String why, int code) {
-    if (!context.fullySimulated()) {
+    if (!context.fullySimulated() || assumed.isPresent()) {
       return ControlFlow.UNKNOWN;
     }
-    outputs.print("sh: " + why + "\n", OutputTarget.Kind.STDERR, "");
+    printError("sh: " + why + "\n");
     return ended(code);
   }
 }

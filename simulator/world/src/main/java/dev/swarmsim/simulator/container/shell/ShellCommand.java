@@ -6,13 +6,18 @@ import java.util.Optional;
 /** Syntax tree node for one shell command. */
 sealed interface ShellCommand {
   /** Assignments, a command's words, or both. */
-  record Simple(List<Assignment> assignments, List<Word> words, OutputTarget output)
-      implements ShellCommand {
+  record Simple(List<Assignment> assignments, List<Word> words) implements ShellCommand {
     public Simple {
       assignments = List.copyOf(assignments);
       words = List.copyOf(words);
     }
   }
+
+  /** A command with redirections, which apply from left to right. */
+  record Redirected(ShellCommand command, List<Redirection> redirections) implements ShellCommand {}
+
+  /** {@code WRITER | READER}. The reader starts when the writer has finished. */
+  record Pipe(ShellCommand writer, ShellCommand reader) implements ShellCommand {}
 
   /** {@code NAME=VALUE}. */
   record Assignment(String name, Word value) {}

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Collects a script's output in chunks, one per write. */
 final class ShellOutput {
@@ -15,7 +15,8 @@ final class ShellOutput {
   private final Shell shell;
   private final Deque<Printed> pieces = new ArrayDeque<>();
   private long printed;
-  private Optional<StringBuilder> capture = Optional.empty();
+  private Consumer<String> stdout = text -> show(text, false);
+  private Consumer<String> stderr = text -> show(text, true);
 
   ShellOutput(Shell shell) {
     this.shell = shell;
@@ -55,36 +56,64 @@ final class ShellOutput {
     return pieces.stream().skip(skipped).toList();
   }
 
-  /** Captures standard output while an action runs; empty if the action does not finish. */
-  Optional<String> capture(BooleanSupplier ends) {
-    Optional<StringBuilder> outside = capture;
-    var text = new StringBuilder();
-    capture = Optional.of(text);
-    boolean ended = ends.getAsBoolean();
-    capture = outside;
-    return ended ? Optional.of(text.toString()) : Optional.empty();
+  /** Runs a command with its standard output appended to {@code text}. */
+  ControlFlow capture(StringBuilder text, Supplier<ControlFlow> command) {
+    return with(text::append, stderr, command);
   }
 
-  /** Writes text to standard output, standard error or a file. */
-  void print(String text, OutputTarget.Kind kind, String file) {
-    switch (kind) {
-      case STDOUT -> {
-        if (capture.isPresent()) {
-          capture.get().append(text);
-        } else {
-          show(text, false);
-        }
+  /** Runs a command with redirections. Files are created before it starts. */
+  ControlFlow redirect(
+      List<Redirection> redirections, Expansion expansion, Supplier<ControlFlow> command) {
+    Consumer<String> out = stdout;
+    Consumer<String> err = stderr;
+    for (Redirection redirection : redirections) {
+      Consumer<String> target =
+          switch (redirection.kind()) {
+            case STDOUT -> out;
+            case STDERR -> err;
+            case FILE -> open(FileChange.Kind.WRITE, expansion.text(redirection.file()));
+            case FILE_APPENDED -> open(FileChange.Kind.APPEND, expansion.text(redirection.file()));
+          };
+      if (redirection.ofErrors()) {
+        err = target;
+      } else {
+        out = target;
       }
-      case STDERR -> show(text, true);
-      case FILE -> shell.tree().write(FileChange.Kind.WRITE, file, text);
-      case FILE_APPENDED -> shell.tree().write(FileChange.Kind.APPEND, file, text);
+    }
+    return with(out, err, command);
+  }
+
+  private Consumer<String> open(FileChange.Kind kind, String name) {
+    return switch (name) {
+      case "/dev/stdout" -> stdout;
+      case "/dev/stderr" -> stderr;
+      default -> shell.tree().open(kind, name);
+    };
+  }
+
+  private ControlFlow with(
+      Consumer<String> out, Consumer<String> err, Supplier<ControlFlow> command) {
+    Consumer<String> outerOut = stdout;
+    Consumer<String> outerErr = stderr;
+    stdout = out;
+    stderr = err;
+    return shell.then(
+        command.get(),
+        flow -> {
+          stdout = outerOut;
+          stderr = outerErr;
+          return flow;
+        });
+  }
+
+  /** Writes text to standard output or standard error, as currently redirected. */
+  void print(String text, boolean error) {
+    if (!text.isEmpty()) {
+      (error ? stderr : stdout).accept(text);
     }
   }
 
   private void show(String text, boolean error) {
-    if (text.isEmpty()) {
-      return;
-    }
     pieces.add(new Printed(shell.nanos(), text, error));
     printed++;
     if (pieces.size() > Shell.MAX_CHUNKS) {

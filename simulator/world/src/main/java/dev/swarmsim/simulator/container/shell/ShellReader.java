@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 
 /** Parses shell scripts. Any unsupported syntax rejects the whole script. */
 public final class ShellReader {
-  private static final Pattern REDIRECTION =
-      Pattern.compile("([12]?)(>>|>)[ \\t]*(&[12]|/dev/null)?");
+  private static final Pattern REDIRECTION = Pattern.compile("([12]?)(>>|>)[ \\t]*(&[12])?");
   private static final Pattern ASSIGNED = Pattern.compile("([A-Za-z_]\\w*)=");
   private static final Pattern BETWEEN = Pattern.compile("(#[^\n]*|[ \t\r\n]|;(?!;))*");
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
@@ -26,8 +25,8 @@ public final class ShellReader {
   /**
    * Parses a script.
    *
-   * @throws IllegalArgumentException if it is malformed or uses pipes, input redirection,
-   *     background commands, functions or {@code case}
+   * @throws IllegalArgumentException if it is malformed or uses input redirection, background
+   *     commands, functions or {@code case}
    */
   public static Script read(String text) {
     var in = new WordReader(text);
@@ -49,7 +48,7 @@ public final class ShellReader {
       }
       boolean negated = accept("!");
       in.skipBlanks();
-      steps.add(new Script.Step(joint, negated, command()));
+      steps.add(new Script.Step(joint, negated, pipeline()));
       in.skipBlanks();
       if (in.accept("&&")) {
         joint = Script.Joint.IF_TRUE;
@@ -65,10 +64,33 @@ public final class ShellReader {
     }
   }
 
+  private ShellCommand pipeline() {
+    ShellCommand first = command();
+    List<Redirection> redirections = new ArrayList<>();
+    do {
+      in.skipBlanks();
+    } while (acceptRedirection(redirections));
+    first = redirected(first, redirections);
+    if (in.starts("||") || !in.accept("|")) {
+      return first;
+    }
+    skipLines();
+    if (in.atEnd()) {
+      throw in.syntaxError();
+    }
+    return new ShellCommand.Pipe(first, pipeline());
+  }
+
+  private static ShellCommand redirected(ShellCommand command, List<Redirection> redirections) {
+    return redirections.isEmpty()
+        ? command
+        : new ShellCommand.Redirected(command, List.copyOf(redirections));
+  }
+
   private ShellCommand command() {
     String keyword = keyword();
     if (keyword.isEmpty()) {
-      return in.next() == '(' ? subshell() : simple();
+      return in.starts("(") ? subshell() : simple();
     }
     in.goTo(in.at() + keyword.length());
     return switch (keyword) {
@@ -141,18 +163,14 @@ public final class ShellReader {
   private ShellCommand simple() {
     List<ShellCommand.Assignment> assignments = new ArrayList<>();
     List<Word> words = new ArrayList<>();
-    OutputTarget output = OutputTarget.TO_STDOUT;
+    List<Redirection> redirections = new ArrayList<>();
     while (!in.atEndOfCommand()) {
-      Matcher redirection = in.here(REDIRECTION);
       Matcher assigned = in.here(ASSIGNED);
-      if (redirection.lookingAt()) {
-        in.goTo(redirection.end());
-        output = redirected(redirection, output);
-      } else if (words.isEmpty() && assigned.lookingAt()) {
+      if (words.isEmpty() && assigned.lookingAt()) {
         in.goTo(assigned.end());
         Word value = in.atEndOfCommand() || in.blank() ? Word.literal("") : in.word();
         assignments.add(new ShellCommand.Assignment(assigned.group(1), value));
-      } else {
+      } else if (!acceptRedirection(redirections)) {
         words.add(in.word());
       }
       in.skipBlanks();
@@ -160,28 +178,25 @@ public final class ShellReader {
     if (words.isEmpty() && assignments.isEmpty()) {
       throw in.syntaxError();
     }
-    return new ShellCommand.Simple(assignments, words, output);
+    return redirected(new ShellCommand.Simple(assignments, words), redirections);
   }
 
-  /** Parses a redirection. Redirections of standard error are accepted and ignored. */
-  private OutputTarget redirected(Matcher redirection, OutputTarget before) {
-    String target = redirection.group(3);
-    boolean errors = redirection.group(1).equals("2");
-    if (target == null) {
-      in.skipBlanks();
-      Word file = in.word();
+  private boolean acceptRedirection(List<Redirection> all) {
+    Matcher found = in.here(REDIRECTION);
+    if (!found.lookingAt()) {
+      return false;
+    }
+    in.goTo(found.end());
+    boolean errors = found.group(1).equals("2");
+    if (found.group(3) == null) {
       var kind =
-          redirection.group(2).equals(">>")
-              ? OutputTarget.Kind.FILE_APPENDED
-              : OutputTarget.Kind.FILE;
-      return errors ? before : new OutputTarget(kind, file);
+          found.group(2).equals(">>") ? Redirection.Kind.FILE_APPENDED : Redirection.Kind.FILE;
+      all.add(new Redirection(errors, kind, in.word()));
+    } else {
+      var kind = found.group(3).equals("&2") ? Redirection.Kind.STDERR : Redirection.Kind.STDOUT;
+      all.add(new Redirection(errors, kind, Word.literal("")));
     }
-    if (errors || target.equals("&1")) {
-      return before;
-    }
-    return target.equals("&2")
-        ? new OutputTarget(OutputTarget.Kind.STDERR, Word.literal(""))
-        : new OutputTarget(OutputTarget.Kind.FILE, Word.literal("/dev/null"));
+    return true;
   }
 
   private String keyword() {

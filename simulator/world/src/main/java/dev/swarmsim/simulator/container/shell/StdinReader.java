@@ -1,8 +1,13 @@
 package dev.swarmsim.simulator.container.shell;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads a process's standard input, and runs the prompt loop of an interactive shell. */
 final class StdinReader {
@@ -12,6 +17,9 @@ final class StdinReader {
   private final Shell shell;
   private final StandardInput input;
   private int read;
+
+  /** The unread text of the pipe that replaces the input, if there is one. */
+  private Optional<Deque<String>> pipe = Optional.empty();
 
   /** Index of the next Ctrl-C, or the number of input events if there is none. Computed lazily. */
   private int interrupt = -1;
@@ -40,8 +48,32 @@ final class StdinReader {
     return OptionalLong.of(pieces.get(interrupt).afterNanos());
   }
 
+  /** Runs a command with a text as its input. */
+  ControlFlow piped(String text, Supplier<ControlFlow> command) {
+    Optional<Deque<String>> outer = pipe;
+    pipe = Optional.of(new ArrayDeque<>(text.lines().toList()));
+    return shell.then(
+        command.get(),
+        flow -> {
+          pipe = outer;
+          return flow;
+        });
+  }
+
+  /** Reads to the end of the input, then runs a command on the text. */
+  ControlFlow all(Function<String, ControlFlow> command) {
+    var text = new StringBuilder();
+    return shell.ifNext(
+        each(line -> text.append(line).append('\n')), () -> command.apply(text.toString()));
+  }
+
   /** Reads a line. The status is 0, or 1 at end of input. */
   ControlFlow line(Consumer<String> taken) {
+    if (pipe.isPresent()) {
+      Optional<String> line = Optional.ofNullable(pipe.get().poll());
+      line.ifPresent(taken);
+      return shell.ended(line.isPresent() ? 0 : 1);
+    }
     if (read == input.pieces().size()) {
       return shell.waitUntil(Long.MAX_VALUE);
     }
@@ -76,42 +108,45 @@ final class StdinReader {
 
   /** Reads and runs commands. An incomplete command continues on the next line. */
   ControlFlow commands() {
-    shell.preventResume();
     var text = new StringBuilder();
+    return shell.then(
+        shell.repeat(0, Integer.MAX_VALUE, i -> command(text)),
+        flow -> flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow);
+  }
+
+  /** Adds a line to {@code text} and runs that if it is complete. */
+  private ControlFlow command(StringBuilder text) {
     int status = shell.status();
-    while (true) {
-      prompt(text.isEmpty() ? PROMPT : CONTINUATION_PROMPT);
-      ControlFlow flow = line(line -> text.append(line).append('\n'));
-      boolean over = flow == ControlFlow.NEXT && shell.status() != 0;
-      shell.ended(status);
-      if (flow == ControlFlow.INTERRUPTED) {
-        text.setLength(0);
-        continue;
-      }
-      if (flow != ControlFlow.NEXT) {
-        return flow;
-      }
-      if (over && text.isEmpty()) {
-        return ControlFlow.NEXT;
-      }
-      if (!over && !finished(text.toString())) {
-        continue;
-      }
-      flow = run(text.toString());
+    prompt(text.isEmpty() ? PROMPT : CONTINUATION_PROMPT);
+    ControlFlow flow = line(line -> text.append(line).append('\n'));
+    boolean over = flow == ControlFlow.NEXT && shell.status() != 0;
+    shell.ended(status);
+    if (flow == ControlFlow.INTERRUPTED) {
       text.setLength(0);
-      status = shell.status();
-      if (flow == ControlFlow.EXIT || over) {
-        return ControlFlow.NEXT;
-      }
-      if (!flow.finished()) {
-        return flow;
-      }
+      return ControlFlow.NEXT;
     }
+    if (flow != ControlFlow.NEXT) {
+      shell.preventResume();
+      return flow;
+    }
+    String script = text.toString();
+    if (!over && !finished(script)) {
+      return ControlFlow.NEXT;
+    }
+    text.setLength(0);
+    return shell.then(
+        run(script),
+        end -> {
+          if (end == ControlFlow.EXIT || over) {
+            return ControlFlow.EXIT;
+          }
+          return end.finished() ? ControlFlow.NEXT : end;
+        });
   }
 
   private void prompt(String text) {
-    if (input.terminal()) {
-      shell.outputs().print(text, OutputTarget.Kind.STDERR, "");
+    if (input.terminal() && pipe.isEmpty()) {
+      shell.printError(text);
     }
   }
 

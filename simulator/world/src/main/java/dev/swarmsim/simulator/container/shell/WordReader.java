@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Lexer for shell words: quotes, variables and substitutions. Holds the parser's position. */
 final class WordReader {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
+  private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*|[1-9?$@*#]");
 
   private final String text;
   private int at;
@@ -168,12 +168,6 @@ final class WordReader {
     if (name.lookingAt()) {
       at = name.end();
       return new Word.Variable(name.group(), Optional.empty(), quoted);
-    }
-    if (accept("?")) {
-      return new Word.Variable("?", Optional.empty(), quoted);
-    }
-    if (accept("$")) {
-      return new Word.Variable("$", Optional.empty(), quoted);
     }
     return new Word.Literal("$");
   }

@@ -6,8 +6,8 @@
  *
  * <p>It supports lists with {@code ;}, {@code &&}, {@code ||}, {@code !} and newlines, {@code
  * while}, {@code until}, {@code for}, {@code if}, groups, variables, {@code $((…))}, {@code $(…)},
- * redirection to a file or standard error, and the commands in {@link Builtins}. Only {@code sleep}
- * takes time. A container's main process that reaches anything unsupported keeps running forever.
- * In {@code docker exec} and interactive shells, an unsupported command fails.
+ * pipes, output redirection, script files, and the commands in {@link Builtins}. Only {@code sleep}
+ * and network tools take time. A container's main process that reaches anything unsupported keeps
+ * running forever. In {@code docker exec} and interactive shells, an unsupported command fails.
  */
 package dev.swarmsim.simulator.container.shell;

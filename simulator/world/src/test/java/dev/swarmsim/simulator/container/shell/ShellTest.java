@@ -92,8 +92,7 @@ final class ShellTest {
   @Test
   void whatIsNotUnderstoodIsRefusedAsAWhole() {
     for (String script :
-        List.of(
-            "echo a | cat", "sleep 1 & wait", "echo 'open", "case a in a) ;; esac", "if true")) {
+        List.of("echo a |", "sleep 1 & wait", "echo 'open", "case a in a) ;; esac", "if true")) {
       assertThrows(IllegalArgumentException.class, () -> ShellReader.read(script), script);
     }
   }

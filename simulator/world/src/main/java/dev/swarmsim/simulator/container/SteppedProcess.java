@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Connects a running container to the volumes and binds that it shares with other containers.
+ * A main process that runs in step with virtual time, because it shares files or uses the network.
  *
- * <p>A main process is normally evaluated on demand. One that shares files runs in step with
- * virtual time instead, so that reads and writes of all containers interleave correctly.
+ * <p>Other main processes are evaluated on demand. Here reads, writes and connections must
+ * interleave correctly with those of other containers and with faults.
  */
-final class SharedFiles {
+final class SteppedProcess {
   private final Processes processes;
   private final ContainerHost host;
   private final MountTable mounts;
@@ -25,8 +25,11 @@ final class SharedFiles {
   /** Number of the main process's changes that have been written to the machine. */
   private int written;
 
+  /** Whether a step is in progress. A process that connects to itself must not start another. */
+  private boolean stepping;
+
   /** Mounts the files. {@code onExit} is called when the main process has finished. */
-  SharedFiles(Processes processes, ContainerHost host, MountTable mounts, Runnable onExit) {
+  SteppedProcess(Processes processes, ContainerHost host, MountTable mounts, Runnable onExit) {
     this.processes = processes;
     this.host = host;
     this.mounts = mounts;
@@ -40,11 +43,26 @@ final class SharedFiles {
     if (!processes.running()) {
       return;
     }
+    stepping = true;
     if (main.isEmpty() || !main.get().resume(processes.ageNanos())) {
-      main = processes.evaluate();
+      main = processes.evaluateFromStart();
     }
+    stepping = false;
     timer.cancel();
     main.ifPresent(this::stepped);
+  }
+
+  /** Returns the state of the process, after a step that is due now. */
+  Optional<Shell> current() {
+    if (!stepping && main.filter(shell -> shell.wakesNanos() <= processes.ageNanos()).isPresent()) {
+      step();
+    }
+    return main;
+  }
+
+  /** Returns whether the script has reached an unsupported command, or cannot be parsed. */
+  boolean unknown() {
+    return !stepping && main.map(Shell::unknown).orElse(true);
   }
 
   private void stepped(Shell shell) {

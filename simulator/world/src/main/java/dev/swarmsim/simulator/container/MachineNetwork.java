@@ -1,0 +1,13 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.engine.Container;
+
+/** The network as one machine and its containers use it. */
+public interface MachineNetwork {
+  /** Connects as the daemon does: to a published port of localhost or of another machine. */
+  Route connect(String host, int port);
+
+  /** Returns the network inside a running container that has this {@code /etc/hosts}. */
+  ContainerNetwork inside(Container container, String hostsFile);
+}

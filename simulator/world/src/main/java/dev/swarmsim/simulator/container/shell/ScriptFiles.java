@@ -1,0 +1,59 @@
+package dev.swarmsim.simulator.container.shell;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs {@code sh} and the shell scripts among a container's files. */
+final class ScriptFiles {
+  private static final Pattern SHEBANG =
+      Pattern.compile("#! ?(/usr)?/bin/(env +)?(ba|a|da)?sh( +-\\w+)? *\n");
+
+  private final Shell shell;
+
+  ScriptFiles(Shell shell) {
+    this.shell = shell;
+  }
+
+  /** Runs {@code sh}: interactively, with {@code -c}, or on a file. */
+  ControlFlow sh(List<String> words) {
+    if (words.stream().allMatch(word -> word.matches("-[il]"))) {
+      return shell.stdin().commands();
+    }
+    String flags = words.getFirst().matches("-[eux]*c?") ? words.getFirst() : "";
+    List<String> rest = words.subList(flags.isEmpty() ? 0 : 1, words.size());
+    boolean inline = flags.endsWith("c");
+    return rest.stream()
+        .findFirst()
+        .flatMap(first -> inline ? Optional.of(first) : shell.tree().text(first))
+        .map(text -> run(text, flags, rest.stream().skip(inline ? 2 : 1).toList()))
+        .orElse(ControlFlow.UNKNOWN);
+  }
+
+  /** Runs a command if it names a shell script, by its path or through {@code PATH}. */
+  ControlFlow execute(String name, List<String> arguments) {
+    Stream<String> paths =
+        name.contains("/")
+            ? Stream.of(name)
+            : Stream.of(shell.variables().getOrDefault("PATH", "").split(":", -1))
+                .map(directory -> directory + "/" + name);
+    String text = paths.flatMap(path -> shell.tree().text(path).stream()).findFirst().orElse("");
+    Matcher shebang = SHEBANG.matcher(text);
+    return shebang.lookingAt()
+        ? run(text, Objects.toString(shebang.group(4), ""), arguments)
+        : ControlFlow.UNKNOWN;
+  }
+
+  private ControlFlow run(String text, String flags, List<String> arguments) {
+    Script script = ShellReader.read(text);
+    return shell.subshell(
+        () -> {
+          shell.arguments(arguments);
+          shell.strict(flags.contains("e"));
+          return shell.run(script);
+        });
+  }
+}

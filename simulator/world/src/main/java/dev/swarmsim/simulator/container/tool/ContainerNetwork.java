@@ -1,0 +1,37 @@
+package dev.swarmsim.simulator.container.tool;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/** The network as a process in one container sees it at the current time. */
+public interface ContainerNetwork {
+  /** Returns whether a name or address belongs to the internet, which is not simulated. */
+  boolean isExternal(String host);
+
+  /** Returns the addresses that DNS has for a name. */
+  List<String> lookUp(String name);
+
+  /** Resolves a host as the C library does: an address, then {@code /etc/hosts}, then DNS. */
+  List<String> resolve(String host);
+
+  /** Returns the round-trip time to an address; empty if packets are lost. */
+  OptionalLong pingNanos(String address);
+
+  /** Opens a TCP connection. Each call advances the load balancer, if the address has one. */
+  Attempt connect(String address, int port);
+
+  /** The result of a connection attempt. */
+  sealed interface Attempt {}
+
+  /** An open connection. The server returns no response if it does not speak HTTP. */
+  record Accepted(long roundTripNanos, Function<HttpCall, Optional<HttpReply>> server)
+      implements Attempt {}
+
+  /** Nothing listens on the port. */
+  record Reset() implements Attempt {}
+
+  /** The packets are lost. */
+  record Dropped() implements Attempt {}
+}

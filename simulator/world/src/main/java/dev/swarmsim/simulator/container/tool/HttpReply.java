@@ -1,0 +1,50 @@
+package dev.swarmsim.simulator.container.tool;
+
+import com.google.protobuf.ByteString;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The HTTP response of a container. */
+public record HttpReply(int status, Map<String, String> headers, ByteString body) {
+  public HttpReply {
+    headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+  }
+
+  /** Creates a plain-text response. */
+  public static HttpReply text(int status, String text) {
+    return new HttpReply(
+        status, Map.of("Content-Type", "text/plain; charset=utf-8"), ByteString.copyFromUtf8(text));
+  }
+
+  boolean isError() {
+    return status >= 400;
+  }
+
+  String statusLine() {
+    return "HTTP/1.1 "
+        + status
+        + " "
+        + switch (status) {
+          case 200 -> "OK";
+          case 201 -> "Created";
+          case 202 -> "Accepted";
+          case 400 -> "Bad Request";
+          case 401 -> "Unauthorized";
+          case 403 -> "Forbidden";
+          case 404 -> "Not Found";
+          case 405 -> "Method Not Allowed";
+          default -> "";
+        };
+  }
+
+  /** Returns the status line and the headers as they are sent. */
+  String head() {
+    var all = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+    all.put("Content-Length", Integer.toString(body.size()));
+    all.putAll(headers);
+    var text = new StringBuilder(statusLine()).append("\r\n");
+    all.forEach((name, value) -> text.append(name).append(": ").append(value).append("\r\n"));
+    return text.append("\r\n").toString();
+  }
+}

@@ -1,0 +1,104 @@
+package dev.swarmsim.simulator.container.tool;
+
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Parses a tool's arguments as {@code getopt_long} does. */
+final class ToolOptions {
+  private final Map<String, List<String>> values = new TreeMap<>();
+  private final List<String> operands = new ArrayList<>();
+  private final List<String> known;
+
+  /**
+   * Parses arguments.
+   *
+   * @param table the options, as in {@code "s,silent o,output="}; {@code =} marks one with a value.
+   *     An option is read by its first name
+   */
+  ToolOptions(List<String> arguments, String table) {
+    known = List.of(table.split(" ", -1));
+    var rest = new ArrayDeque<>(arguments);
+    while (!rest.isEmpty()) {
+      String word = rest.remove();
+      if (word.equals("--")) {
+        operands.addAll(rest);
+        rest.clear();
+      } else if (word.startsWith("--")) {
+        String[] parts = word.substring(2).split("=", 2);
+        take(parts[0], parts.length == 2 ? parts[1] : "", rest);
+      } else if (word.startsWith("-") && word.length() > 1) {
+        int at = 1;
+        while (at < word.length()
+            && !take(word.substring(at, at + 1), word.substring(at + 1), rest)) {
+          at++;
+        }
+      } else {
+        operands.add(word);
+      }
+    }
+  }
+
+  /** Records an option and returns whether it has a value. */
+  private boolean take(String name, String attached, Deque<String> rest) {
+    for (String option : known) {
+      List<String> names = List.of(option.replace("=", "").split(",", -1));
+      if (names.contains(name)) {
+        boolean hasValue = option.endsWith("=");
+        String value = hasValue && attached.isEmpty() ? rest.poll() : attached;
+        require(value != null, name);
+        values.computeIfAbsent(names.getFirst(), key -> new ArrayList<>()).add(value);
+        return hasValue;
+      }
+    }
+    throw new UnsupportedArgumentsException(name);
+  }
+
+  static void require(boolean supported, String argument) {
+    if (!supported) {
+      throw new UnsupportedArgumentsException(argument);
+    }
+  }
+
+  static int count(String text) {
+    require(text.matches("[0-9]{1,9}"), text);
+    return Integer.parseInt(text);
+  }
+
+  boolean has(String name) {
+    return values.containsKey(name);
+  }
+
+  List<String> all(String name) {
+    return values.getOrDefault(name, List.of());
+  }
+
+  Optional<String> text(String name) {
+    return Optional.ofNullable(values.get(name)).map(List::getLast);
+  }
+
+  /** Reads a number of seconds; empty if it is absent or zero. */
+  Optional<Long> nanos(String name) {
+    return text(name)
+        .map(
+            seconds -> {
+              require(seconds.matches("[0-9]{1,6}(\\.[0-9]+)?|\\.[0-9]+"), seconds);
+              return new BigDecimal(seconds).movePointRight(9).longValue();
+            })
+        .filter(nanos -> nanos > 0);
+  }
+
+  List<String> operands() {
+    return operands;
+  }
+
+  List<String> operands(int min, int max) {
+    require(operands.size() >= min && operands.size() <= max, String.join(" ", operands));
+    return operands;
+  }
+}

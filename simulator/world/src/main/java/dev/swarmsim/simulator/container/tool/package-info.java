@@ -1,0 +1,8 @@
+/**
+ * Programs of the small shell that need no shell state: network tools and text filters.
+ *
+ * <p>{@link NetworkTools} and {@link TextFilters} list them. A network tool is a chain of {@link
+ * ToolStep}s, each computed from the {@link ContainerNetwork} at its time. Output and exit codes
+ * are those of BusyBox, curl 7.88, BIND's dig and glibc's getent, whatever the image.
+ */
+package dev.swarmsim.simulator.container.tool;

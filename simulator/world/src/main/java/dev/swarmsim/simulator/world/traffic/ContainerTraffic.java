@@ -1,0 +1,137 @@
+package dev.swarmsim.simulator.world.traffic;
+
+import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/** The names, pings and connections of one container. */
+record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String hostsFile)
+    implements ContainerNetwork {
+  private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+  private static final Pattern PRIVATE =
+      Pattern.compile("(0|10|127|192\\.168|172\\.(1[6-9]|2[0-9]|3[01]))\\..*");
+
+  @Override
+  public boolean isExternal(String host) {
+    if (!neighbours.hasGateway()) {
+      return false;
+    }
+    if (ADDRESS.matcher(host).matches()) {
+      return !PRIVATE.matcher(host).matches()
+          && neighbours.machineAt(host).isEmpty()
+          && !inOwnSubnet(host);
+    }
+    var dns = new EmbeddedDns(neighbours);
+    return !dns.isLocal(host) && inHostsFile(host).isEmpty() && dns.lookUp(host).isEmpty();
+  }
+
+  private boolean inOwnSubnet(String address) {
+    return Subnet.parse(address + "/32")
+        .filter(
+            single ->
+                neighbours.networks().stream()
+                    .flatMap(network -> network.getIpam().getConfigsList().stream())
+                    .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
+                    .anyMatch(single::overlaps))
+        .isPresent();
+  }
+
+  /** Docker shuffles the addresses of a name; here they rotate. */
+  @Override
+  public List<String> lookUp(String name) {
+    return traffic.rotated(name, new EmbeddedDns(neighbours).lookUp(name));
+  }
+
+  @Override
+  public List<String> resolve(String host) {
+    List<String> fixed = ADDRESS.matcher(host).matches() ? List.of(host) : inHostsFile(host);
+    return fixed.isEmpty() ? lookUp(host) : fixed;
+  }
+
+  private List<String> inHostsFile(String host) {
+    return hostsFile
+        .lines()
+        .map(line -> List.of(line.split("\\s+", -1)))
+        .filter(words -> words.stream().skip(1).anyMatch(host::equalsIgnoreCase))
+        .map(List::getFirst)
+        .filter(ADDRESS.asMatchPredicate())
+        .toList();
+  }
+
+  private boolean isSelf(String address) {
+    return address.startsWith("127.")
+        || address.equals("0.0.0.0")
+        || neighbours.client().task().getNetworksList().stream()
+            .flatMap(attachment -> attachment.getAddressesList().stream())
+            .anyMatch(own -> own.startsWith(address + "/"));
+  }
+
+  /** The load balancer on the client's own node responds for a virtual address. */
+  @Override
+  public OptionalLong pingNanos(String address) {
+    Optional<Machine> target =
+        isSelf(address) || !neighbours.behind(address).isEmpty()
+            ? Optional.of(neighbours.machine())
+            : neighbours
+                .containerAt(address)
+                .map(Neighbours.Attached::owner)
+                .or(() -> neighbours.machineAt(address).filter(neighbours::reaches));
+    return target.stream()
+        .mapToLong(machine -> traffic.roundTripNanos(machine.hostname()))
+        .findFirst();
+  }
+
+  @Override
+  public ContainerNetwork.Attempt connect(String address, int port) {
+    return switch (route(address, port)) {
+      case Route.Open open ->
+          ContainerServers.listens(open)
+              ? new ContainerNetwork.Accepted(
+                  traffic.roundTripNanos(open.node()), call -> ContainerServers.respond(open, call))
+              : new ContainerNetwork.Reset();
+      case Route.Closed closed -> new ContainerNetwork.Reset();
+      case Route.Silent silent -> new ContainerNetwork.Dropped();
+      case Route.UnknownHost unknown -> new ContainerNetwork.Dropped();
+    };
+  }
+
+  private Route route(String address, int port) {
+    if (isSelf(address)) {
+      return neighbours.isOn("host")
+          ? toMachine(neighbours.machine(), port)
+          : IngressRouter.to(neighbours.machine(), neighbours.client(), port);
+    }
+    List<Gossip.Known> backends = neighbours.behind(address);
+    if (!backends.isEmpty()) {
+      return traffic.balance(address, backends, port);
+    }
+    return neighbours
+        .containerAt(address)
+        .map(found -> IngressRouter.to(found.owner(), found.container(), port))
+        .or(() -> neighbours.machineAt(address).map(machine -> toMachine(machine, port)))
+        .orElseGet(Route.UnknownHost::new);
+  }
+
+  /** Connects to a published port, or else to a container on the machine's host network. */
+  private Route toMachine(Machine machine, int port) {
+    Route published = traffic.connect(machine, port);
+    if (!(published instanceof Route.Closed)) {
+      return published;
+    }
+    return machine.containers().active().stream()
+        .filter(
+            container ->
+                container.state().alive()
+                    && new Neighbours(neighbours.world(), machine, container).isOn("host"))
+        .map(container -> IngressRouter.to(machine, container, port))
+        .filter(route -> route instanceof Route.Open open && ContainerServers.listens(open))
+        .findFirst()
+        .orElse(published);
+  }
+}

@@ -1,0 +1,135 @@
+package dev.swarmsim.simulator.world.traffic;
+
+import dev.swarmsim.scheduler.mesh.Dns;
+import dev.swarmsim.scheduler.mesh.RoutingMesh;
+import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.StandaloneContainer;
+import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Routes connections to published ports and balances them over the tasks that a node knows. */
+public final class IngressRouter {
+  private final Gossip gossip;
+  private final TreeMap<String, RoutingMesh> balancers = new TreeMap<>();
+
+  public IngressRouter(Gossip gossip) {
+    this.gossip = gossip;
+  }
+
+  /** Opens a connection to a port of a machine. */
+  public Route route(Machine entry, PortConfig.Protocol protocol, int port) {
+    return local(entry, protocol, port)
+        .orElseGet(
+            () -> {
+              List<Gossip.Known> known = gossip.known(entry);
+              return balancers
+                  .computeIfAbsent(entry.hostname(), name -> new RoutingMesh())
+                  .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
+                  .flatMap(
+                      task ->
+                          known.stream().filter(backend -> backend.task().equals(task)).findFirst())
+                  .flatMap(backend -> ingress(entry, backend, protocol, port))
+                  .orElseGet(Route.Closed::new);
+            });
+  }
+
+  /** Returns whether a connection would reach a container, whichever backend is chosen. */
+  public boolean serves(Machine entry, PortConfig.Protocol protocol, int port) {
+    List<Route> routes =
+        local(entry, protocol, port)
+            .map(List::of)
+            .orElseGet(
+                () ->
+                    gossip.known(entry).stream()
+                        .flatMap(backend -> ingress(entry, backend, protocol, port).stream())
+                        .toList());
+    return !routes.isEmpty() && routes.stream().allMatch(Route.Open.class::isInstance);
+  }
+
+  /** Returns the route if the machine decides it without the routing mesh. */
+  private Optional<Route> local(Machine entry, PortConfig.Protocol protocol, int port) {
+    if (!entry.powered()) {
+      return Optional.of(new Route.Silent(entry.hostname() + " has no power"));
+    }
+    for (StandaloneContainer standalone : entry.containers().standalone().all()) {
+      Optional<Integer> target =
+          target(standalone.container().hostPorts().stream(), protocol, port);
+      if (target.isPresent() && standalone.lifecycle().runs()) {
+        return Optional.of(to(entry, standalone.container(), target.get()));
+      }
+    }
+    for (Task task : Gossip.serving(entry)) {
+      Optional<Integer> target =
+          target(RoutingMesh.ports(task, PortConfig.PublishMode.HOST), protocol, port);
+      if (target.isPresent()) {
+        return Optional.of(forward(entry, new Gossip.Known(task, entry), target.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Route> ingress(
+      Machine entry, Gossip.Known backend, PortConfig.Protocol protocol, int port) {
+    return target(RoutingMesh.ports(backend.task(), PortConfig.PublishMode.INGRESS), protocol, port)
+        .map(target -> forward(entry, backend, target));
+  }
+
+  private static Optional<Integer> target(
+      Stream<PortConfig> ports, PortConfig.Protocol protocol, int published) {
+    return ports
+        .filter(port -> port.getProtocol() == protocol && port.getPublishedPort() == published)
+        .map(PortConfig::getTargetPort)
+        .findFirst();
+  }
+
+  /** Forwards a connection to a task, which may be gone without the entry node knowing it. */
+  Route forward(Machine entry, Gossip.Known backend, int port) {
+    Machine owner = backend.owner();
+    String id = backend.task().getId();
+    if (!owner.powered()) {
+      return stale(entry, backend, "has no power");
+    }
+    if (!gossip.connected(entry, owner)) {
+      return stale(entry, backend, "it cannot reach");
+    }
+    return Gossip.serving(owner).stream().anyMatch(task -> task.getId().equals(id))
+        ? to(owner, owner.containers().tasks().of(id).orElseThrow(), port)
+        : stale(entry, backend, "has ended");
+  }
+
+  private static Route stale(Machine entry, Gossip.Known backend, String problem) {
+    return new Route.Silent(
+        "%s still sends to %s on %s, which %s"
+            .formatted(
+                entry.hostname(), name(backend.task()), backend.owner().hostname(), problem));
+  }
+
+  static Route to(Machine owner, Container container, int port) {
+    return container.state() == Container.State.PAUSED
+        ? new Route.Silent("%s on %s is paused".formatted(container.name(), owner.hostname()))
+        : new Route.Open(
+            owner.containers().withId(container.id()).orElseThrow().lifecycle(),
+            owner.hostname(),
+            port);
+  }
+
+  /**
+   * Returns a container's name, or {@code web.1} for a task. A global task has its node's id as
+   * slot.
+   */
+  public static String name(Container container) {
+    return container.isOwn() ? container.name() : name(container.task());
+  }
+
+  private static String name(Task task) {
+    String container = Dns.containerName(task);
+    return container.substring(0, container.lastIndexOf('.'));
+  }
+}

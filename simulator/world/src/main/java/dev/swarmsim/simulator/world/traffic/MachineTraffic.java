@@ -1,0 +1,84 @@
+package dev.swarmsim.simulator.world.traffic;
+
+import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.simulator.container.MachineNetwork;
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.net.Delay;
+import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** The connections that start on one machine. */
+public final class MachineTraffic implements MachineNetwork {
+  private static final long LOCAL_NANOS = 60_000;
+
+  private final Environment world;
+  private final IngressRouter router;
+  private final Machine machine;
+
+  /** The number of connections so far, by virtual address or name. */
+  private final Map<String, Integer> turns = new TreeMap<>();
+
+  private Optional<RandomGenerator> delays = Optional.empty();
+
+  public MachineTraffic(Environment world, IngressRouter router, Machine machine) {
+    this.world = world;
+    this.router = router;
+    this.machine = machine;
+  }
+
+  @Override
+  public Route connect(String host, int port) {
+    Optional<Machine> target =
+        host.equals("localhost") || host.startsWith("127.")
+            ? Optional.of(machine)
+            : world.machines().resolve(host);
+    return target.map(entry -> connect(entry, port)).orElseGet(Route.UnknownHost::new);
+  }
+
+  Route connect(Machine entry, int port) {
+    return world.gossip().connected(machine, entry)
+        ? router.route(entry, PortConfig.Protocol.TCP, port)
+        : new Route.Silent(machine.hostname() + " cannot reach " + entry.hostname());
+  }
+
+  @Override
+  public ContainerNetwork inside(Container container, String hostsFile) {
+    return new ContainerTraffic(this, new Neighbours(world, machine, container), hostsFile);
+  }
+
+  /** Connects to the next task behind a virtual address. */
+  Route balance(String address, List<Gossip.Known> backends, int port) {
+    return router.forward(machine, rotated(address, backends).getFirst(), port);
+  }
+
+  /** Returns a list that starts one element later on each call with the same key. */
+  <T> List<T> rotated(String key, List<T> all) {
+    var rotated = new ArrayList<>(all);
+    if (all.size() > 1) {
+      Collections.rotate(rotated, 1 - turns.merge(key, 1, Integer::sum));
+    }
+    return rotated;
+  }
+
+  /** Draws a round-trip time from a stream of its own, so that it does not affect swarm traffic. */
+  long roundTripNanos(String node) {
+    String own = machine.hostname();
+    RandomGenerator random =
+        delays.orElseGet(() -> world.streams().stream("container-traffic", own));
+    delays = Optional.of(random);
+    long local = LOCAL_NANOS + random.nextLong(LOCAL_NANOS);
+    return node.equals(own)
+        ? local
+        : local + Delay.DEFAULT.draw(random) + Delay.DEFAULT.draw(random);
+  }
+}

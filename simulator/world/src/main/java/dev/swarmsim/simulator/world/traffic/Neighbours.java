@@ -1,0 +1,107 @@
+package dev.swarmsim.simulator.world.traffic;
+
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.mesh.Dns;
+import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.scheduler.model.NetworkAttachment;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.Gossip;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The containers, services and machines that a client container can address. */
+record Neighbours(Environment world, Machine machine, Container client) {
+  /** A running container's address on one network. */
+  record Attached(Machine owner, Container container, String address, List<String> aliases) {}
+
+  /** Returns the client's networks, except ingress, which carries only published ports. */
+  List<Network> networks() {
+    return client.task().getNetworksList().stream()
+        .map(NetworkAttachment::getNetwork)
+        .filter(network -> !Networks.isIngress(network))
+        .toList();
+  }
+
+  static String name(Network network) {
+    return network.getSpec().getAnnotations().getName();
+  }
+
+  boolean isOn(String name) {
+    return networks().stream().anyMatch(network -> name(network).equals(name));
+  }
+
+  /** Returns whether the client has a route out of its networks. */
+  boolean hasGateway() {
+    return !isOn("none")
+        && (client.task().getNetworksCount() == 0
+            || client.task().getNetworksList().stream()
+                .anyMatch(attachment -> !attachment.getNetwork().getSpec().getInternal()));
+  }
+
+  boolean reaches(Machine other) {
+    return other.powered() && world.gossip().connected(machine, other);
+  }
+
+  /** Returns the running containers on a network that packets can reach. */
+  Stream<Attached> on(Network network) {
+    boolean overlay = Networks.OVERLAY.equals(network.getDriverState().getName());
+    return (overlay ? world.machines().all() : List.of(machine))
+        .stream()
+            .filter(this::reaches)
+            .flatMap(
+                owner ->
+                    owner.containers().active().stream()
+                        .filter(container -> container.state().alive())
+                        .flatMap(container -> attached(owner, container, network.getId())));
+  }
+
+  private static Stream<Attached> attached(Machine owner, Container container, String networkId) {
+    return container.task().getNetworksList().stream()
+        .filter(at -> at.getNetwork().getId().equals(networkId) && at.getAddressesCount() > 0)
+        .map(
+            at ->
+                new Attached(
+                    owner,
+                    container,
+                    Dns.address(container.task(), networkId),
+                    at.getAliasesList()));
+  }
+
+  Optional<Attached> containerAt(String address) {
+    return networks().stream()
+        .flatMap(this::on)
+        .filter(found -> found.address().equals(address))
+        .findFirst();
+  }
+
+  /**
+   * Returns the tasks behind a virtual address, in the possibly stale view of the client's node.
+   */
+  List<Gossip.Known> behind(String address) {
+    List<Network> networks = networks();
+    return world.gossip().known(machine).stream()
+        .filter(
+            known ->
+                networks.stream()
+                    .anyMatch(
+                        network ->
+                            Dns.vip(known.task(), network.getId()).equals(Optional.of(address))))
+        .toList();
+  }
+
+  /** Returns the machine at an address. The gateway of a bridge is the client's own machine. */
+  Optional<Machine> machineAt(String address) {
+    if (!hasGateway()) {
+      return Optional.empty();
+    }
+    boolean gateway =
+        address.equals("172.17.0.1")
+            || machine.networks().own().stream()
+                .flatMap(network -> network.getIpam().getConfigsList().stream())
+                .anyMatch(config -> config.getGateway().equals(address));
+    return gateway ? Optional.of(machine) : world.machines().resolve(address);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.swarmsim.simulator.container.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pipes, redirections, text filters and script files. */
+class PipesAndScriptsTest {
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final ProcessContext CONTEXT =
+      new ProcessContext(
+          "h",
+          Map.of("PATH", "/app"),
+          Map.of(
+              "/app/entry.sh",
+              "#!/bin/sh\necho $# $1\nexec \"$@\"\n",
+              "/app/self",
+              "#!/bin/sh\nself"),
+          0);
+
+  private static String output(Shell shell) {
+    return shell.lines().stream().map(Printed::text).collect(Collectors.joining(","));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          seq 12 | grep '^1.*2$' => 12
+          seq 3 | grep -vE '1|3' => 2
+          echo a | grep -q b || echo none => none
+          seq 9 | head -4 | tail -n 2 | sort -r => 4,3
+          seq 2 | while read n; do sleep 1; echo x$n; done | wc -l => 2
+          echo $(sleep 2; echo late) ${x:-$(sleep 1; echo too)} => late too
+          { echo a; sleep 1; echo b >&2; } >/f 2>&1; echo c; cat /f => c,a,b
+          x=1; (x=2; cd /app); echo $x $(pwd) => 1 /
+          entry.sh echo 'a  b' => 2 echo,a  b
+          cp -r /app /b; cd /b; mv self other; ls => entry.sh,other
+          """)
+  void scriptPrintsTheSameWholeAndInSteps(String text, String expected) {
+    Script script = ShellReader.read(text);
+    Shell stepped = Shell.evaluate(script, CONTEXT, 0, NEVER);
+    while (stepped.wakesNanos() != NEVER) {
+      long next = stepped.wakesNanos();
+      stepped = stepped.resume(next) ? stepped : Shell.evaluate(script, CONTEXT, next, NEVER);
+    }
+    assertEquals(expected, output(Shell.evaluate(script, CONTEXT, NEVER, NEVER)));
+    assertEquals(expected, output(stepped));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"self", "cat /proc/1/status | grep x", "grep x /etc/app.conf", "curl localhost"})
+  void shellDoesNotGuessWhatItCannotKnow(String text) {
+    assertTrue(Shell.evaluate(ShellReader.read(text), CONTEXT, NEVER, NEVER).unknown());
+  }
+
+  @Test
+  void buildAssumesThatUnsupportedCommandsSucceed() {
+    Shell shell =
+        Shell.evaluateAssuming(
+            ShellReader.read("apk add x && curl -s example.com | grep y && echo done"), CONTEXT);
+    assertEquals("done", output(shell));
+    assertEquals(List.of("apk", "curl"), shell.assumed());
+  }
+}
