@@ -53,6 +53,7 @@ public final class ComposeLoader {
   /** Like {@link #load(List)}, but substitutes variables only if requested. */
   public Compose load(List<String> names, boolean interpolate) throws ComposeException {
     var read = new ArrayList<Mapping>();
+    var warnings = new ArrayList<String>();
     for (String name : names) {
       String text =
           files
@@ -62,7 +63,12 @@ public final class ComposeLoader {
                       new ComposeException(
                           new Place(name, 0, 0),
                           "open %s: no such file or directory".formatted(name)));
-      read.add(ComposeYaml.read(name, text));
+      Mapping file = ComposeYaml.read(name, text);
+      if (CloudStackfile.is(name, file)) {
+        warnings.add(CloudStackfile.warning(name, file));
+        file = CloudStackfile.toCompose(file);
+      }
+      read.add(file);
     }
     String directory = Paths.directory(names.getFirst());
     Mapping merged = null;
@@ -75,7 +81,8 @@ public final class ComposeLoader {
       Mapping done = normalize(filled, version, directory);
       merged = merged == null ? done : Merge.files(merged, done);
     }
-    return new Compose(merged, Properties.warnings(read));
+    warnings.addAll(Properties.warnings(read));
+    return new Compose(merged, warnings);
   }
 
   /**

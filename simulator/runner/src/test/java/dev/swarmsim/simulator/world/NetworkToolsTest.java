@@ -107,4 +107,16 @@ class NetworkToolsTest extends SingleEngineFixture {
           - {at: 68s, on: m1, docker: exec box sh -c '! ping -c2 -W1 w1', shows: 100% packet loss}
         """);
   }
+
+  @Test
+  void linksAndExtraHostsResolveOnTheDefaultBridge() {
+    docker("rm -f box");
+    docker("run -d --name store shop/db");
+    createBox(
+        "'Cmd':['sleep','1d'],'HostConfig':{'Links':['store:db'],'ExtraHosts':['gw:host-gateway']}");
+    docker("start box");
+    assertEquals("172.17.0.2      db\n", inBox("getent hosts db"));
+    assertEquals("172.17.0.1      gw\n", inBox("getent hosts gw"));
+    assertTrue(inBox("! nslookup gw").contains("NXDOMAIN"));
+  }
 }

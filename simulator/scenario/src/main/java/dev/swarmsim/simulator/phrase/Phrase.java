@@ -15,6 +15,9 @@ import java.util.List;
 public enum Phrase {
   // ---- Docker commands
   NOT_SIMULATED("swarmsim does not simulate %s"),
+  CLOUD_STACKFILE(
+      "%s is a stackfile of Docker Cloud, which was discontinued. swarmsim converts it; docker does"
+          + " not."),
   EARLY_FLAGS("flags before the command (%s)"),
   STREAMED_STATS("docker stats without --no-stream"),
   IPV6_SUBNETS("IPv6 subnets (%s)"),

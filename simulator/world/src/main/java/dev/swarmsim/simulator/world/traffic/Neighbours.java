@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -68,6 +69,34 @@ record Neighbours(Environment world, Machine machine, Container client) {
                     container,
                     Dns.address(container.task(), networkId),
                     at.getAliasesList()));
+  }
+
+  /** Returns the address of the container that {@code --link NAME:ALIAS} gave this name. */
+  List<String> linked(String alias) {
+    List<String> names =
+        client.own().stream()
+            .flatMap(
+                plan -> Stream.concat(Stream.of(plan.host()), plan.networks().values().stream()))
+            .flatMap(Neighbours::links)
+            .filter(link -> link.contains(alias))
+            .map(List::getFirst)
+            .toList();
+    return names.stream()
+        .flatMap(
+            name ->
+                networks().stream()
+                    .flatMap(this::on)
+                    .filter(found -> found.container().name().equals(name)))
+        .map(Attached::address)
+        .limit(1)
+        .toList();
+  }
+
+  private static Stream<List<String>> links(Object settings) {
+    return settings instanceof Map<?, ?> map && map.get("Links") instanceof List<?> links
+        ? links.stream()
+            .map(link -> List.of(String.valueOf(link).replaceAll("[^:]*/", "").split(":", 2)))
+        : Stream.empty();
   }
 
   Optional<Attached> containerAt(String address) {
