@@ -1,0 +1,21 @@
+// Times and counts as text. All times in the stage's modules are virtual microseconds.
+
+export const SECOND = 1e6;
+
+/** Formats a time as 1:05.250, or as 1:05 without decimals. */
+export function clockText(t, decimals = 3) {
+  const seconds = Math.floor(t / SECOND), minutes = Math.floor(seconds / 60);
+  const two = number => String(number % 60).padStart(2, "0");
+  const fraction = decimals ? "." + String(Math.floor(t % SECOND)).padStart(6, "0").slice(0, decimals) : "";
+  return `${minutes < 60 ? minutes : Math.floor(minutes / 60) + ":" + two(minutes)}:${two(seconds)}${fraction}`;
+}
+
+export const speedText = speed => speed >= 1 || !Number.isInteger(1 / speed) ? `${speed}×` : `1/${1 / speed}`;
+export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+export const isAre = count => count === 1 ? "is" : "are";
+export const byName = new Intl.Collator("en", {numeric: true}).compare;
+
+/** Lists up to three nodes by name, and more by their number. */
+export function nodeList(nodes) {
+  return nodes.length > 3 ? `${nodes.length} nodes` : new Intl.ListFormat("en-GB").format(nodes.map(node => node.name));
+}

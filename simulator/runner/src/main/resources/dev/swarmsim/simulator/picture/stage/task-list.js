@@ -1,0 +1,35 @@
+// The tasks of one node: named chips while they fit, then numbers, then dots.
+import {arrange, differs, html, setChildren, setText, spoken} from "./dom.js";
+import {TASK_STATES} from "./sentence.js";
+
+export class TaskList {
+  element = html("div");
+  #more = html("span", {class: "tasks-more"});
+  #chips = new Map();
+  #pick;
+
+  constructor(pick) {
+    this.#pick = pick;
+  }
+
+  /** @param room the most tasks that fit as {names, numbers, dots} */
+  draw(tasks, room) {
+    const size = tasks.length <= room.names ? "names" : tasks.length <= room.numbers ? "numbers" : "dots";
+    if (!differs(this.element, tasks, size)) return;
+    this.element.className = `tasks ${size}`;
+    this.#chips = new Map(tasks.slice(0, room.dots).map(task => [task.id, this.#chip(task, size)]));
+    setText(this.#more, `+${tasks.length - room.dots}`);
+    arrange(this.element, [...this.#chips.values(), ...tasks.length > room.dots ? [this.#more] : []]);
+  }
+
+  #chip(task, size) {
+    const chip = this.#chips.get(task.id) ?? html("button", {type: "button", "aria-haspopup": "menu", "data-task": task.name});
+    if (!differs(chip, task, size)) return chip;
+    chip.className = `task ${task.state} colour-${task.colour}`;
+    chip.title = `${task.name}: ${TASK_STATES[task.state]}`;
+    chip.tabIndex = size === "names" ? 0 : -1; // The arrow keys reach the rest.
+    chip.onclick = () => this.#pick({...task, kind: "task"}, chip);
+    if (size === "dots") return setChildren(chip);
+    return size === "names" ? setChildren(chip, task.name) : setChildren(chip, spoken(task.service + "."), task.slot.length < 4 && task.slot);
+  }
+}
