@@ -1,0 +1,44 @@
+package dev.swarmsim.cli;
+
+import dev.swarmsim.simulator.json.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+class CompareCommandTest {
+  private static final String WORKER_LOST = "../scenarios/worker-lost.yaml";
+
+  private final Shell shell = new Shell(new WorldSimulator());
+
+  @Test
+  void tableContinuesUntilKubernetesReplacesThePods() {
+    String table = shell.type("compare", WORKER_LOST).out();
+
+    assertTrue(table.matches("(?s).*\\+(19|2\\d) s  Swarm +a new task of web runs \\(2 times\\).*the run ends.*\\+353 s  Kubernetes  new pods.*not simulated.*"), table);
+  }
+
+  @Test
+  void recordedRunGivesTheSameTable(@TempDir Path directory) {
+    String recording = directory.resolve("run").toString();
+    shell.type("run", WORKER_LOST, "--record", recording);
+
+    assertEquals(shell.type("compare", WORKER_LOST).out(), shell.type("compare", recording).out());
+  }
+
+  @Test
+  void jsonHasThePhasesWithTheirTimes() {
+    var json = (Map<?, ?>) Json.parse(shell.type("compare", WORKER_LOST, "--format", "json").out());
+
+    var last = (Map<?, ?>) ((List<?>) json.get("phases")).getLast();
+    assertEquals("evicted", last.get("phase"));
+    assertEquals(413_000_000_000L, last.get("fromNanos"));
+  }
+
+  @Test
+  void runThatStopsBeforeItsFaultSaysSo() {
+    assertTrue(shell.type("compare", WORKER_LOST, "--at", "50s").out().contains("No fault or change"));
+  }
+}
