@@ -1,6 +1,13 @@
 package dev.swarmsim.server;
 
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,10 +27,10 @@ final class ServerLoad {
   private static final int MANAGERS = 3;
   private static final int SERVICES = 10;
   private static final double MILLI = 1e6;
+private static final int BUFFER_BYTES = 128 << 10;
+private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1.1 200 .*?Content-Length: (\\d+).*?\r\n\r\n");
 
   private final Served swarm;
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private ServerLoad(Served swarm) {
     this.swarm = swarm;
@@ -34,15 +41,15 @@ final class ServerLoad {
    *
    * @param args nodes, tasks, seconds for each row; default 1000 10000 5
    */
-  public static void main(String[] args) throws InterruptedException {
+  public static void main(String[] args) {
     int nodes = args.length > 0 ? Integer.parseInt(args[0]) : 1_000;
     int tasks = args.length > 1 ? Integer.parseInt(args[1]) : 10_000;
     int seconds = args.length > 2 ? Integer.parseInt(args[2]) : 5;
     try (Served swarm = Served.swarm(MANAGERS, nodes - MANAGERS, 0, 1)) {
       var load = new ServerLoad(swarm);
       load.fill(tasks);
-      System.out.println("| request | clients | requests/s | p50, ms | p99, ms | bytes |");
-      System.out.println("|---|---|---|---|---|---|");
+      System.out.println("| request | clients | requests/s | p50, ms | p99, ms | CPU per request, ms | bytes |");
+      System.out.println("|---|---|---|---|---|---|---|");
       for (String path : new String[] {"/_ping", "/info", "/services", "/nodes", "/tasks"}) {
         load.measure(path, 1, seconds);
       }
@@ -78,50 +85,62 @@ final class ServerLoad {
         (System.nanoTime() - begin) / (MILLI * 1_000));
   }
 
-  private void measure(String path, int clients, int seconds) throws InterruptedException {
-    InetSocketAddress address = swarm.address("m1");
-    URI uri = URI.create("http://127.0.0.1:" + address.getPort() + path);
-    HttpRequest request = HttpRequest.newBuilder(uri).build();
-    var nanos = new AtomicLong[clients * 20_000];
-    var count = new AtomicInteger();
+  private void measure(String path, int clients, int seconds) {
+    var nanos = new ConcurrentLinkedQueue<Long>();
     var bytes = new AtomicLong();
-    var begun = new CountDownLatch(1);
-    long[] end = new long[1];
+    long cpuBefore = cpuNanos();
+    long begin = System.nanoTime();
+    long end = begin + TimeUnit.SECONDS.toNanos(seconds);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < clients; i++) {
-        threads.execute(
-            () -> {
-              try {
-                begun.await();
-                while (System.nanoTime() < end[0]) {
-                  long begin = System.nanoTime();
-                  String body = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-                  bytes.set(body.length());
-                  int at = count.getAndIncrement();
-                  if (at < nanos.length) {
-                    nanos[at] = new AtomicLong(System.nanoTime() - begin);
-                  }
-                }
-              } catch (IOException failure) {
-                throw new java.io.UncheckedIOException(failure);
-              } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        threads.execute(() -> {
+          try (SocketChannel connection = SocketChannel.open(swarm.address("m1"))) {
+            ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+            for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
+              bytes.set(get(connection, path, buffer));
+              nanos.add(System.nanoTime() - sent);
+            }
+          } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+          }
+        });
       }
-      end[0] = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-      begun.countDown();
     }
-    long[] sorted =
-        Arrays.stream(nanos).filter(n -> n != null).mapToLong(AtomicLong::get).sorted().toArray();
-    System.out.printf(
-        Locale.ROOT,
-        "| `GET %s` | %d | %.0f | %.1f | %.1f | %d |%n",
-        path,
-        clients,
-        (double) count.get() / seconds,
-        sorted[sorted.length / 2] / MILLI,
-        sorted[(int) (sorted.length * 0.99)] / MILLI,
-        bytes.get());
+    double elapsedSeconds = (System.nanoTime() - begin) / (MILLI * 1_000);
+    double cpuMillis = (cpuNanos() - cpuBefore) / MILLI;
+    long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
+    System.out.printf(Locale.ROOT, "| `GET %s` | %d | %,.0f | %.1f | %.1f | %.2f | %,d |%n", path, clients, sorted.length / elapsedSeconds,
+        sorted[sorted.length / 2] / MILLI, sorted[(int) (sorted.length * 0.99)] / MILLI, cpuMillis / sorted.length, bytes.get());
+  }
+
+  /** Reads a whole response and returns the size of its body. Decoding it would cost more than serving it. */
+  private static long get(SocketChannel connection, String path, ByteBuffer buffer) throws IOException {
+    connection.write(StandardCharsets.ISO_8859_1.encode("GET " + path + " HTTP/1.1\r\nHost: m1\r\n\r\n"));
+    var start = new StringBuilder();
+    while (start.indexOf("\r\n\r\n") < 0) {
+      read(connection, buffer.clear().limit(1024));
+      start.append(StandardCharsets.ISO_8859_1.decode(buffer.flip()));
+    }
+    Matcher head = HEAD.matcher(start);
+    if (!head.lookingAt()) {
+      throw new IOException("unexpected response: " + start);
+    }
+    long length = Long.parseLong(head.group(1));
+    for (long left = length + head.end() - start.length(); left > 0; ) {
+      left -= read(connection, buffer.clear());
+    }
+    return length;
+  }
+
+  private static int read(SocketChannel connection, ByteBuffer buffer) throws IOException {
+    int count = connection.read(buffer);
+    if (count < 0) {
+      throw new IOException("the server closed the connection");
+    }
+    return count;
+  }
+
+  private static long cpuNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
   }
 }
