@@ -67,10 +67,13 @@ final class EngineListeners {
     return socket;
   }
 
-  /** Opens or closes the listeners when the daemon starts or stops. Runs on the world's thread. */
-  synchronized void update(boolean runs) {
+  /** Opens or closes the listeners when the daemon starts or stops. Runs on the world's thread.
+*
+* @return false if the port is in use
+*/
+  synchronized boolean update(boolean runs) {
     if (runs == !open.isEmpty()) {
-      return;
+      return true;
     }
     close();
     if (runs) {
@@ -78,9 +81,7 @@ final class EngineListeners {
         open();
       } catch (IOException taken) {
         // Another process has taken the port; the next call retries.
-        close();
-      }
-    }
+close(); return false; } } return true;
   }
 
   /** Closes the listeners. Safe on any thread, even while the world is running. */

@@ -1,5 +1,8 @@
 package dev.swarmsim.server;
 
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldChange;
+import java.util.concurrent.CompletableFuture;
 import dev.swarmsim.server.api.ControlPortHandler;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
@@ -33,6 +36,9 @@ public final class EngineServer implements AutoCloseable {
   private final Optional<PublishedPorts> published;
   private final InetSocketAddress control;
 
+/** Whether a daemon may have started or stopped. Confined to the world's thread. */
+private boolean listenersStale = true;
+
   private EngineServer(
       SessionWorld world, List<String> nodes, ListenOptions options, HttpServer server)
       throws IOException {
@@ -63,7 +69,10 @@ public final class EngineServer implements AutoCloseable {
         options.publishes()
             ? Optional.of(new PublishedPorts(world, nodes, server))
             : Optional.empty();
-    this.world.watch(this::updateListeners);
+    CompletableFuture<?> unused = this.world.submit(this::observeMachines); this.world.watch(this::updateListeners); }
+
+private Void observeMachines(WorldStage stage) { listenersStale = true;
+stage.watchedBy(new Observer() { @Override public void worldChanged(WorldChange change) { listenersStale = true; } }); return null;
   }
 
   /**
@@ -96,7 +105,7 @@ public final class EngineServer implements AutoCloseable {
 
   /** Opens and closes listeners to match the running daemons and the published ports. */
   private void updateListeners(WorldStage stage) {
-    engines.forEach((node, listeners) -> listeners.update(stage.runs(node)));
+    if (listenersStale) { listenersStale = false; engines.forEach((node, listeners) -> listenersStale |= !listeners.update(stage.runs(node))); }
     published.ifPresent(ports -> ports.update(stage));
   }
 

@@ -29,7 +29,7 @@ final class NodeOperations {
             daemon
                 .nodes()
                 .list(filter)
-                .thenApply(nodes -> Responses.ok(json(call, daemon.certificates(), nodes))));
+                .thenApply(nodes -> json(call, daemon.certificates(), nodes)));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
@@ -56,9 +56,9 @@ final class NodeOperations {
   }
 
   /** During a rotation the JSON depends on more than the node, so it cannot be cached. */
-  private static List<?> json(EngineCall call, NodeCertificates certificates, List<Node> nodes) {
+  private static HttpResponse json(EngineCall call, NodeCertificates certificates, List<Node> nodes) {
     return certificates.rotating()
-        ? nodes.stream().map(certificates::json).toList()
-        : nodes.stream().map(node -> call.renderings().of(node, certificates::json)).toList();
+        ? Responses.ok(nodes.stream().map(certificates::json).toList())
+        : call.renderings().list(nodes, certificates::json);
   }
 }

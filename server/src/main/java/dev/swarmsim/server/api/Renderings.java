@@ -1,5 +1,8 @@
 package dev.swarmsim.server.api;
 
+import dev.swarmsim.server.http.HttpResponse;
+import java.util.HashMap;
+import java.util.List;
 import com.google.protobuf.Message;
 import dev.swarmsim.simulator.json.Json;
 import java.util.Map;
@@ -12,6 +15,21 @@ import java.util.function.Function;
  */
 final class Renderings {
   private final Map<Message, Json.Written> texts = new WeakHashMap<>();
+
+/** The latest list of each kind; never iterated. */
+private final Map<Class<?>, RenderedList> lists = new HashMap<>();
+
+private record RenderedList(List<?> objects, HttpResponse response) {}
+
+/** Returns the response for a list of objects, which is reused while none of them changes. */
+synchronized <M extends Message> HttpResponse list(List<M> objects, Function<M, ?> write) {
+ if (objects.isEmpty()) { return Responses.ok(objects); }
+ Class<?> kind = objects.getFirst().getClass();
+ RenderedList known = lists.get(kind);
+if (known == null || !known.objects().equals(objects)) {
+ known = new RenderedList(objects, Responses.ok(objects.stream().map(object -> of(object, write)).toList())); lists.put(kind, known); }
+ return known.response();
+}
 
   /**
    * Returns the JSON of an object.

@@ -25,7 +25,6 @@ final class TaskOperations {
     var filter = new TaskFilter(call.filters());
     return call.await(daemon -> daemon.tasks().list(filter))
         .thenApply(
-            all -> all.stream().map(task -> call.renderings().of(task, TaskJson::of)).toList())
-        .thenApply(Responses::ok);
+            all -> call.renderings().list(all, TaskJson::of));
   }
 }

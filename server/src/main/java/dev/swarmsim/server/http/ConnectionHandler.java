@@ -1,5 +1,6 @@
 package dev.swarmsim.server.http;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFutureListener;
@@ -46,9 +47,10 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   private final Limits limits;
   private final RequestTimeout timeout;
   private final ArrayDeque<FullHttpRequest> waiting = new ArrayDeque<>();
-  private boolean responding;
+  private final EncodedBodies bodies;
+private boolean responding;
 
-  ConnectionHandler(HttpHandler handler, Limits limits, RequestTimeout timeout) {
+  ConnectionHandler(HttpHandler handler, Limits limits, RequestTimeout timeout, EncodedBodies bodies) { this.bodies = bodies;
     this.timeout = timeout;
     this.handler = handler;
     this.limits = limits;
@@ -150,16 +152,16 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
 
   private void writeComplete(
       ChannelHandlerContext context, HttpResponse.Complete response, Framing framing) {
-    byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+    ByteBuf body = bodies.encode(response.body()); int length = body.readableBytes();
     var message =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(response.status()),
-            framing.withoutBody() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+            framing.withoutBody() ? body.skipBytes(length) : body);
     sorted(response.headers(), response.contentType()).forEach(message.headers()::set);
     if (response.status() != HttpResponseStatus.NO_CONTENT.code()
         && response.status() != HttpResponseStatus.NOT_MODIFIED.code()) {
-      message.headers().setInt(CONTENT_LENGTH, body.length);
+      message.headers().setInt(CONTENT_LENGTH, length);
     }
     if (framing.keepAlive()) {
       var unused =

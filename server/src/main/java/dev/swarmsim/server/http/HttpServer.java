@@ -29,6 +29,7 @@ public final class HttpServer implements AutoCloseable {
   static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
   private final Limits limits;
+private final EncodedBodies bodies = new EncodedBodies();
   private final Optional<ByteBufAllocator> buffers;
   private final ListeningSockets sockets;
   private final MultiThreadIoEventLoopGroup loops;
@@ -152,7 +153,7 @@ public final class HttpServer implements AutoCloseable {
         .addLast(new HttpServerCodec(limits.lineBytes(), limits.headerBytes(), 8192))
         .addLast(new HttpObjectAggregator(limits.bodyBytes()))
         .addLast(new FlowControlHandler())
-        .addLast(new ConnectionHandler(handler, limits, requestTimeout));
+        .addLast(new ConnectionHandler(handler, limits, requestTimeout, bodies));
   }
 
   /** Closes all listeners and connections. */
@@ -160,6 +161,6 @@ public final class HttpServer implements AutoCloseable {
   public void close() {
     loops
         .shutdownGracefully(QUIET_MILLIS, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS);
+        .awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS); bodies.close();
   }
 }

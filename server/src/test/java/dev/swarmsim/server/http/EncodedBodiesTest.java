@@ -1,0 +1,27 @@
+package dev.swarmsim.server.http;
+
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+class EncodedBodiesTest {
+  @Test
+  void slowReaderKeepsItsBodyAfterEviction() {
+    String body = "é".repeat(EncodedBodies.MIN_SHARED_CHARACTERS);
+    try (var bodies = new EncodedBodies()) {
+      ByteBuf fast = bodies.encode(body);
+      ByteBuf slow = bodies.encode(body);
+      assertSame(fast.unwrap(), slow.unwrap());
+
+      fast.skipBytes(fast.readableBytes()).release();
+      for (int i = 0; i < EncodedBodies.MAX_ENTRIES; i++) {
+        bodies.encode(body + i).release();
+      }
+
+      assertEquals(body, slow.toString(StandardCharsets.UTF_8));
+      assertTrue(slow.release());
+    }
+  }
+}
