@@ -17,6 +17,7 @@ final class CommandTable {
               "Learn",
               new Row("demo", DemoCommand::new),
               new Row("explain", ExplainCommand::new),
+              new Row("compare", CompareCommand::new),
               new Row("quorum", QuorumCommand::new)),
           group(
               "Test",

@@ -14,23 +14,31 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
 /** Prints what Swarm did in a run beside what Kubernetes would have done. */
 @picocli.CommandLine.Command(
     header = "Shows what Kubernetes would do under the faults of a run.",
     description = KubernetesComparison.BASIS,
     footer = {
-      "  swarmsim compare scenarios/worker-lost.yaml   new tasks in 20 s, pods in 353 s",
+      "  swarmsim compare scenarios/worker-lost.yaml   new pods after 353 s",
       "  swarmsim compare scenarios/quorum-loss.yaml --format json",
       "  swarmsim compare session1 --at 5m             a recorded session"
     })
 final class CompareCommand extends CliCommand {
   @Mixin private RunSelection selection;
 
-  @Option(names = "--at", paramLabel = "TIME", converter = DurationConverter.class,
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
       description = "Stop at this virtual time, such as 1m30s (default: the end).")
   private Optional<Long> at = Optional.empty();
 
-  @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "text", description = "Output format: text or json (default: text).")
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "Output format: text or json (default: text).")
   private InspectCommand.OutputFormat format;
 
   private final Simulator simulator;
@@ -45,7 +53,8 @@ final class CompareCommand extends CliCommand {
   public Integer call() throws ScenarioException {
     var recorder = new KubernetesRecorder();
     Optional<Session> session = selection.session(simulator, at);
-    KubernetesComparison comparison = recorder.finish(session.isPresent() ? replay(session.get(), recorder) : run(recorder));
+    KubernetesComparison comparison =
+        recorder.finish(session.isPresent() ? replay(session.get(), recorder) : run(recorder));
     switch (format) {
       case TEXT -> ComparisonTable.lines(comparison, paint(context)).forEach(this::print);
       case JSON -> printData(json(comparison) + "\n", context);
@@ -68,12 +77,21 @@ final class CompareCommand extends CliCommand {
 
   /** Replays the session and returns its end time. */
   private long replay(Session session, KubernetesRecorder recorder) {
-    return session.replay(RunOptions.DEFAULT.watchedBy(recorder), Journal.NONE, simulator.reader(), context.interrupted(), this::printError).stage().nowNanos();
+    return session
+        .replay(
+            RunOptions.DEFAULT.watchedBy(recorder),
+            Journal.NONE,
+            simulator.reader(),
+            context.interrupted(),
+            this::printError)
+        .stage()
+        .nowNanos();
   }
 
   private static String json(KubernetesComparison comparison) {
     JsonObject json = JsonOutput.by(Version.build());
     comparison.phasesJson().forEach(json::put);
-    return JsonOutput.text(json.put("rows", comparison.rowsJson()).put("omittedRows", comparison.omittedRows()));
+    return JsonOutput.text(
+        json.put("rows", comparison.rowsJson()).put("omittedRows", comparison.omittedRows()));
   }
 }

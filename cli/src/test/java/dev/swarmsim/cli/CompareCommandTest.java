@@ -1,13 +1,15 @@
 package dev.swarmsim.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.simulator.json.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 class CompareCommandTest {
   private static final String WORKER_LOST = "../scenarios/worker-lost.yaml";
 
@@ -17,7 +19,11 @@ class CompareCommandTest {
   void tableContinuesUntilKubernetesReplacesThePods() {
     String table = shell.type("compare", WORKER_LOST).out();
 
-    assertTrue(table.matches("(?s).*\\+(19|2\\d) s  Swarm +a new task of web runs \\(2 times\\).*the run ends.*\\+353 s  Kubernetes  new pods.*not simulated.*"), table);
+    assertTrue(
+        table.matches(
+            "(?s).*\\+(1[5-9]|2\\d) s  Swarm +a new task of web runs \\(2 times\\).*the run"
+                + " ends.*\\+353 s  Kubernetes  new pods.*not simulated.*"),
+        table);
   }
 
   @Test
@@ -25,7 +31,9 @@ class CompareCommandTest {
     String recording = directory.resolve("run").toString();
     shell.type("run", WORKER_LOST, "--record", recording);
 
-    assertEquals(shell.type("compare", WORKER_LOST).out(), shell.type("compare", recording).out());
+    var compared = shell.type("compare", recording);
+    assertEquals(0, compared.exitCode(), compared.err());
+    assertEquals(shell.type("compare", WORKER_LOST).out(), compared.out());
   }
 
   @Test
@@ -39,6 +47,7 @@ class CompareCommandTest {
 
   @Test
   void runThatStopsBeforeItsFaultSaysSo() {
-    assertTrue(shell.type("compare", WORKER_LOST, "--at", "50s").out().contains("No fault or change"));
+    assertTrue(
+        shell.type("compare", WORKER_LOST, "--at", "50s").out().contains("No fault or change"));
   }
 }

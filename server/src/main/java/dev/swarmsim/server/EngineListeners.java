@@ -67,10 +67,11 @@ final class EngineListeners {
     return socket;
   }
 
-  /** Opens or closes the listeners when the daemon starts or stops. Runs on the world's thread.
-*
-* @return false if the port is in use
-*/
+  /**
+   * Opens or closes the listeners when the daemon starts or stops. Runs on the world's thread.
+   *
+   * @return false if the port is in use
+   */
   synchronized boolean update(boolean runs) {
     if (runs == !open.isEmpty()) {
       return true;
@@ -81,7 +82,11 @@ final class EngineListeners {
         open();
       } catch (IOException taken) {
         // Another process has taken the port; the next call retries.
-close(); return false; } } return true;
+        close();
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Closes the listeners. Safe on any thread, even while the world is running. */

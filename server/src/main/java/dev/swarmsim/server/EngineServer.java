@@ -1,14 +1,13 @@
 package dev.swarmsim.server;
 
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.WorldChange;
-import java.util.concurrent.CompletableFuture;
 import dev.swarmsim.server.api.ControlPortHandler;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /**
@@ -36,8 +36,8 @@ public final class EngineServer implements AutoCloseable {
   private final Optional<PublishedPorts> published;
   private final InetSocketAddress control;
 
-/** Whether a daemon may have started or stopped. Confined to the world's thread. */
-private boolean listenersStale = true;
+  /** Whether a daemon may have started or stopped. Confined to the world's thread. */
+  private boolean listenersStale = true;
 
   private EngineServer(
       SessionWorld world, List<String> nodes, ListenOptions options, HttpServer server)
@@ -69,10 +69,20 @@ private boolean listenersStale = true;
         options.publishes()
             ? Optional.of(new PublishedPorts(world, nodes, server))
             : Optional.empty();
-    CompletableFuture<?> unused = this.world.submit(this::observeMachines); this.world.watch(this::updateListeners); }
+    CompletableFuture<?> unused = this.world.submit(this::observeMachines);
+    this.world.watch(this::updateListeners);
+  }
 
-private Void observeMachines(WorldStage stage) { listenersStale = true;
-stage.watchedBy(new Observer() { @Override public void worldChanged(WorldChange change) { listenersStale = true; } }); return null;
+  private Void observeMachines(WorldStage stage) {
+    listenersStale = true;
+    stage.watchedBy(
+        new Observer() {
+          @Override
+          public void worldChanged(WorldChange change) {
+            listenersStale = true;
+          }
+        });
+    return null;
   }
 
   /**
@@ -105,7 +115,10 @@ stage.watchedBy(new Observer() { @Override public void worldChanged(WorldChange 
 
   /** Opens and closes listeners to match the running daemons and the published ports. */
   private void updateListeners(WorldStage stage) {
-    if (listenersStale) { listenersStale = false; engines.forEach((node, listeners) -> listenersStale |= !listeners.update(stage.runs(node))); }
+    if (listenersStale) {
+      listenersStale = false;
+      engines.forEach((node, listeners) -> listenersStale |= !listeners.update(stage.runs(node)));
+    }
     published.ifPresent(ports -> ports.update(stage));
   }
 

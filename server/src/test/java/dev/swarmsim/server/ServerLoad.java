@@ -1,34 +1,27 @@
 package dev.swarmsim.server;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.io.IOException;
 import java.nio.channels.SocketChannel;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Measures how long a large served swarm takes to answer; run by {@code scripts/bench-server}. */
 final class ServerLoad {
   private static final int MANAGERS = 3;
   private static final int SERVICES = 10;
   private static final double MILLI = 1e6;
-private static final int BUFFER_BYTES = 128 << 10;
-private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1.1 200 .*?Content-Length: (\\d+).*?\r\n\r\n");
+  private static final int BUFFER_BYTES = 128 << 10;
+  private static final Pattern HEAD =
+      Pattern.compile("(?s)HTTP/1.1 200 .*?Content-Length: (\\d+).*?\r\n\r\n");
 
   private final Served swarm;
 
@@ -48,7 +41,8 @@ private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1.1 200 .*?Content
     try (Served swarm = Served.swarm(MANAGERS, nodes - MANAGERS, 0, 1)) {
       var load = new ServerLoad(swarm);
       load.fill(tasks);
-      System.out.println("| request | clients | requests/s | p50, ms | p99, ms | CPU per request, ms | bytes |");
+      System.out.println(
+          "| request | clients | requests/s | p50, ms | p99, ms | CPU per request, ms | bytes |");
       System.out.println("|---|---|---|---|---|---|---|");
       for (String path : new String[] {"/_ping", "/info", "/services", "/nodes", "/tasks"}) {
         load.measure(path, 1, seconds);
@@ -93,29 +87,43 @@ private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1.1 200 .*?Content
     long end = begin + TimeUnit.SECONDS.toNanos(seconds);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < clients; i++) {
-        threads.execute(() -> {
-          try (SocketChannel connection = SocketChannel.open(swarm.address("m1"))) {
-            ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-            for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
-              bytes.set(get(connection, path, buffer));
-              nanos.add(System.nanoTime() - sent);
-            }
-          } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-          }
-        });
+        threads.execute(
+            () -> {
+              try (SocketChannel connection = SocketChannel.open(swarm.address("m1"))) {
+                ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+                for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
+                  bytes.set(get(connection, path, buffer));
+                  nanos.add(System.nanoTime() - sent);
+                }
+              } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+              }
+            });
       }
     }
     double elapsedSeconds = (System.nanoTime() - begin) / (MILLI * 1_000);
     double cpuMillis = (cpuNanos() - cpuBefore) / MILLI;
     long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
-    System.out.printf(Locale.ROOT, "| `GET %s` | %d | %,.0f | %.1f | %.1f | %.2f | %,d |%n", path, clients, sorted.length / elapsedSeconds,
-        sorted[sorted.length / 2] / MILLI, sorted[(int) (sorted.length * 0.99)] / MILLI, cpuMillis / sorted.length, bytes.get());
+    System.out.printf(
+        Locale.ROOT,
+        "| `GET %s` | %d | %,.0f | %.1f | %.1f | %.2f | %,d |%n",
+        path,
+        clients,
+        sorted.length / elapsedSeconds,
+        sorted[sorted.length / 2] / MILLI,
+        sorted[(int) (sorted.length * 0.99)] / MILLI,
+        cpuMillis / sorted.length,
+        bytes.get());
   }
 
-  /** Reads a whole response and returns the size of its body. Decoding it would cost more than serving it. */
-  private static long get(SocketChannel connection, String path, ByteBuffer buffer) throws IOException {
-    connection.write(StandardCharsets.ISO_8859_1.encode("GET " + path + " HTTP/1.1\r\nHost: m1\r\n\r\n"));
+  /**
+   * Reads a whole response and returns the size of its body. Decoding it would cost more than
+   * serving it.
+   */
+  private static long get(SocketChannel connection, String path, ByteBuffer buffer)
+      throws IOException {
+    connection.write(
+        StandardCharsets.ISO_8859_1.encode("GET " + path + " HTTP/1.1\r\nHost: m1\r\n\r\n"));
     var start = new StringBuilder();
     while (start.indexOf("\r\n\r\n") < 0) {
       read(connection, buffer.clear().limit(1024));

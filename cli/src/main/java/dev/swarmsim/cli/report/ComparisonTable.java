@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+
 /** Formats a comparison with Kubernetes as a table in chronological order. */
 public final class ComparisonTable {
   private static final String LINE = "%11s  %8s  %-10s  %s";
@@ -26,16 +27,30 @@ public final class ComparisonTable {
     for (ComparisonRow row : comparison.rows()) {
       if (!ended && row.timeNanos() > comparison.endNanos()) {
         ended = true;
-        lines.add(paint.faint(LINE.formatted(clock(comparison, comparison.endNanos()), "", "", "the run ends; if nothing else happens:")));
+        lines.add(
+            paint.faint(
+                LINE.formatted(
+                    clock(comparison, comparison.endNanos()),
+                    "",
+                    "",
+                    "the run ends; if nothing else happens:")));
       }
       String time = clock(comparison, row.timeNanos());
       if (row.side() == ComparisonRow.Side.BOTH) {
         cause = OptionalLong.of(row.timeNanos());
         lines.add(paint.strong(LINE.formatted(time, "", "both", row.text())));
       } else {
-        String after = cause.isEmpty() ? "" : "+" + Math.round((row.timeNanos() - cause.getAsLong()) / NANOS_PER_SECOND) + " s";
+        String after =
+            cause.isEmpty()
+                ? ""
+                : "+" + Math.round((row.timeNanos() - cause.getAsLong()) / NANOS_PER_SECOND) + " s";
         String text = row.text() + (row.count() > 1 ? " (" + row.count() + " times)" : "");
-        lines.add(LINE.formatted(time, after, row.side() == ComparisonRow.Side.SWARM ? "Swarm" : "Kubernetes", text));
+        lines.add(
+            LINE.formatted(
+                time,
+                after,
+                row.side() == ComparisonRow.Side.SWARM ? "Swarm" : "Kubernetes",
+                text));
       }
     }
     lines.add("");

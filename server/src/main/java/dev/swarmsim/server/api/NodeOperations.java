@@ -56,7 +56,8 @@ final class NodeOperations {
   }
 
   /** During a rotation the JSON depends on more than the node, so it cannot be cached. */
-  private static HttpResponse json(EngineCall call, NodeCertificates certificates, List<Node> nodes) {
+  private static HttpResponse json(
+      EngineCall call, NodeCertificates certificates, List<Node> nodes) {
     return certificates.rotating()
         ? Responses.ok(nodes.stream().map(certificates::json).toList())
         : call.renderings().list(nodes, certificates::json);

@@ -24,7 +24,6 @@ final class TaskOperations {
   private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new TaskFilter(call.filters());
     return call.await(daemon -> daemon.tasks().list(filter))
-        .thenApply(
-            all -> call.renderings().list(all, TaskJson::of));
+        .thenApply(all -> call.renderings().list(all, TaskJson::of));
   }
 }

@@ -1,7 +1,6 @@
 package dev.swarmsim.server.http;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -48,9 +47,11 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   private final RequestTimeout timeout;
   private final ArrayDeque<FullHttpRequest> waiting = new ArrayDeque<>();
   private final EncodedBodies bodies;
-private boolean responding;
+  private boolean responding;
 
-  ConnectionHandler(HttpHandler handler, Limits limits, RequestTimeout timeout, EncodedBodies bodies) { this.bodies = bodies;
+  ConnectionHandler(
+      HttpHandler handler, Limits limits, RequestTimeout timeout, EncodedBodies bodies) {
+    this.bodies = bodies;
     this.timeout = timeout;
     this.handler = handler;
     this.limits = limits;
@@ -152,7 +153,8 @@ private boolean responding;
 
   private void writeComplete(
       ChannelHandlerContext context, HttpResponse.Complete response, Framing framing) {
-    ByteBuf body = bodies.encode(response.body()); int length = body.readableBytes();
+    ByteBuf body = bodies.encode(response.body());
+    int length = body.readableBytes();
     var message =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+
 /**
  * Encodes response bodies. Connections that send the same large string share one direct buffer, so
  * that 200 clients of a 2 MB list need neither 200 copies nor the time to make them.
@@ -19,7 +20,9 @@ final class EncodedBodies implements AutoCloseable {
 
   /** Returns a body in UTF-8. The caller must release the buffer. */
   ByteBuf encode(String body) {
-    return body.length() < MIN_SHARED_CHARACTERS ? Unpooled.wrappedBuffer(body.getBytes(StandardCharsets.UTF_8)) : shared(body);
+    return body.length() < MIN_SHARED_CHARACTERS
+        ? Unpooled.wrappedBuffer(body.getBytes(StandardCharsets.UTF_8))
+        : shared(body);
   }
 
   private synchronized ByteBuf shared(String body) {

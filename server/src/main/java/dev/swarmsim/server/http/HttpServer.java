@@ -29,7 +29,7 @@ public final class HttpServer implements AutoCloseable {
   static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
   private final Limits limits;
-private final EncodedBodies bodies = new EncodedBodies();
+  private final EncodedBodies bodies = new EncodedBodies();
   private final Optional<ByteBufAllocator> buffers;
   private final ListeningSockets sockets;
   private final MultiThreadIoEventLoopGroup loops;
@@ -161,6 +161,7 @@ private final EncodedBodies bodies = new EncodedBodies();
   public void close() {
     loops
         .shutdownGracefully(QUIET_MILLIS, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS); bodies.close();
+        .awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS);
+    bodies.close();
   }
 }

@@ -14,15 +14,17 @@ class RenderingsTest {
 
   private final Renderings renderings = new Renderings();
 
-  @Test void listIsReusedUntilAnObjectChanges() {
-Task moved = TASK.toBuilder().setNodeId("n").build();
-var first = renderings.list(List.of(TASK), TaskJson::of);
+  @Test
+  void listIsReusedUntilAnObjectChanges() {
+    Task moved = TASK.toBuilder().setNodeId("n").build();
+    var first = renderings.list(List.of(TASK), TaskJson::of);
 
-assertSame(first, renderings.list(List.of(TASK), TaskJson::of));
-assertEquals(Responses.ok(List.of(TaskJson.of(moved))), renderings.list(List.of(moved), TaskJson::of));
-}
+    assertSame(first, renderings.list(List.of(TASK), TaskJson::of));
+    assertEquals(
+        Responses.ok(List.of(TaskJson.of(moved))), renderings.list(List.of(moved), TaskJson::of));
+  }
 
-@Test
+  @Test
   void anObjectThatHasNotChangedIsWrittenOnce() {
     Json.Written first = renderings.of(TASK, TaskJson::of);
 

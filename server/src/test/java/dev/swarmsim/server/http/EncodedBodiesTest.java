@@ -1,11 +1,13 @@
 package dev.swarmsim.server.http;
 
-import io.netty.buffer.ByteBuf;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
 class EncodedBodiesTest {
   @Test
   void slowReaderKeepsItsBodyAfterEviction() {

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kubernetes;
 import dev.swarmsim.simulator.run.WorldChange;
 import java.util.List;
 import java.util.OptionalLong;
+
 /** Input of the {@link KubernetesModel}: a fault or change that would hit either orchestrator. */
 sealed interface ClusterEvent {
   /** Machines or links changed. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /** The current phase of each subject, and a bounded history of phases and rows. */
 final class ComparisonLog {
   static final int MAX_ENDED_SPANS = 1_000;
@@ -40,14 +41,17 @@ final class ComparisonLog {
     enter(subject, phase, text, Optional.of(new PhaseSpan.Next(next, nextNanos)));
   }
 
-  private void enter(String subject, KubernetesPhase phase, String text, Optional<PhaseSpan.Next> next) {
+  private void enter(
+      String subject, KubernetesPhase phase, String text, Optional<PhaseSpan.Next> next) {
     PhaseSpan before = current.get(subject);
     boolean sameText = before != null && before.text().equals(text);
     if (sameText && before.next().equals(next)) {
       return;
     }
     leave(subject);
-    current.put(subject, new PhaseSpan(subject, phase, text, timers.nowNanos(), OptionalLong.empty(), next));
+    current.put(
+        subject,
+        new PhaseSpan(subject, phase, text, timers.nowNanos(), OptionalLong.empty(), next));
     if (!sameText) {
       row(ComparisonRow.Side.KUBERNETES, text);
     }
@@ -98,7 +102,9 @@ final class ComparisonLog {
       return;
     }
     rowCount++;
-    rows.put(rows.isEmpty() ? 0 : rows.lastKey() + 1, new ComparisonRow(timers.nowNanos(), side, text, 1));
+    rows.put(
+        rows.isEmpty() ? 0 : rows.lastKey() + 1,
+        new ComparisonRow(timers.nowNanos(), side, text, 1));
     if (rows.size() > MAX_ROWS) {
       rows.pollFirstEntry();
     }
@@ -120,8 +126,17 @@ final class ComparisonLog {
   }
 
   KubernetesComparison comparison(long beganNanos, long endNanos) {
-    List<PhaseSpan> spans = Stream.concat(ended.stream(), current.values().stream()).sorted(Comparator.comparingLong(PhaseSpan::fromNanos)).toList();
-    List<ComparisonRow> causesFirst = rows.values().stream().sorted(Comparator.comparingLong(ComparisonRow::timeNanos).thenComparing(ComparisonRow::side)).toList();
-    return new KubernetesComparison(beganNanos, endNanos, spans, spansFromNanos, causesFirst, rowCount - rows.size());
+    List<PhaseSpan> spans =
+        Stream.concat(ended.stream(), current.values().stream())
+            .sorted(Comparator.comparingLong(PhaseSpan::fromNanos))
+            .toList();
+    List<ComparisonRow> causesFirst =
+        rows.values().stream()
+            .sorted(
+                Comparator.comparingLong(ComparisonRow::timeNanos)
+                    .thenComparing(ComparisonRow::side))
+            .toList();
+    return new KubernetesComparison(
+        beganNanos, endNanos, spans, spansFromNanos, causesFirst, rowCount - rows.size());
   }
 }

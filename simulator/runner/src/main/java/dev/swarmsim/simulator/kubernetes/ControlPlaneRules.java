@@ -1,12 +1,13 @@
 package dev.swarmsim.simulator.kubernetes;
 
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.swarmsim.simulator.run.WorldChange.MachineState;
+
 /**
  * Quorum of etcd, and leader election of the controller manager and the scheduler.
  *
@@ -62,7 +63,9 @@ final class ControlPlaneRules {
     return quorum;
   }
 
-  /** Returns when the leading controller manager started or will start. Its timers count from then. */
+  /**
+   * Returns when the leading controller manager started or will start. Its timers count from then.
+   */
   long controllersNanos() {
     return controllersNanos;
   }
@@ -73,7 +76,8 @@ final class ControlPlaneRules {
 
   /** Returns whether a kubelet reaches an API server of the largest connected group. */
   boolean isReachedBy(String node) {
-    return state(node) == MachineState.UP && (voters.isEmpty() || connected.stream().anyMatch(voter -> linked(node, voter)));
+    return state(node) == MachineState.UP
+        && (voters.isEmpty() || connected.stream().anyMatch(voter -> linked(node, voter)));
   }
 
   private void update() {
@@ -83,7 +87,8 @@ final class ControlPlaneRules {
     long now = timers.nowNanos();
     boolean hadQuorum = quorum;
     boolean leaderLost = !leader.isEmpty() && !isMajority(peers(leader));
-    connected = voters.stream().map(this::peers).max(Comparator.comparingInt(List::size)).orElseThrow();
+    connected =
+        voters.stream().map(this::peers).max(Comparator.comparingInt(List::size)).orElseThrow();
     quorum = isMajority(connected);
     if (leaderLost) {
       endangered = Optional.of(new Lease(leader, now + RENEW_DEADLINE_NANOS, controllersNanos));
@@ -93,7 +98,8 @@ final class ControlPlaneRules {
       electedNanos = now + ELECTION_NANOS;
       controllersNanos = now + TAKEOVER_NANOS;
     }
-    endangered = endangered.filter(lease -> now < lease.deadlineNanos() && hasProcesses(lease.holder()));
+    endangered =
+        endangered.filter(lease -> now < lease.deadlineNanos() && hasProcesses(lease.holder()));
     if (endangered.isPresent() && isMajority(peers(endangered.get().holder()))) {
       leader = endangered.get().holder();
       controllersNanos = endangered.get().startedNanos();
@@ -108,12 +114,27 @@ final class ControlPlaneRules {
     boolean wasImpaired = impaired;
     impaired = true;
     if (!quorum) {
-      log.enter(SUBJECT, KubernetesPhase.NO_QUORUM, "etcd has no quorum (" + members + "): requests time out after 7 to 60 s, running containers keep running");
+      log.enter(
+          SUBJECT,
+          KubernetesPhase.NO_QUORUM,
+          "etcd has no quorum ("
+              + members
+              + "): requests time out after 7 to 60 s, running containers keep running");
     } else if (now < electedNanos) {
-      log.enter(SUBJECT, KubernetesPhase.ETCD_ELECTION, "etcd elects a leader", "writes work", electedNanos);
+      log.enter(
+          SUBJECT,
+          KubernetesPhase.ETCD_ELECTION,
+          "etcd elects a leader",
+          "writes work",
+          electedNanos);
       timers.set(SUBJECT, electedNanos, this::report);
     } else if (now < controllersNanos) {
-      log.enter(SUBJECT, KubernetesPhase.CONTROLLER_ELECTION, "writes work, but scheduler and controllers wait for their lease", "they resume", controllersNanos);
+      log.enter(
+          SUBJECT,
+          KubernetesPhase.CONTROLLER_ELECTION,
+          "writes work, but scheduler and controllers wait for their lease",
+          "they resume",
+          controllersNanos);
       timers.set(SUBJECT, controllersNanos, this::report);
     } else if (connected.size() < voters.size()) {
       log.enter(SUBJECT, KubernetesPhase.MEMBER_LOST, "the control plane works with " + members);
@@ -128,7 +149,9 @@ final class ControlPlaneRules {
   /** Returns the running voters that a voter has two-way links to, including itself. */
   private List<String> peers(String voter) {
     return state(voter) == MachineState.UP
-        ? voters.stream().filter(peer -> state(peer) == MachineState.UP && linked(voter, peer)).toList()
+        ? voters.stream()
+            .filter(peer -> state(peer) == MachineState.UP && linked(voter, peer))
+            .toList()
         : List.of();
   }
 
@@ -141,6 +164,7 @@ final class ControlPlaneRules {
   }
 
   private boolean linked(String a, String b) {
-    return !cut.contains(new WorldChange.CutLink(a, b)) && !cut.contains(new WorldChange.CutLink(b, a));
+    return !cut.contains(new WorldChange.CutLink(a, b))
+        && !cut.contains(new WorldChange.CutLink(b, a));
   }
 }

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.kubernetes;
 
-/** Rate limit for the NoExecute taints of one zone, which depends on how many nodes are NotReady. */
+/**
+ * Rate limit for the NoExecute taints of one zone, which depends on how many nodes are NotReady.
+ */
 final class EvictionZone {
   /** {@code --node-eviction-rate}: 0.1 per second. */
   private static final long INTERVAL_NANOS = 10 * ModelTimers.SECOND;

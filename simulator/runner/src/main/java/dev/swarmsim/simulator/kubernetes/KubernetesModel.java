@@ -24,10 +24,14 @@ final class KubernetesModel {
       case ClusterEvent.NodeRemoved(var node) -> nodes.remove(node);
       case ClusterEvent.NodeDrained(var node) -> nodes.drain(node);
       case ClusterEvent.ContainerKilled(var service, var replica) -> pods.killed(service, replica);
-      case ClusterEvent.ContainerExited(var service, var replica, var ranNanos) -> pods.exited(service, replica, ranNanos);
+      case ClusterEvent.ContainerExited(var service, var replica, var ranNanos) ->
+          pods.exited(service, replica, ranNanos);
       case ClusterEvent.ImagePulled(var service, var succeeded) -> {
- // Swarm's rollback pulls the old image, while Kubernetes would keep trying the new one.
- if (!rollouts.isStuck(service)) { pods.pulled(service, succeeded); } }
+        // Swarm's rollback pulls the old image, while Kubernetes would keep trying the new one.
+        if (!rollouts.isStuck(service)) {
+          pods.pulled(service, succeeded);
+        }
+      }
       case ClusterEvent.OutOfResources(var service) -> pods.outOfResources(service);
       case ClusterEvent.ResourcesFound(var service) -> pods.scheduled(service);
       case ClusterEvent.RolloutStarted(var service, var replicas) -> {
@@ -35,7 +39,10 @@ final class KubernetesModel {
         rollouts.start(service, replicas);
       }
       case ClusterEvent.RolloutFailed(var service) -> rollouts.fail(service);
-      case ClusterEvent.RolloutCompleted(var service) -> { rollouts.end(service); pods.pulled(service, true); }
+      case ClusterEvent.RolloutCompleted(var service) -> {
+        rollouts.end(service);
+        pods.pulled(service, true);
+      }
       case ClusterEvent.ServiceRemoved(var service) -> {
         pods.delete(service);
         rollouts.end(service);
@@ -60,7 +67,9 @@ final class KubernetesModel {
     log.row(ComparisonRow.Side.SWARM, text);
   }
 
-  /** Advances to {@code untilNanos} and returns the result for a run with the given start and end. */
+  /**
+   * Advances to {@code untilNanos} and returns the result for a run with the given start and end.
+   */
   KubernetesComparison comparison(long beganNanos, long endNanos, long untilNanos) {
     timers.advanceTo(untilNanos);
     return log.comparison(beganNanos, endNanos);

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kubernetes;
 
 import java.util.Locale;
+
 /** What a part of the Kubernetes cluster is doing, most important first. */
 public enum KubernetesPhase {
   NO_QUORUM(Severity.OUTAGE),

@@ -1,24 +1,23 @@
 package dev.swarmsim.simulator.kubernetes;
 
-import dev.swarmsim.raft.Member;
-import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.inspect.RaftPage;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
-import dev.swarmsim.simulator.check.MemberStart;
+import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +26,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.swarmsim.scheduler.model.Node;
+
 /**
- * Observer that compares a run with Kubernetes. Add it to the run options, or use {@link #attach}. Its memory
- * grows with the size of the swarm, not with the length of the run.
+ * Observer that compares a run with Kubernetes. Add it to the run options, or use {@link #attach}.
+ * Its memory grows with the size of the swarm, not with the length of the run.
  */
 public final class KubernetesRecorder implements Observer {
   /** Longer than the longest timer, the progress deadline of a rollout. */
@@ -46,41 +45,43 @@ public final class KubernetesRecorder implements Observer {
   private OptionalLong beganNanos = OptionalLong.empty();
   private String group = "";
   private long term;
-private boolean loaded;
+  private boolean loaded;
   private Optional<Configuration> configuration = Optional.empty();
 
   /** Creates a recorder for one world. */
   public KubernetesRecorder() {}
 
-/** Starts to observe a world whose swarm has formed and has had no faults yet. */
-public static KubernetesRecorder attach(WorldStage stage) {
- var recorder = new KubernetesRecorder();
- long now = stage.nowNanos();
- recorder.beganNanos = OptionalLong.of(stage.beganNanos());
- recorder.worldChanged(stage.look().machines());
- for (String node : stage.names()) {
-  Optional<RaftPage> leader = stage.look().raft(node).filter(raft -> raft.role().equals("leader"));
-  if (leader.isPresent()) {
-    recorder.load(now, stage.objects(node).orElseThrow());
-    recorder.model.apply(now, new ClusterEvent.ManagersChanged(leader.get().voters(), node));
+  /** Starts to observe a world whose swarm has formed and has had no faults yet. */
+  public static KubernetesRecorder attach(WorldStage stage) {
+    var recorder = new KubernetesRecorder();
+    long now = stage.nowNanos();
+    recorder.beganNanos = OptionalLong.of(stage.beganNanos());
+    recorder.worldChanged(stage.look().machines());
+    for (String node : stage.names()) {
+      Optional<RaftPage> leader =
+          stage.look().raft(node).filter(raft -> raft.role().equals("leader"));
+      if (leader.isPresent()) {
+        recorder.load(now, stage.objects(node).orElseThrow());
+        recorder.model.apply(now, new ClusterEvent.ManagersChanged(leader.get().voters(), node));
+      }
+    }
+    stage.watchedBy(recorder);
+    return recorder;
   }
- }
- stage.watchedBy(recorder);
- return recorder;
-}
 
-/** Reads the objects that no observed commit has created, as in an imported swarm. */
-private void load(long timeNanos, StoreView store) {
- loaded = true;
- for (Node node : store.all(ObjectKind.NODE)) {
-  String host = node.getDescription().getHostname();
-  if (!host.isEmpty()) {
-   nodeIds.put(host, node.getId());
-   zone(node).ifPresent(zone -> model.apply(timeNanos, new ClusterEvent.NodeAdded(host, zone)));
+  /** Reads the objects that no observed commit has created, as in an imported swarm. */
+  private void load(long timeNanos, StoreView store) {
+    loaded = true;
+    for (Node node : store.all(ObjectKind.NODE)) {
+      String host = node.getDescription().getHostname();
+      if (!host.isEmpty()) {
+        nodeIds.put(host, node.getId());
+        zone(node)
+            .ifPresent(zone -> model.apply(timeNanos, new ClusterEvent.NodeAdded(host, zone)));
+      }
+    }
+    workloads.load(timeNanos, store);
   }
- }
- workloads.load(timeNanos, store);
-}
 
   /** Returns the comparison up to the world's current time. The run may continue. */
   public KubernetesComparison comparison(long nowNanos) {
@@ -99,10 +100,10 @@ private void load(long timeNanos, StoreView store) {
     model.apply(change.timeNanos(), new ClusterEvent.MachinesChanged(change));
     workloads.machinesChanged(change);
     if (hadQuorum && !model.hasQuorum()) {
-      model.logSwarm(change.timeNanos(), "no majority of managers; running containers keep running");
+      model.logSwarm(
+          change.timeNanos(), "no majority of managers; running containers keep running");
     }
   }
-
 
   @Override
   public void stepped(MemberStep step) {
@@ -118,18 +119,26 @@ private void load(long timeNanos, StoreView store) {
       configuration = Optional.empty();
       model.logSwarm(step.timeNanos(), step.node() + " becomes the leader; writes work");
     }
-    if (step.group().equals(group) && raft.term() == term && !configuration.equals(Optional.of(raft.configuration()))) {
+    if (step.group().equals(group)
+        && raft.term() == term
+        && !configuration.equals(Optional.of(raft.configuration()))) {
       configuration = Optional.of(raft.configuration());
-      List<String> voters = raft.configuration().voters().stream().map(KubernetesRecorder::host).toList();
+      List<String> voters =
+          raft.configuration().voters().stream().map(KubernetesRecorder::host).toList();
       model.apply(step.timeNanos(), new ClusterEvent.ManagersChanged(voters, step.node()));
     }
   }
 
   @Override
-  public void committed(StoreCommit commit) { if (!loaded) { load(commit.timeNanos(), commit.store()); }
+  public void committed(StoreCommit commit) {
+    if (!loaded) {
+      load(commit.timeNanos(), commit.store());
+    }
     for (StoreEvent<?> event : commit.events()) {
       event.about(ObjectKind.NODE).ifPresent(node -> nodeChanged(commit, node));
-      event.about(ObjectKind.SERVICE).ifPresent(service -> workloads.serviceChanged(commit, service));
+      event
+          .about(ObjectKind.SERVICE)
+          .ifPresent(service -> workloads.serviceChanged(commit, service));
       event.about(ObjectKind.TASK).ifPresent(task -> workloads.taskChanged(commit, task));
     }
   }
@@ -164,9 +173,15 @@ private void load(long timeNanos, StoreView store) {
     }
     Optional<String> zone = event.after().flatMap(KubernetesRecorder::zone);
     if (first || !zone.equals(zone(before))) {
-      model.apply(time, zone.isPresent() ? new ClusterEvent.NodeAdded(host, zone.get()) : new ClusterEvent.NodeRemoved(host));
+      model.apply(
+          time,
+          zone.isPresent()
+              ? new ClusterEvent.NodeAdded(host, zone.get())
+              : new ClusterEvent.NodeRemoved(host));
     }
-    if (isDrained(node) && !isDrained(before) && !commit.store().tasksOfNode(node.getId()).isEmpty()) {
+    if (isDrained(node)
+        && !isDrained(before)
+        && !commit.store().tasksOfNode(node.getId()).isEmpty()) {
       model.logCause(time, host + " is drained");
       model.apply(time, new ClusterEvent.NodeDrained(host));
     }
@@ -177,15 +192,18 @@ private void load(long timeNanos, StoreView store) {
     }
   }
 
-  private static String host(Member member) { return member.address().substring(0, member.address().lastIndexOf(':')); }
+  private static String host(Member member) {
+    return member.address().substring(0, member.address().lastIndexOf(':'));
+  }
 
-/** Returns the zone of a node; empty for a drained manager, which has no kubelet in the model. */
+  /** Returns the zone of a node; empty for a drained manager, which has no kubelet in the model. */
   private static Optional<String> zone(Node node) {
     if (node.getRole() == NodeSpec.Role.MANAGER && isDrained(node)) {
       return Optional.empty();
     }
     Map<String, String> labels = node.getSpec().getAnnotations().getLabelsMap();
-    return Optional.of(labels.getOrDefault("topology.kubernetes.io/zone", labels.getOrDefault("zone", "")));
+    return Optional.of(
+        labels.getOrDefault("topology.kubernetes.io/zone", labels.getOrDefault("zone", "")));
   }
 
   private static boolean isDrained(Node node) {

@@ -4,13 +4,15 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+
 /** Clock and named timers of the model. Setting a timer replaces the one with the same name. */
 final class ModelTimers {
   static final long SECOND = 1_000_000_000L;
 
   private record Timer(long atNanos, String name, Runnable action) {}
 
-  private final TreeSet<Timer> due = new TreeSet<>(Comparator.comparingLong(Timer::atNanos).thenComparing(Timer::name));
+  private final TreeSet<Timer> due =
+      new TreeSet<>(Comparator.comparingLong(Timer::atNanos).thenComparing(Timer::name));
   private final Map<String, Timer> byName = new TreeMap<>();
   private long nowNanos;
 

@@ -1,12 +1,13 @@
 package dev.swarmsim.simulator.kubernetes;
 
+import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import dev.swarmsim.simulator.run.WorldChange.MachineState;
+
 /**
  * Node lifecycle: a silent node becomes NotReady, is tainted, and has its pods evicted. Follows
  * {@code pkg/controller/nodelifecycle} and {@code tainteviction}.
@@ -20,7 +21,12 @@ final class NodeRules {
   /** {@code --default-unreachable-toleration-seconds}. */
   private static final long TOLERATION_NANOS = 300 * ModelTimers.SECOND;
 
-  private enum Status { SILENT, NOT_READY, TAINTED, EVICTED }
+  private enum Status {
+    SILENT,
+    NOT_READY,
+    TAINTED,
+    EVICTED
+  }
 
   private record Loss(Status status, long sinceNanos) {}
 
@@ -58,7 +64,10 @@ final class NodeRules {
     poweredOff.remove(node);
     Loss loss = lost.remove(node);
     if (loss != null) {
-      log.notice(subject(node), KubernetesPhase.EVICTED, node + " is deleted; pods that are still on it are replaced within about a minute");
+      log.notice(
+          subject(node),
+          KubernetesPhase.EVICTED,
+          node + " is deleted; pods that are still on it are replaced within about a minute");
     }
     update();
   }
@@ -72,7 +81,12 @@ final class NodeRules {
   }
 
   void drain(String node) {
-    log.notice("drain/" + node, KubernetesPhase.DRAINED, node + " is cordoned and its pods are evicted together, unless a disruption budget forbids it");
+    log.notice(
+        "drain/" + node,
+        KubernetesPhase.DRAINED,
+        node
+            + " is cordoned and its pods are evicted together, unless a disruption budget forbids"
+            + " it");
     lost.computeIfPresent(node, (name, loss) -> new Loss(Status.EVICTED, timers.nowNanos()));
     update();
   }
@@ -92,11 +106,12 @@ final class NodeRules {
       lost.putIfAbsent(node, new Loss(Status.SILENT, timers.nowNanos()));
     } else if (controlPlane.hasQuorum() && lost.containsKey(node)) {
       String pods = poweredOff.remove(node) ? "its pods restart there" : "its pods stay";
-      String text = switch (lost.remove(node).status()) {
-        case SILENT -> " is back before it was noticed; " + pods;
-        case NOT_READY, TAINTED -> " is Ready again and nothing is evicted; " + pods;
-        case EVICTED -> " is Ready again; its old pods end, and nothing moves back";
-      };
+      String text =
+          switch (lost.remove(node).status()) {
+            case SILENT -> " is back before it was noticed; " + pods;
+            case NOT_READY, TAINTED -> " is Ready again and nothing is evicted; " + pods;
+            case EVICTED -> " is Ready again; its old pods end, and nothing moves back";
+          };
       log.notice(subject(node), KubernetesPhase.RECOVERED, node + text);
     }
   }
@@ -111,7 +126,10 @@ final class NodeRules {
       runController();
     }
     lost.forEach(this::report);
-    lost.keySet().stream().mapToLong(this::dueNanos).filter(due -> due != Long.MAX_VALUE).min()
+    lost.keySet().stream()
+        .mapToLong(this::dueNanos)
+        .filter(due -> due != Long.MAX_VALUE)
+        .min()
         .ifPresent(due -> timers.set(TIMER, due, this::update));
   }
 
@@ -121,10 +139,11 @@ final class NodeRules {
     // As measured, the first taint is set before the zone counts as disrupted.
     taint();
     zones.values().forEach(zone -> zone.notReady(0));
-    lost.forEach((node, loss) -> {
-      EvictionZone zone = zoneOfNode.get(node);
-      zone.notReady(zone.notReady() + (loss.status() == Status.SILENT ? 0 : 1));
-    });
+    lost.forEach(
+        (node, loss) -> {
+          EvictionZone zone = zoneOfNode.get(node);
+          zone.notReady(zone.notReady() + (loss.status() == Status.SILENT ? 0 : 1));
+        });
     allNotReady = zones.values().stream().allMatch(zone -> zone.notReady() == zone.size());
     taint();
     move(Status.TAINTED, Status.NOT_READY, node -> allNotReady);
@@ -132,11 +151,16 @@ final class NodeRules {
   }
 
   private void taint() {
-    move(Status.NOT_READY, Status.TAINTED, node -> !allNotReady && zoneOfNode.get(node).tryTaint(timers.nowNanos()));
+    move(
+        Status.NOT_READY,
+        Status.TAINTED,
+        node -> !allNotReady && zoneOfNode.get(node).tryTaint(timers.nowNanos()));
   }
 
   private void move(Status from, Status to, Predicate<String> condition) {
-    lost.replaceAll((node, loss) -> loss.status() == from && condition.test(node) ? new Loss(to, timers.nowNanos()) : loss);
+    lost.replaceAll(
+        (node, loss) ->
+            loss.status() == from && condition.test(node) ? new Loss(to, timers.nowNanos()) : loss);
   }
 
   /** Returns when a lost node needs the controller next. A new controller restarts all timers. */
@@ -163,23 +187,51 @@ final class NodeRules {
   private void report(String node, Loss loss) {
     String subject = subject(node);
     switch (loss.status()) {
-      case SILENT -> log.enter(subject, KubernetesPhase.UNNOTICED, node + " still counts as Ready and gets traffic", "NotReady", dueNanos(node));
+      case SILENT ->
+          log.enter(
+              subject,
+              KubernetesPhase.UNNOTICED,
+              node + " still counts as Ready and gets traffic",
+              "NotReady",
+              dueNanos(node));
       case NOT_READY -> {
         if (isEvictionStopped(node)) {
-          String cause = allNotReady ? "all nodes" : "55 % or more of the nodes" + (zones.size() > 1 ? " in its zone" : "");
-          log.enter(subject, KubernetesPhase.EVICTION_STOPPED, node + " is NotReady, and its pods are not replaced while " + cause + " are lost");
+          String cause =
+              allNotReady
+                  ? "all nodes"
+                  : "55 % or more of the nodes" + (zones.size() > 1 ? " in its zone" : "");
+          log.enter(
+              subject,
+              KubernetesPhase.EVICTION_STOPPED,
+              node + " is NotReady, and its pods are not replaced while " + cause + " are lost");
         } else {
-          log.enter(subject, KubernetesPhase.EVICTION_QUEUED, node + " is NotReady and waits for the eviction rate limit");
+          log.enter(
+              subject,
+              KubernetesPhase.EVICTION_QUEUED,
+              node + " is NotReady and waits for the eviction rate limit");
         }
       }
-      case TAINTED -> log.enter(subject, KubernetesPhase.NOT_READY, node + " is NotReady", "new pods", dueNanos(node));
-      case EVICTED -> log.enter(subject, KubernetesPhase.EVICTED, "new pods replace those on " + node + ", which stay Terminating");
+      case TAINTED ->
+          log.enter(
+              subject,
+              KubernetesPhase.NOT_READY,
+              node + " is NotReady",
+              "new pods",
+              dueNanos(node));
+      case EVICTED ->
+          log.enter(
+              subject,
+              KubernetesPhase.EVICTED,
+              "new pods replace those on " + node + ", which stay Terminating");
     }
   }
 
   private void reportWithoutQuorum(String node, Loss loss) {
     if (controlPlane.state(node) == MachineState.UP && poweredOff.contains(node)) {
-      log.enter(subject(node), KubernetesPhase.STATIC_PODS_ONLY, node + " has rebooted and starts only static pods");
+      log.enter(
+          subject(node),
+          KubernetesPhase.STATIC_PODS_ONLY,
+          node + " has rebooted and starts only static pods");
     } else if (loss.status() != Status.EVICTED) {
       // No timer runs, and the phase of the control plane says why.
       log.leave(subject(node));

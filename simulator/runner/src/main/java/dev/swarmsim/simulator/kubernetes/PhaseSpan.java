@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kubernetes;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+
 /**
  * The time that one part of the cluster spends in a phase, in virtual nanoseconds.
  *
@@ -9,7 +10,13 @@ import java.util.OptionalLong;
  * @param toNanos empty while the phase lasts
  * @param next what follows unless something else happens first
  */
-public record PhaseSpan(String subject, KubernetesPhase phase, String text, long fromNanos, OptionalLong toNanos, Optional<Next> next) {
+public record PhaseSpan(
+    String subject,
+    KubernetesPhase phase,
+    String text,
+    long fromNanos,
+    OptionalLong toNanos,
+    Optional<Next> next) {
   /** An expected change, such as {@code new pods}, and its time. */
   public record Next(String text, long atNanos) {}
 

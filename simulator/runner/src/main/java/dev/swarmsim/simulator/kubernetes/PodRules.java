@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kubernetes;
 
 import java.util.Map;
 import java.util.TreeMap;
+
 /**
  * The kubelet's back-off for crashed containers and failed image pulls. It needs no control plane.
  *
@@ -51,7 +52,8 @@ final class PodRules {
   }
 
   private Pod pod(String service, String replica) {
-    return pods.computeIfAbsent(service, name -> new TreeMap<>()).computeIfAbsent(replica, name -> new Pod());
+    return pods.computeIfAbsent(service, name -> new TreeMap<>())
+        .computeIfAbsent(replica, name -> new Pod());
   }
 
   private void crash(String replica, Pod pod) {
@@ -62,9 +64,21 @@ final class PodRules {
     pod.startNanos = timers.nowNanos() + wait;
     pod.backOffNanos = doubled(wait);
     if (wait > 0) {
-      log.enter(subject, KubernetesPhase.CRASH_LOOP, "%s is in CrashLoopBackOff (%d s)".formatted(replica, wait / ModelTimers.SECOND), "restart", pod.startNanos);
+      log.enter(
+          subject,
+          KubernetesPhase.CRASH_LOOP,
+          "%s is in CrashLoopBackOff (%d s)".formatted(replica, wait / ModelTimers.SECOND),
+          "restart",
+          pod.startNanos);
     }
-    timers.set(subject, pod.startNanos, () -> log.notice(subject, KubernetesPhase.RESTARTED, "the kubelet restarts " + replica + " on the same node"));
+    timers.set(
+        subject,
+        pod.startNanos,
+        () ->
+            log.notice(
+                subject,
+                KubernetesPhase.RESTARTED,
+                "the kubelet restarts " + replica + " on the same node"));
   }
 
   void pulled(String service, boolean succeeded) {
@@ -81,12 +95,20 @@ final class PodRules {
       return;
     }
     long retry = timers.nowNanos() + waitNanos;
-    log.enter(subject, KubernetesPhase.IMAGE_BACK_OFF, "%s is in ImagePullBackOff (%d s)".formatted(service, waitNanos / ModelTimers.SECOND), "next pull", retry);
+    log.enter(
+        subject,
+        KubernetesPhase.IMAGE_BACK_OFF,
+        "%s is in ImagePullBackOff (%d s)".formatted(service, waitNanos / ModelTimers.SECOND),
+        "next pull",
+        retry);
     timers.set(subject, retry, () -> pull(service, doubled(waitNanos)));
   }
 
   void outOfResources(String service) {
-    log.enter("scheduling/" + service, KubernetesPhase.PENDING, "pods of " + service + " are Pending: no node has enough CPU or memory");
+    log.enter(
+        "scheduling/" + service,
+        KubernetesPhase.PENDING,
+        "pods of " + service + " are Pending: no node has enough CPU or memory");
   }
 
   void scheduled(String service) {

@@ -5,7 +5,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-/** Rolling updates of a Deployment (25 % surge, 25 % unavailable) or DaemonSet (one node at a time). */
+
+/**
+ * Rolling updates of a Deployment (25 % surge, 25 % unavailable) or DaemonSet (one node at a time).
+ */
 final class RolloutRules {
   /** {@code progressDeadlineSeconds}. */
   private static final long DEADLINE_NANOS = 600 * ModelTimers.SECOND;
@@ -27,8 +30,11 @@ final class RolloutRules {
     end(service);
     rolling.put(service, replicas);
     long count = replicas.orElse(0);
-    String pace = replicas.isEmpty() ? "one node at a time"
-        : "with at most %d pods and at least %d available".formatted(count + surge(count), count - unavailable(count));
+    String pace =
+        replicas.isEmpty()
+            ? "one node at a time"
+            : "with at most %d pods and at least %d available"
+                .formatted(count + surge(count), count - unavailable(count));
     log.notice(subject(service), KubernetesPhase.ROLLOUT, service + " rolls out " + pace);
   }
 
@@ -45,15 +51,28 @@ final class RolloutRules {
     }
     long count = replicas.getAsLong();
     long deadline = timers.nowNanos() + DEADLINE_NANOS;
-    log.enter(subject, KubernetesPhase.ROLLOUT_STUCK,
-        "%s is stuck (old pods serving: %d, new pods failing: %d)".formatted(rollout, count - unavailable(count), surge(count) + unavailable(count)),
-        "reported as failed", deadline);
-    timers.set(subject, deadline, () -> log.enter(subject, KubernetesPhase.ROLLOUT_TIMED_OUT, rollout + " has exceeded its progress deadline; nothing rolls it back"));
+    log.enter(
+        subject,
+        KubernetesPhase.ROLLOUT_STUCK,
+        "%s is stuck (old pods serving: %d, new pods failing: %d)"
+            .formatted(rollout, count - unavailable(count), surge(count) + unavailable(count)),
+        "reported as failed",
+        deadline);
+    timers.set(
+        subject,
+        deadline,
+        () ->
+            log.enter(
+                subject,
+                KubernetesPhase.ROLLOUT_TIMED_OUT,
+                rollout + " has exceeded its progress deadline; nothing rolls it back"));
   }
 
-  boolean isStuck(String service) { return stuck.contains(service); }
+  boolean isStuck(String service) {
+    return stuck.contains(service);
+  }
 
-void end(String service) {
+  void end(String service) {
     rolling.remove(service);
     stuck.remove(service);
     timers.cancel(subject(service));

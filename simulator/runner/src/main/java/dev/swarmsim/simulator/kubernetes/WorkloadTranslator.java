@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import dev.swarmsim.simulator.run.WorldChange.MachineState;
+
 /** Translates changes of services and tasks into {@link ClusterEvent}s. Jobs are ignored. */
 final class WorkloadTranslator {
   private static final Pattern PULL_ERROR = Pattern.compile("(?i)image|pull|manifest|registry");
@@ -39,18 +40,25 @@ final class WorkloadTranslator {
   }
 
   /** Registers the tasks that are already running. */
-void load(long timeNanos, StoreView store) {
- for (Task task : store.all(ObjectKind.TASK)) {
-  if (isDesired(task) && !task.hasJobIteration() && task.getStatus().getState() == TaskState.RUNNING) { containers.put(task.getId(), started(timeNanos, store, task)); }
- }
-}
+  void load(long timeNanos, StoreView store) {
+    for (Task task : store.all(ObjectKind.TASK)) {
+      if (isDesired(task)
+          && !task.hasJobIteration()
+          && task.getStatus().getState() == TaskState.RUNNING) {
+        containers.put(task.getId(), started(timeNanos, store, task));
+      }
+    }
+  }
 
-/** Drops the containers that end with their machine or daemon: these are not crashes. */
+  /** Drops the containers that end with their machine or daemon: these are not crashes. */
   void machinesChanged(WorldChange change) {
-    containers.values().removeIf(container -> {
-      MachineState state = change.machines().get(container.host());
-      return state == MachineState.OFF || state == MachineState.WITHOUT_ENGINE;
-    });
+    containers
+        .values()
+        .removeIf(
+            container -> {
+              MachineState state = change.machines().get(container.host());
+              return state == MachineState.OFF || state == MachineState.WITHOUT_ENGINE;
+            });
   }
 
   /** Applies a fault that ends containers. Without quorum, no commit would report it. */
@@ -59,7 +67,8 @@ void load(long timeNanos, StoreView store) {
       Started container = all.next();
       if (targets.contains(container.service()) || targets.contains(container.replica())) {
         all.remove();
-        model.apply(timeNanos, new ClusterEvent.ContainerKilled(container.service(), container.replica()));
+        model.apply(
+            timeNanos, new ClusterEvent.ContainerKilled(container.service(), container.replica()));
       }
     }
   }
@@ -88,13 +97,23 @@ void load(long timeNanos, StoreView store) {
       return;
     }
     UpdateStatus status = service.getUpdateStatus();
-    boolean automatic = status.getState() == UpdateStatus.State.ROLLBACK_STARTED && !status.getMessage().startsWith("manually");
+    boolean automatic =
+        status.getState() == UpdateStatus.State.ROLLBACK_STARTED
+            && !status.getMessage().startsWith("manually");
     if (!automatic && !spec.getTask().equals(before.getSpec().getTask())) {
       model.logCause(time, name + " is updated");
-      model.apply(time, new ClusterEvent.RolloutStarted(name, spec.hasGlobal() ? OptionalLong.empty() : OptionalLong.of(replicas)));
+      model.apply(
+          time,
+          new ClusterEvent.RolloutStarted(
+              name, spec.hasGlobal() ? OptionalLong.empty() : OptionalLong.of(replicas)));
     }
     if (service.hasUpdateStatus() && status.getState() != before.getUpdateStatus().getState()) {
-      model.logSwarm(time, "update of " + name + ": " + status.getState().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+      model.logSwarm(
+          time,
+          "update of "
+              + name
+              + ": "
+              + status.getState().name().toLowerCase(Locale.ROOT).replace('_', ' '));
       if (status.getState() == UpdateStatus.State.COMPLETED && allRun(commit.store(), service)) {
         model.apply(time, new ClusterEvent.RolloutCompleted(name));
       }
@@ -102,7 +121,8 @@ void load(long timeNanos, StoreView store) {
   }
 
   private static boolean allRun(StoreView store, Service service) {
-    return store.tasksOfService(service.getId()).stream().filter(WorkloadTranslator::isDesired)
+    return store.tasksOfService(service.getId()).stream()
+        .filter(WorkloadTranslator::isDesired)
         .allMatch(task -> task.getStatus().getState() == TaskState.RUNNING);
   }
 
@@ -113,11 +133,19 @@ void load(long timeNanos, StoreView store) {
     }
     boolean desired = event.after().isPresent() && isDesired(task);
     TaskState state = task.getStatus().getState();
-    updatePending(commit.timeNanos(), task, desired && state == TaskState.PENDING && task.getStatus().getErr().contains("insufficient resources"));
+    updatePending(
+        commit.timeNanos(),
+        task,
+        desired
+            && state == TaskState.PENDING
+            && task.getStatus().getErr().contains("insufficient resources"));
     if (!desired) {
       containers.remove(task.getId());
     } else if (event.before().filter(old -> old.getStatus().getState() == state).isEmpty()) {
-      commit.store().get(ObjectKind.SERVICE, task.getServiceId()).ifPresent(service -> stateChanged(commit, service, task, event.before()));
+      commit
+          .store()
+          .get(ObjectKind.SERVICE, task.getServiceId())
+          .ifPresent(service -> stateChanged(commit, service, task, event.before()));
     }
   }
 
@@ -140,18 +168,27 @@ void load(long timeNanos, StoreView store) {
     } else if (state == TaskState.FAILED || state == TaskState.COMPLETE) {
       model.logSwarm(time, "a task of " + name + " exits");
       // A container that exits immediately may never be reported as starting.
-      boolean unseen = before.filter(old -> old.getStatus().getStateValue() < TaskState.STARTING_VALUE).isPresent();
-      Started container = unseen ? started(time, commit.store(), task) : containers.remove(task.getId());
+      boolean unseen =
+          before
+              .filter(old -> old.getStatus().getStateValue() < TaskState.STARTING_VALUE)
+              .isPresent();
+      Started container =
+          unseen ? started(time, commit.store(), task) : containers.remove(task.getId());
       if (container != null) {
-        model.apply(time, new ClusterEvent.ContainerExited(name, container.replica(), time - container.timeNanos()));
+        model.apply(
+            time,
+            new ClusterEvent.ContainerExited(
+                name, container.replica(), time - container.timeNanos()));
         failRollout(time, service, task);
       }
     }
   }
 
   private void failRollout(long timeNanos, Service service, Task task) {
-    if (service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING && task.getSpec().equals(service.getSpec().getTask())) {
-      model.apply(timeNanos, new ClusterEvent.RolloutFailed(task.getServiceAnnotations().getName()));
+    if (service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING
+        && task.getSpec().equals(service.getSpec().getTask())) {
+      model.apply(
+          timeNanos, new ClusterEvent.RolloutFailed(task.getServiceAnnotations().getName()));
     }
   }
 
@@ -169,8 +206,13 @@ void load(long timeNanos, StoreView store) {
 
   private static Started started(long timeNanos, StoreView store, Task task) {
     String service = task.getServiceAnnotations().getName();
-    String host = store.get(ObjectKind.NODE, task.getNodeId()).map(node -> node.getDescription().getHostname()).orElse("");
-    return new Started(service, service + "." + (task.getSlot() == 0 ? host : task.getSlot()), host, timeNanos);
+    String host =
+        store
+            .get(ObjectKind.NODE, task.getNodeId())
+            .map(node -> node.getDescription().getHostname())
+            .orElse("");
+    return new Started(
+        service, service + "." + (task.getSlot() == 0 ? host : task.getSlot()), host, timeNanos);
   }
 
   private static boolean isDesired(Task task) {

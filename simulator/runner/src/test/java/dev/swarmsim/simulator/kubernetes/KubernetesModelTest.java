@@ -1,6 +1,11 @@
 package dev.swarmsim.simulator.kubernetes;
 
+import static dev.swarmsim.simulator.kubernetes.ModelTimers.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -9,10 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static dev.swarmsim.simulator.kubernetes.ModelTimers.SECOND;
-import dev.swarmsim.simulator.run.WorldChange.MachineState;
+
 class KubernetesModelTest {
   private final KubernetesModel model = new KubernetesModel();
 
@@ -26,7 +28,8 @@ class KubernetesModelTest {
 
   @Test
   void zoneThatIsLostEntirelyIsEvictedAtTheNormalRate() {
-    IntStream.range(0, 5).forEach(i -> model.apply(0, new ClusterEvent.NodeAdded("w" + i, i < 3 ? "a" : "b")));
+    IntStream.range(0, 5)
+        .forEach(i -> model.apply(0, new ClusterEvent.NodeAdded("w" + i, i < 3 ? "a" : "b")));
     powerOff(3);
 
     assertEquals(List.of(353L, 363L, 373L), evictions());
@@ -51,19 +54,26 @@ class KubernetesModelTest {
   void afterRandomFaultsAreHealedNoPhaseRemains(long seed) {
     var random = new SplittableRandom(seed);
     List<String> names = List.of("m1", "m2", "m3", "w1", "w2", "w3", "w4");
-    names.forEach(name -> model.apply(0, new ClusterEvent.NodeAdded(name, "zone" + random.nextInt(2))));
+    names.forEach(
+        name -> model.apply(0, new ClusterEvent.NodeAdded(name, "zone" + random.nextInt(2))));
     model.apply(0, new ClusterEvent.ManagersChanged(names.subList(0, 3), "m1"));
     var machines = new TreeMap<String, MachineState>();
     long time = 0;
     for (int i = 0; i < 500; i++) {
       time += random.nextLong(1L << random.nextInt(10)) * SECOND;
-      machines.put(names.get(random.nextInt(names.size())), random.nextBoolean() ? MachineState.UP : MachineState.values()[random.nextInt(4)]);
+      machines.put(
+          names.get(random.nextInt(names.size())),
+          random.nextBoolean() ? MachineState.UP : MachineState.values()[random.nextInt(4)]);
       change(time, machines);
     }
 
     change(time, new TreeMap<>());
 
-    assertEquals(List.of(), model.comparison(0, time, time + 60 * SECOND).spans().stream().filter(span -> span.toNanos().isEmpty()).toList());
+    assertEquals(
+        List.of(),
+        model.comparison(0, time, time + 60 * SECOND).spans().stream()
+            .filter(span -> span.toNanos().isEmpty())
+            .toList());
   }
 
   private void powerOff(int workers) {
@@ -77,6 +87,9 @@ class KubernetesModelTest {
   }
 
   private List<Long> evictions() {
-    return model.comparison(0, 0, 600 * SECOND).spans().stream().filter(span -> span.phase() == KubernetesPhase.EVICTED).map(span -> span.fromNanos() / SECOND).toList();
+    return model.comparison(0, 0, 600 * SECOND).spans().stream()
+        .filter(span -> span.phase() == KubernetesPhase.EVICTED)
+        .map(span -> span.fromNanos() / SECOND)
+        .toList();
   }
 }

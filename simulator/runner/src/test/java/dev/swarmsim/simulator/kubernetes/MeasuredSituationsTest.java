@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.kubernetes;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -7,8 +10,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** The situations of docs/kubernetes.md, as whole runs. Times are seconds after the first fault. */
 class MeasuredSituationsTest {
   private static final long FAULT_SECONDS = 60;
@@ -103,13 +105,20 @@ class MeasuredSituationsTest {
   void quorumReturnsWithoutAnyNodeBecomingNotReady() throws ScenarioException {
     run(3, "at: 60s, crash: [m2, m3]", "at: 155s, restart: m2");
 
-    assertEquals("0 no-quorum, 95 etcd-election, 97 controller-election, 115 member-lost", phases(CONTROL_PLANE));
+    assertEquals(
+        "0 no-quorum, 95 etcd-election, 97 controller-election, 115 member-lost",
+        phases(CONTROL_PLANE));
     assertEquals("", phases("node/w1"));
   }
 
   @Test
   void withoutQuorumOnlyTheKubeletActs() throws ScenarioException {
-    run(3, "at: 60s, crash: [m2, m3]", "at: 90s, die: web.1", "at: 100s, crash: w1", "at: 110s, restart: w1");
+    run(
+        3,
+        "at: 60s, crash: [m2, m3]",
+        "at: 90s, die: web.1",
+        "at: 100s, crash: w1",
+        "at: 110s, restart: w1");
 
     assertEquals("30 restarted", phases("pod/web.1"));
     assertEquals("50 static-pods-only", phases("node/w1"));
@@ -131,7 +140,10 @@ class MeasuredSituationsTest {
 
   @Test
   void crashLoopBacksOffUpToFiveMinutes() throws ScenarioException {
-    run(3, "at: 60s, on: m1, docker: service create -d --name bad alpine false", "at: 15m, on: m1, docker: version");
+    run(
+        3,
+        "at: 60s, on: m1, docker: service create -d --name bad alpine false",
+        "at: 15m, on: m1, docker: version");
 
     assertEquals(List.of(10L, 20L, 40L, 80L, 160L, 300L, 300L), waits(KubernetesPhase.CRASH_LOOP));
   }
@@ -140,12 +152,16 @@ class MeasuredSituationsTest {
   void missingImageBacksOffUpToFiveMinutes() throws ScenarioException {
     run(3, "at: 60s, on: m1, docker: service create -d --name bad typo");
 
-    assertEquals(List.of(10L, 20L, 40L, 80L, 160L, 300L, 300L), waits(KubernetesPhase.IMAGE_BACK_OFF));
+    assertEquals(
+        List.of(10L, 20L, 40L, 80L, 160L, 300L, 300L), waits(KubernetesPhase.IMAGE_BACK_OFF));
   }
 
   @Test
   void badRolloutStaysStuckWhileSwarmRollsBack() throws ScenarioException {
-    run(3, "at: 60s, on: m1, docker: service update -d --update-failure-action rollback --image typo web");
+    run(
+        3,
+        "at: 60s, on: m1, docker: service update -d --update-failure-action rollback --image typo"
+            + " web");
 
     assertShows("at most 13 pods and at least 8 available");
     assertShows("old pods serving: 8, new pods failing: 5");
@@ -156,14 +172,20 @@ class MeasuredSituationsTest {
 
   @Test
   void manualRollbackEndsAStuckRollout() throws ScenarioException {
-    run(3, "at: 60s, on: m1, docker: service update -d --image typo web", "at: 100s, on: m1, docker: service rollback -d web");
+    run(
+        3,
+        "at: 60s, on: m1, docker: service update -d --image typo web",
+        "at: 100s, on: m1, docker: service rollback -d web");
 
     assertTrue(phases("rollout/web").endsWith("rollout-stuck, 40 rollout"), phases("rollout/web"));
   }
 
   @Test
   void podsWithoutRoomArePendingUntilRemoved() throws ScenarioException {
-    run(3, "at: 60s, on: m1, docker: service create -d --name big --reserve-cpu 999 nginx", "at: 90s, on: m1, docker: service rm big");
+    run(
+        3,
+        "at: 60s, on: m1, docker: service create -d --name big --reserve-cpu 999 nginx",
+        "at: 90s, on: m1, docker: service rm big");
 
     assertEquals("0 pending", phases("scheduling/big"));
     assertTrue(comparison.spans().getLast().toNanos().isPresent());
@@ -177,7 +199,8 @@ class MeasuredSituationsTest {
   }
 
   private void run(int workers, String... steps) throws ScenarioException {
-    String text = """
+    String text =
+        """
         scenario: 1
         name: measured
         cluster: {managers: 3, workers: %d}
@@ -188,24 +211,38 @@ class MeasuredSituationsTest {
           - {at: 20s, on: m1, docker: node update --availability drain m3}
           - {at: 30s, on: m1, docker: service create --name web --replicas 10 nginx}
           - {%s}
-        """.formatted(workers, String.join("}\n  - {", steps));
+        """
+            .formatted(workers, String.join("}\n  - {", steps));
     var recorder = new KubernetesRecorder();
-    RunResult result = ScenarioRunner.run(ScenarioRunner.reader().read("measured.yaml", text), RunOptions.DEFAULT.watchedBy(recorder), line -> {});
+    RunResult result =
+        ScenarioRunner.run(
+            ScenarioRunner.reader().read("measured.yaml", text),
+            RunOptions.DEFAULT.watchedBy(recorder),
+            line -> {});
     comparison = recorder.finish(result.virtualNanos());
   }
 
   private String phases(String subject) {
-    return comparison.spans().stream().filter(span -> span.subject().equals(subject))
-        .map(span -> (span.fromNanos() / ModelTimers.SECOND - FAULT_SECONDS) + " " + span.phase().word()).collect(Collectors.joining(", "));
+    return comparison.spans().stream()
+        .filter(span -> span.subject().equals(subject))
+        .map(
+            span ->
+                (span.fromNanos() / ModelTimers.SECOND - FAULT_SECONDS) + " " + span.phase().word())
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the first seven announced waits of a phase, in seconds. */
   private List<Long> waits(KubernetesPhase phase) {
-    return comparison.spans().stream().filter(span -> span.phase() == phase)
-        .map(span -> (span.next().orElseThrow().atNanos() - span.fromNanos()) / ModelTimers.SECOND).limit(7).toList();
+    return comparison.spans().stream()
+        .filter(span -> span.phase() == phase)
+        .map(span -> (span.next().orElseThrow().atNanos() - span.fromNanos()) / ModelTimers.SECOND)
+        .limit(7)
+        .toList();
   }
 
   private void assertShows(String text) {
-    assertTrue(comparison.rows().stream().anyMatch(row -> row.text().contains(text)), comparison.rows().toString());
+    assertTrue(
+        comparison.rows().stream().anyMatch(row -> row.text().contains(text)),
+        comparison.rows().toString());
   }
 }
