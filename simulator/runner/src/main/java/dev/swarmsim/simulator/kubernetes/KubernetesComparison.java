@@ -52,7 +52,7 @@ public record KubernetesComparison(
             .put("subject", span.subject())
             .put("phase", span.phase().word())
             .put("severity", span.phase().severity().name().toLowerCase(Locale.ROOT))
-            .put("rank", span.phase().ordinal())
+            .put("rank", span.phase().rank())
             .put("text", span.text())
             .put("fromNanos", span.fromNanos() - beganNanos);
     span.toNanos().ifPresent(to -> json.put("toNanos", to - beganNanos));

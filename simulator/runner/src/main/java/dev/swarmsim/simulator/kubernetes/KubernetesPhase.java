@@ -44,6 +44,12 @@ public enum KubernetesPhase {
     return severity;
   }
 
+  /** Returns 0 for the most important phase, 1 for the next, and so on. */
+  @SuppressWarnings("EnumOrdinal") // The constants are declared in this order.
+  public int rank() {
+    return ordinal();
+  }
+
   /** Returns the name in JSON, such as {@code not-ready}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -63,7 +63,9 @@ class KubernetesModelTest {
       time += random.nextLong(1L << random.nextInt(10)) * SECOND;
       machines.put(
           names.get(random.nextInt(names.size())),
-          random.nextBoolean() ? MachineState.UP : MachineState.values()[random.nextInt(4)]);
+          random.nextBoolean()
+              ? MachineState.UP
+              : List.of(MachineState.values()).get(random.nextInt(4)));
       change(time, machines);
     }
 
