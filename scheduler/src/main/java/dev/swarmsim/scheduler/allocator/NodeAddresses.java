@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class NodeAddresses {
   private final NetworkAllocator addresses;
 
   /** Task counts by node id, then by network id. */
-  private final Map<String, TreeMap<String, Integer>> inUse = new TreeMap<>();
+  private final Map<String, TreeMap<String, Integer>> inUse = new LinkedHashMap<>();
 
   private final TreeSet<String> changed = new TreeSet<>();
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.control;
 
+import dev.swarmsim.scheduler.leader.Member;
 import dev.swarmsim.scheduler.leader.MemberList;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest.RemoveNode;
@@ -13,6 +14,7 @@ import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.scheduler.store.Transaction;
+import java.util.List;
 
 /** Lists, updates and removes nodes (SwarmKit, {@code controlapi/node.go}). */
 final class NodeControl {
@@ -24,7 +26,10 @@ final class NodeControl {
 
   ControlReply list(StoreView view) {
     var nodes = ControlReply.Nodes.newBuilder();
-    view.all(ObjectKind.NODE).forEach(node -> nodes.addNodes(withManagerStatus(node)));
+    List<String> managers = members.members().stream().map(Member::nodeId).toList();
+    for (Node node : view.all(ObjectKind.NODE)) {
+      nodes.addNodes(managers.contains(node.getId()) ? withManagerStatus(node) : node);
+    }
     return ControlReply.newBuilder().setNodes(nodes).build();
   }
 

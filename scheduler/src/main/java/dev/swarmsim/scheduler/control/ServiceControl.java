@@ -17,12 +17,19 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.scheduler.store.Transaction;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /** Creates, updates, removes and lists services (SwarmKit, {@code controlapi/service.go}). */
 final class ServiceControl {
   private final RandomGenerator random;
+
+  /** The last count of each service, by id. Every command that names a service lists them all. */
+  private final Map<String, Counted> counts = new LinkedHashMap<>();
+
+  private record Counted(Service service, List<Task> tasks, ControlReply.ServiceCount count) {}
 
   ServiceControl(RandomGenerator random) {
     this.random = random;
@@ -83,6 +90,7 @@ final class ServiceControl {
         tx -> {
           stored(tx, request.getId());
           tx.delete(ObjectKind.SERVICE, request.getId());
+          counts.remove(request.getId());
         },
         view -> Write.DONE);
   }
@@ -90,9 +98,20 @@ final class ServiceControl {
   ControlReply list(StoreView view) {
     var services = ControlReply.Services.newBuilder();
     for (Service service : view.all(ObjectKind.SERVICE)) {
-      services.addServices(service).addCounts(count(view, service));
+      services.addServices(service).addCounts(cachedCount(view, service));
     }
     return ControlReply.newBuilder().setServices(services).build();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The store returns the same list until a task changes.
+  private ControlReply.ServiceCount cachedCount(StoreView view, Service service) {
+    List<Task> tasks = view.tasksOfService(service.getId());
+    Counted known = counts.get(service.getId());
+    if (known == null || known.service != service || known.tasks != tasks) {
+      known = new Counted(service, tasks, count(view, service));
+      counts.put(service.getId(), known);
+    }
+    return known.count;
   }
 
   private static Service.Builder updated(

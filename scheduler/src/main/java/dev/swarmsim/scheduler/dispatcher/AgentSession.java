@@ -11,6 +11,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Dispatcher-side state of one agent's session: its address and the data last sent to it. */
 final class AgentSession {
@@ -106,7 +107,7 @@ final class AgentSession {
    * @param tasks the node's tasks
    * @return the complete set, if it must be resent
    */
-  Optional<Assignments> repair(List<Task> tasks) {
+  Optional<Assignments> repair(Supplier<List<Task>> tasks) {
     if (!open || acknowledged >= assignments.sequence()) {
       overdue = 0;
       return Optional.empty();
@@ -116,7 +117,7 @@ final class AgentSession {
       return Optional.empty();
     }
     overdue = 0;
-    return Optional.of(assignments.complete(tasks));
+    return Optional.of(assignments.complete(tasks.get()));
   }
 
   /** Strips the fields that change often and that the agent does not use. */

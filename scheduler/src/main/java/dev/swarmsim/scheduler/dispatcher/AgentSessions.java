@@ -17,7 +17,9 @@ import dev.swarmsim.scheduler.model.SwarmMessage.SessionReply;
 import dev.swarmsim.scheduler.model.SwarmMessage.SessionRequest;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -36,7 +38,7 @@ final class AgentSessions {
   private final DispatcherOutbox outbox;
   private final BiConsumer<String, AgentSession> opened;
   private final RegistrationLimit registrations = new RegistrationLimit();
-  private final TreeMap<String, AgentSession> sessions = new TreeMap<>();
+  private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
   private AgentSession.ClusterInfo sentInfo = AgentSession.ClusterInfo.NONE;
 
   /** Cache of the last parsed worker token and its digest, which is read frequently. */
@@ -68,7 +70,7 @@ final class AgentSessions {
 
   /** Returns the sorted ids of the nodes with an open session. */
   List<String> nodes() {
-    return sessions.keySet().stream().filter(node -> open(node).isPresent()).toList();
+    return sessions.keySet().stream().filter(node -> open(node).isPresent()).sorted().toList();
   }
 
   void start() {
@@ -111,8 +113,11 @@ final class AgentSessions {
   }
 
   private boolean wasRemoved(String nodeId) {
-    return transactor.view().cluster().stream()
-        .anyMatch(cluster -> cluster.getRemovedNodesList().contains(nodeId));
+    return transactor
+        .view()
+        .cluster()
+        .filter(cluster -> cluster.getRemovedNodesList().contains(nodeId))
+        .isPresent();
   }
 
   /** Marks the node ready. If it reports no root, it is assumed to have the current one. */
@@ -204,7 +209,7 @@ final class AgentSessions {
     var now = clusterInfo();
     if (!now.equals(sentInfo)) {
       sentInfo = now;
-      sessions.forEach(this::sendUpdate);
+      new TreeMap<>(sessions).forEach(this::sendUpdate);
     }
   }
 

@@ -2,16 +2,16 @@ package dev.swarmsim.scheduler.dispatcher;
 
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigReference;
-import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.SwarmMessage.Assignments;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -28,7 +28,7 @@ final class AssignmentSet {
   static final int MAX_CHANGES = 100;
 
   private final String sessionId;
-  private final TreeMap<String, Task> known = new TreeMap<>();
+  private final Map<String, Task> known = new LinkedHashMap<>();
   private final TreeMap<String, Optional<Task>> changes = new TreeMap<>();
   private final PayloadSet<Secret> secrets;
   private final PayloadSet<Config> configs;
@@ -156,15 +156,12 @@ final class AssignmentSet {
   }
 
   private static boolean unchangedForAgent(Task before, Task after) {
-    return before.equals(after)
-        || (after.getStatus().getState().getNumber() > TaskState.ASSIGNED_VALUE
-            && withoutStatus(before).equals(withoutStatus(after)));
+    return after.getStatus().getStateValue() > TaskState.ASSIGNED_VALUE
+        ? withStatusOf(before, after).equals(after)
+        : before.equals(after);
   }
 
-  private static Task withoutStatus(Task task) {
-    return task.toBuilder()
-        .setStatus(TaskStatus.getDefaultInstance())
-        .setMeta(Meta.getDefaultInstance())
-        .build();
+  private static Task withStatusOf(Task task, Task other) {
+    return task.toBuilder().setStatus(other.getStatus()).setMeta(other.getMeta()).build();
   }
 }

@@ -1,14 +1,15 @@
 package dev.swarmsim.scheduler.dispatcher;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Timers keyed by node, at most one each. Timers with the same deadline fire in id order. */
 final class NodeTimers {
-  private final TreeMap<String, Long> byNode = new TreeMap<>();
+  private final Map<String, Long> byNode = new LinkedHashMap<>();
   private final TreeSet<Timer> inOrder = new TreeSet<>();
 
   private record Timer(long atNanos, String nodeId) implements Comparable<Timer> {

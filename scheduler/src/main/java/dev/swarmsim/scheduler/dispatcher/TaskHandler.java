@@ -69,7 +69,7 @@ final class TaskHandler {
 
   /** Resends the complete set after a heartbeat if assignments appear to be lost. */
   void repair(String nodeId, AgentSession session) {
-    session.repair(tasksOf(nodeId)).ifPresent(complete -> assign(nodeId, session, complete));
+    session.repair(() -> tasksOf(nodeId)).ifPresent(complete -> assign(nodeId, session, complete));
   }
 
   /** Handles an agent's acknowledgement of an assignments message. */

@@ -158,10 +158,11 @@ final class WriteBatch {
   }
 
   private static boolean sameReport(TaskStatus left, TaskStatus right) {
-    return left.toBuilder()
-        .clearAppliedAt()
-        .clearAppliedBy()
-        .build()
-        .equals(right.toBuilder().clearAppliedAt().clearAppliedBy().build());
+    return left.getStateValue() == right.getStateValue()
+        && left.toBuilder()
+            .clearAppliedAt()
+            .clearAppliedBy()
+            .build()
+            .equals(right.toBuilder().clearAppliedAt().clearAppliedBy().build());
   }
 }

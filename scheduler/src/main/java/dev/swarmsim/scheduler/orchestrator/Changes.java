@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Transaction;
-import java.util.Collection;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -101,13 +101,13 @@ final class Changes {
     transaction.delete(ObjectKind.TASK, task.getId());
   }
 
-  /** Deletes the tasks that still exist, until the transaction is full. */
-  void deleteAll(Collection<String> taskIds) {
-    for (String taskId : taskIds) {
-      if (isFull()) {
-        return;
-      }
-      task(taskId).ifPresent(this::delete);
+  /**
+   * Passes the tasks that still exist until the round is full. The next round continues with the
+   * same iterator.
+   */
+  void eachTask(Iterator<String> taskIds, Consumer<Task> action) {
+    while (!isFull() && taskIds.hasNext()) {
+      task(taskIds.next()).ifPresent(action);
     }
   }
 

@@ -6,8 +6,9 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.TreeSet;
 
 /**
@@ -15,8 +16,8 @@ import java.util.TreeSet;
  * and its predecessor has stopped or the wait for it has ended.
  */
 final class DelayedStarts {
-  private final TreeMap<String, Start> byTask = new TreeMap<>();
-  private final TreeMap<String, TreeSet<String>> byPredecessor = new TreeMap<>();
+  private final Map<String, Start> byTask = new LinkedHashMap<>();
+  private final Map<String, TreeSet<String>> byPredecessor = new LinkedHashMap<>();
   private final TreeSet<Start> byDue =
       new TreeSet<>(
           Comparator.comparingLong((Start start) -> start.dueNanos).thenComparing(s -> s.taskId));
@@ -63,6 +64,9 @@ final class DelayedStarts {
   }
 
   void committed(List<StoreEvent<?>> events) {
+    if (byTask.isEmpty()) {
+      return;
+    }
     for (StoreEvent<?> event : events) {
       event.about(ObjectKind.TASK).ifPresent(this::noteTask);
       event.about(ObjectKind.NODE).ifPresent(this::noteNode);

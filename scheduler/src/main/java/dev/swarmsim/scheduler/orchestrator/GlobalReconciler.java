@@ -5,8 +5,10 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,15 +87,17 @@ final class GlobalReconciler {
   private Plan reconcile(Changes changes, Service service) {
     Map<String, List<Task>> byNode = updatableByNode(changes, service);
     List<List<Task>> slots = new ArrayList<>();
+    List<Constraint> constraints =
+        Constraint.parseOrNone(service.getSpec().getTask().getPlacement());
     for (Node node : changes.view().all(ObjectKind.NODE)) {
       if (Tasks.isDown(node) || Tasks.isDrained(node)) {
         continue;
       }
       List<Task> tasks = Optional.ofNullable(byNode.remove(node.getId())).orElse(List.of());
       if (changes.isFull()) {
-        continue;
+        break;
       }
-      if (!Tasks.meetsConstraints(service, node)) {
+      if (!Constraint.allMatch(constraints, node)) {
         shutDown(changes, tasks);
       } else if (!Tasks.isPaused(node)) {
         if (tasks.isEmpty()) {
@@ -104,20 +108,18 @@ final class GlobalReconciler {
       }
     }
     // The remaining tasks are on nodes that are down, drained or deleted.
-    byNode.values().forEach(tasks -> shutDown(changes, tasks));
+    if (!changes.isFull()) {
+      new TreeMap<>(byNode).values().forEach(tasks -> shutDown(changes, tasks));
+    }
     return new Plan(service, slots, changes.nowNanos());
   }
 
   private Map<String, List<Task>> updatableByNode(Changes changes, Service service) {
-    TreeMap<String, List<Task>> byNode = new TreeMap<>();
-    TaskInit.slots(service, changes.view().tasksOfService(service.getId()))
-        .forEach(
-            (instance, slot) -> {
-              List<Task> updatable = restarts.updatable(service, slot);
-              if (!updatable.isEmpty()) {
-                byNode.put(instance.nodeId(), updatable);
-              }
-            });
+    Map<String, List<Task>> byNode = new LinkedHashMap<>();
+    for (Task task : changes.view().tasksOfService(service.getId())) {
+      byNode.computeIfAbsent(task.getNodeId(), id -> new ArrayList<>(1)).add(task);
+    }
+    byNode.replaceAll((nodeId, slot) -> restarts.updatable(service, slot));
     return byNode;
   }
 

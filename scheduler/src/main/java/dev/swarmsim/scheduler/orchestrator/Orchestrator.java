@@ -6,8 +6,11 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
@@ -165,22 +168,25 @@ final class Orchestrator implements ControlLoop {
 
   private void submitWork() {
     if (!toRestart.isEmpty()) {
-      List<String> tasks = List.copyOf(toRestart);
+      Set<String> tasks = new LinkedHashSet<>(toRestart);
       toRestart.clear();
       Changes.submit(
           transactor, mode.noun() + ": restart tasks", changes -> restart(changes, tasks));
     }
-    List<String> services = List.copyOf(toReconcile);
-    toReconcile.clear();
-    services.forEach(mode::reconcile);
+    if (!toReconcile.isEmpty()) {
+      List<String> services = List.copyOf(toReconcile);
+      toReconcile.clear();
+      services.forEach(mode::reconcile);
+    }
   }
 
-  private void restart(Changes changes, List<String> taskIds) {
-    for (String taskId : taskIds) {
-      if (changes.isFull()) {
-        return;
+  private void restart(Changes changes, Set<String> taskIds) {
+    for (Iterator<String> ids = taskIds.iterator(); ids.hasNext() && !changes.isFull(); ) {
+      Optional<Task> task = changes.task(ids.next()).filter(Tasks::isDesired);
+      if (task.isEmpty()) {
+        // Later rounds need not read it again.
+        ids.remove();
       }
-      Optional<Task> task = changes.task(taskId).filter(Tasks::isDesired);
       Optional<Service> service = task.flatMap(found -> changes.service(found.getServiceId()));
       if (service.isPresent()) {
         mode.restart(changes, service.get(), task.get());

@@ -4,11 +4,13 @@ import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import java.util.ArrayList;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.scheduler.store.StoreLimits;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Reconciles a replicated service with its tasks: scales up or down, then starts updates. */
 final class ReplicatedReconciler {
@@ -16,6 +18,9 @@ final class ReplicatedReconciler {
   private final TaskFactory taskFactory;
   private final RestartSupervisor restarts;
   private final UpdateSupervisor updates;
+
+  /** The slots of the services that need another round, by service id. */
+  private final Map<String, SlotTable> unfinished = new LinkedHashMap<>();
 
   ReplicatedReconciler(Orchestrator.Context context) {
     this.transactor = context.transactor();
@@ -34,8 +39,18 @@ final class ReplicatedReconciler {
           Optional<Plan> earlier = Optional.ofNullable(latest[0]);
           latest[0] =
               changes.service(serviceId).map(found -> run(changes, found, earlier)).orElse(null);
+          if (!changes.isFull()) {
+            unfinished.remove(serviceId);
+          }
         },
         () -> Optional.ofNullable(latest[0]).ifPresent(this::update));
+  }
+
+  void taskChanged(StoreEvent<Task> event) {
+    SlotTable slots = unfinished.get(event.object().getServiceId());
+    if (slots != null) {
+      slots.apply(event);
+    }
   }
 
   private void update(Plan plan) {
@@ -43,55 +58,39 @@ final class ReplicatedReconciler {
   }
 
   private Plan run(Changes changes, Service service, Optional<Plan> earlier) {
-    TreeMap<Long, List<Task>> live = new TreeMap<>();
-    TreeMap<Long, List<Task>> dead = new TreeMap<>();
-    TaskInit.slots(service, changes.view().tasksOfService(service.getId()))
-        .forEach(
-            (instance, slot) -> {
-              List<Task> updatable = restarts.updatable(service, slot);
-              if (updatable.isEmpty()) {
-                dead.put(instance.slot(), slot);
-              } else {
-                live.put(instance.slot(), updatable);
-              }
-            });
+    SlotTable slots = slots(changes, service);
     long replicas = service.getSpec().getReplicated().getReplicas();
-    List<List<Task>> survivors = new ArrayList<>(live.values());
-    if (live.size() < replicas) {
-      addTasks(changes, service, live, dead, replicas - live.size());
-    } else if (live.size() > replicas) {
-      List<List<Task>> ordered = ScaleDown.bestFirst(survivors);
-      survivors = ordered.subList(0, Math.toIntExact(replicas));
-      remove(changes, ordered.subList(survivors.size(), ordered.size()));
+    long missing = replicas - slots.live().size();
+    if (missing > 0) {
+      slots
+          .free(missing)
+          .takeWhile(slot -> !changes.isFull())
+          .forEach(slot -> taskFactory.create(changes, service, slot, ""));
+    } else if (missing < 0) {
+      remove(changes, slots.scaleDown().bestFirst(replicas, StoreLimits.MAX_BATCH_CHANGES));
     }
     // Only the first round picks tasks to delete: slots that it scaled down look dead to later
     // rounds while their tasks are still running.
-    List<String> toDelete =
+    Iterator<String> toDelete =
         earlier
             .map(Plan::toDelete)
-            .orElseGet(
-                () -> dead.values().stream().flatMap(List::stream).map(Task::getId).toList());
-    changes.deleteAll(toDelete);
+            .orElseGet(() -> slots.deadTasks(Math.max(0, missing)).iterator());
+    changes.eachTask(toDelete, changes::delete);
+    List<List<Task>> survivors = List.of();
+    if (!changes.isFull()) {
+      survivors =
+          missing < 0 ? slots.scaleDown().bestFirst(0, replicas) : List.copyOf(slots.live());
+    }
     return new Plan(service, survivors, toDelete, changes.nowNanos());
   }
 
-  /** Fills the lowest slots that have no live task, keeping their old tasks as history. */
-  private void addTasks(
-      Changes changes,
-      Service service,
-      Map<Long, List<Task>> live,
-      Map<Long, List<Task>> dead,
-      long missing) {
-    long slot = 0;
-    for (long i = 0; i < missing; i++) {
-      do {
-        slot++;
-      } while (live.containsKey(slot));
-      dead.remove(slot);
-      if (!changes.isFull()) {
-        taskFactory.create(changes, service, slot, "");
-      }
-    }
+  private SlotTable slots(Changes changes, Service service) {
+    return unfinished.compute(
+        service.getId(),
+        (id, known) ->
+            known != null && known.service().equals(service)
+                ? known
+                : new SlotTable(service, changes.view().tasksOfService(id), restarts));
   }
 
   private static void remove(Changes changes, List<List<Task>> slots) {
@@ -110,5 +109,5 @@ final class ReplicatedReconciler {
    * @param toDelete the tasks of dead slots, by id
    */
   private record Plan(
-      Service service, List<List<Task>> survivors, List<String> toDelete, long nowNanos) {}
+      Service service, List<List<Task>> survivors, Iterator<String> toDelete, long nowNanos) {}
 }

@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -53,7 +54,14 @@ final class ReplicatedServices implements ServiceMode {
   }
 
   @Override
+  public Reaction taskChanged(StoreEvent<Task> event) {
+    reconciler.taskChanged(event);
+    return taskSeen(event.object());
+  }
+
+  @Override
   public Reaction taskDeleted(Task task) {
+    reconciler.taskChanged(new StoreEvent<>(ObjectKind.TASK, Optional.of(task), Optional.empty()));
     return Tasks.isDesired(task) ? Reaction.RECONCILE : Reaction.NONE;
   }
 

@@ -9,8 +9,10 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -91,6 +93,9 @@ final class RestartSupervisor {
    * policy forbids a restart.
    */
   List<Task> updatable(Service service, List<Task> slot) {
+    if (slot.size() == 1 && Tasks.isDesired(slot.getFirst())) {
+      return List.of(slot.getFirst());
+    }
     List<Task> desired = slot.stream().filter(Tasks::isDesired).toList();
     boolean rollingBack =
         service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
@@ -134,14 +139,16 @@ final class RestartSupervisor {
    * the oldest count as restarts, and waiting tasks wait for the rest of their delay.
    */
   void resume(Service service, List<Task> slot, long nowNanos, long wallOffsetNanos) {
-    long newest = slot.stream().mapToLong(Task::getSpecVersion).max().orElse(0);
-    slot.stream()
-        .filter(task -> task.getSpecVersion() == newest)
-        .sorted(
-            Comparator.comparingLong((Task task) -> task.getMeta().getCreatedAt())
-                .thenComparing(Task::getId))
-        .skip(1)
-        .forEach(task -> history.record(service, task, task.getMeta().getCreatedAt()));
+    if (slot.size() > 1) {
+      long newest = slot.stream().mapToLong(Task::getSpecVersion).max().orElse(0);
+      slot.stream()
+          .filter(task -> task.getSpecVersion() == newest)
+          .sorted(
+              Comparator.comparingLong((Task task) -> task.getMeta().getCreatedAt())
+                  .thenComparing(Task::getId))
+          .skip(1)
+          .forEach(task -> history.record(service, task, task.getMeta().getCreatedAt()));
+    }
     for (Task task : slot) {
       if (task.getDesiredState() == TaskState.PREPARED
           && task.getStatus().getStateValue() <= TaskState.COMPLETE_VALUE) {
@@ -176,20 +183,21 @@ final class RestartSupervisor {
   private void startDue(long nowNanos) {
     List<DelayedStarts.Start> due = starts.takeDue(nowNanos);
     if (!due.isEmpty()) {
-      Changes.submit(transactor, "restart: start waiting tasks", changes -> start(changes, due));
+      Set<DelayedStarts.Start> open = new LinkedHashSet<>(due);
+      Changes.submit(transactor, "restart: start waiting tasks", changes -> start(changes, open));
     }
   }
 
-  private void start(Changes changes, List<DelayedStarts.Start> due) {
-    for (DelayedStarts.Start start : due) {
-      if (changes.isFull()) {
-        return;
-      }
+  private void start(Changes changes, Set<DelayedStarts.Start> open) {
+    for (var each = open.iterator(); each.hasNext() && !changes.isFull(); ) {
+      DelayedStarts.Start start = each.next();
       changes
           .task(start.taskId())
           .ifPresent(task -> changes.raiseDesiredState(task, Tasks.goal(task)));
       if (start.restartAfterwards()) {
         restartStarted(changes, start.taskId());
+      } else {
+        each.remove();
       }
     }
   }

@@ -7,9 +7,9 @@ import dev.swarmsim.scheduler.model.UpdateConfig.FailureAction;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Rolling update of one service to one spec (SwarmKit, {@code orchestrator/update}).
@@ -25,7 +25,7 @@ final class RollingUpdate {
   private final UpdateMonitor watch = new UpdateMonitor();
   private final Deque<List<Task>> slots;
   private final int slotCount;
-  private final List<UpdateWorker> workers = new ArrayList<>();
+  private final UpdateWorkers workers;
   private final Deque<String> pendingFailures = new ArrayDeque<>();
   private Phase phase = Phase.DISPATCHING;
   private boolean stopped;
@@ -53,9 +53,12 @@ final class RollingUpdate {
     this.nowNanos = nowNanos;
     long parallelism = settings.parallelism();
     long count = parallelism == 0 ? slotCount : Math.min(parallelism, slotCount);
-    for (long i = 0; i < count; i++) {
-      workers.add(new UpdateWorker(transactor, taskFactory, restarts, settings, watch));
-    }
+    this.workers =
+        new UpdateWorkers(
+            Stream.generate(
+                    () -> new UpdateWorker(transactor, taskFactory, restarts, settings, watch))
+                .limit(Math.max(0, count))
+                .toList());
   }
 
   private enum Phase {
@@ -90,15 +93,13 @@ final class RollingUpdate {
 
   long deadlineNanos() {
     long deadline = phase == Phase.MONITORING ? monitorEndNanos : Long.MAX_VALUE;
-    for (UpdateWorker worker : workers) {
-      deadline = Math.min(deadline, worker.deadlineNanos());
-    }
-    return phase == Phase.DONE ? Long.MAX_VALUE : deadline;
+    return phase == Phase.DONE ? Long.MAX_VALUE : Math.min(deadline, workers.deadlineNanos());
   }
 
   void committed(long nowNanos, List<StoreEvent<?>> events) {
     for (StoreEvent<?> event : events) {
       event.about(ObjectKind.TASK).flatMap(StoreEvent::after).ifPresent(this::noteTask);
+      event.about(ObjectKind.TASK).ifPresent(task -> workers.taskChanged(task.object().getId()));
     }
     advance(nowNanos);
   }
@@ -111,11 +112,11 @@ final class RollingUpdate {
     if (phase == Phase.DISPATCHING) {
       processFailures();
     }
-    workers.forEach(worker -> worker.advance(this.nowNanos));
+    workers.advance(this.nowNanos);
     if (phase == Phase.DISPATCHING) {
       dispatch();
     }
-    if (phase == Phase.DRAINING && workers.stream().allMatch(UpdateWorker::isIdle)) {
+    if (phase == Phase.DRAINING && workers.allIdle()) {
       phase = stopped ? Phase.DONE : Phase.MONITORING;
       monitorEndNanos = this.nowNanos + settings.finalMonitorNanos();
     }
@@ -132,10 +133,8 @@ final class RollingUpdate {
   }
 
   private void dispatch() {
-    for (UpdateWorker worker : workers) {
-      if (worker.isIdle() && !slots.isEmpty()) {
-        worker.begin(service.getId(), slots.removeFirst(), () -> advance(nowNanos));
-      }
+    while (workers.anyIdle() && !slots.isEmpty()) {
+      workers.begin(service.getId(), slots.removeFirst(), () -> advance(nowNanos));
     }
     if (slots.isEmpty()) {
       phase = Phase.DRAINING;

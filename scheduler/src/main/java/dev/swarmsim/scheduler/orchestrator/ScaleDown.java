@@ -3,9 +3,13 @@ package dev.swarmsim.scheduler.orchestrator;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Chooses the slots to keep when a service scales down (SwarmKit, {@code orchestrator/replicated}).
@@ -13,34 +17,78 @@ import java.util.TreeMap;
  * lower slots. Slots with no node or with several tasks are removed first.
  */
 final class ScaleDown {
-  private ScaleDown() {}
+  private static final Comparator<Ranked> RUNNING_FIRST =
+      Comparator.comparing((Ranked slot) -> !slot.running).thenComparingLong(Ranked::number);
+
+  private final Map<String, List<Ranked>> byNode = new LinkedHashMap<>();
+  private final TreeSet<Ranked> unsettled = new TreeSet<>(RUNNING_FIRST);
+
+  /** Element {@code i} counts the nodes with more than {@code i} slots. */
+  private final List<Integer> nodesWithCopy = new ArrayList<>();
+
+  private record Ranked(boolean running, long number, List<Task> tasks) {
+    static Ranked of(List<Task> slot) {
+      return new Ranked(
+          slot.stream().anyMatch(task -> task.getStatus().getState() == TaskState.RUNNING),
+          slot.getFirst().getSlot(),
+          slot);
+    }
+  }
+
+  void add(List<Task> slot) {
+    Ranked ranked = Ranked.of(slot);
+    if (!isSettled(slot)) {
+      unsettled.add(ranked);
+      return;
+    }
+    List<Ranked> onNode =
+        byNode.computeIfAbsent(slot.getFirst().getNodeId(), id -> new ArrayList<>());
+    if (onNode.size() == nodesWithCopy.size()) {
+      nodesWithCopy.add(0);
+    }
+    nodesWithCopy.set(onNode.size(), nodesWithCopy.get(onNode.size()) + 1);
+    onNode.add(-Collections.binarySearch(onNode, ranked, RUNNING_FIRST) - 1, ranked);
+  }
+
+  /** Removes a slot, given as it was added. */
+  void remove(List<Task> slot) {
+    Ranked ranked = Ranked.of(slot);
+    if (!isSettled(slot)) {
+      unsettled.remove(ranked);
+      return;
+    }
+    List<Ranked> onNode = byNode.get(slot.getFirst().getNodeId());
+    onNode.remove(Collections.binarySearch(onNode, ranked, RUNNING_FIRST));
+    nodesWithCopy.set(onNode.size(), nodesWithCopy.get(onNode.size()) - 1);
+  }
+
+  private static boolean isSettled(List<Task> slot) {
+    return slot.size() == 1 && !slot.getFirst().getNodeId().isEmpty();
+  }
 
   /**
-   * Sorts slots so that those to keep come first.
-   *
-   * @param slots the live tasks of each slot, none of them empty
+   * Returns up to {@code count} slots in order of preference, after skipping the best {@code skip}.
    */
-  static List<List<Task>> bestFirst(List<List<Task>> slots) {
-    List<List<Task>> runningFirst =
-        slots.stream()
-            .sorted(
-                Comparator.comparing((List<Task> slot) -> !isRunning(slot))
-                    .thenComparingLong(slot -> slot.get(0).getSlot()))
-            .toList();
-    TreeMap<String, Integer> copies = new TreeMap<>();
-    List<Ranked> ranked = new ArrayList<>();
-    for (List<Task> slot : runningFirst) {
-      String nodeId = slot.get(0).getNodeId();
-      boolean settled = slot.size() == 1 && !nodeId.isEmpty();
-      int copy = settled ? copies.merge(nodeId, 1, Integer::sum) : Integer.MAX_VALUE;
-      ranked.add(new Ranked(slot, copy));
+  List<List<Task>> bestFirst(long skip, long count) {
+    long toSkip = skip;
+    int first = 0;
+    while (first < nodesWithCopy.size() && nodesWithCopy.get(first) <= toSkip) {
+      toSkip -= nodesWithCopy.get(first++);
     }
-    return ranked.stream().sorted(Comparator.comparingInt(Ranked::copy)).map(Ranked::slot).toList();
+    List<Ranked> found = new ArrayList<>();
+    List<List<Ranked>> nodes = new ArrayList<>(byNode.values());
+    for (int next = first; !nodes.isEmpty() && found.size() < toSkip + count; next++) {
+      int copy = next;
+      nodes.removeIf(onNode -> onNode.size() <= copy);
+      nodes.stream()
+          .map(onNode -> onNode.get(copy))
+          .sorted(RUNNING_FIRST)
+          .forEachOrdered(found::add);
+    }
+    return Stream.concat(found.stream(), unsettled.stream())
+        .skip(toSkip)
+        .limit(count)
+        .map(Ranked::tasks)
+        .toList();
   }
-
-  private static boolean isRunning(List<Task> slot) {
-    return slot.stream().anyMatch(task -> task.getStatus().getState() == TaskState.RUNNING);
-  }
-
-  private record Ranked(List<Task> slot, int copy) {}
 }

@@ -10,7 +10,11 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -36,7 +40,13 @@ public final class TaskReaper implements ControlLoop {
   private final Transactor transactor;
   private final TreeMap<String, TreeSet<RestartHistory.Instance>> dirty = new TreeMap<>();
   private final TreeSet<String> removable = new TreeSet<>();
+
+  /** The task ids of each slot, so that pruning a slot does not read its whole service. */
+  private final Map<ServiceSlot, List<String>> bySlot = new LinkedHashMap<>();
+
   private long deadlineNanos = Long.MAX_VALUE;
+
+  private record ServiceSlot(String serviceId, RestartHistory.Instance instance) {}
 
   public TaskReaper(Transactor transactor) {
     this.transactor = transactor;
@@ -45,6 +55,7 @@ public final class TaskReaper implements ControlLoop {
   @Override
   public void start(long nowNanos) {
     transactor.view().all(ObjectKind.TASK).forEach(this::noteRemovable);
+    transactor.view().all(ObjectKind.TASK).forEach(task -> index(task, true));
     if (!removable.isEmpty()) {
       reap();
     }
@@ -57,6 +68,10 @@ public final class TaskReaper implements ControlLoop {
       Optional<StoreEvent<Task>> change =
           event.about(ObjectKind.TASK).filter(task -> task.after().isPresent());
       change.ifPresent(this::noteTask);
+      event
+          .about(ObjectKind.TASK)
+          .filter(task -> task.before().isEmpty() || task.after().isEmpty())
+          .ifPresent(task -> index(task.object(), task.after().isPresent()));
       ofInterest |= change.isPresent() || event.about(ObjectKind.CLUSTER).isPresent();
     }
     if (removable.size() + dirtySlots() > MAX_PENDING) {
@@ -76,6 +91,19 @@ public final class TaskReaper implements ControlLoop {
   @Override
   public long deadlineNanos() {
     return deadlineNanos;
+  }
+
+  private void index(Task task, boolean exists) {
+    var slot = new ServiceSlot(task.getServiceId(), created(task));
+    List<String> ids = bySlot.computeIfAbsent(slot, key -> new ArrayList<>(1));
+    if (exists) {
+      ids.add(task.getId());
+    } else {
+      ids.remove(task.getId());
+    }
+    if (ids.isEmpty()) {
+      bySlot.remove(slot);
+    }
   }
 
   private int dirtySlots() {
@@ -128,13 +156,16 @@ public final class TaskReaper implements ControlLoop {
     StoreView view = transactor.view();
     dirty.entrySet().removeIf(entry -> prune(view, entry.getKey(), entry.getValue(), toDelete));
     if (!toDelete.isEmpty()) {
+      Iterator<String> taskIds = toDelete.iterator();
       Changes.submit(
-          transactor, "reaper: delete old tasks", changes -> changes.deleteAll(toDelete));
+          transactor,
+          "reaper: delete old tasks",
+          changes -> changes.eachTask(taskIds, changes::delete));
     }
   }
 
   /** Selects excess tasks in a service's dirty slots; true if no slot remains dirty. */
-  private static boolean prune(
+  private boolean prune(
       StoreView view,
       String serviceId,
       SortedSet<RestartHistory.Instance> instances,
@@ -144,8 +175,15 @@ public final class TaskReaper implements ControlLoop {
     if (limit < 0) {
       return true;
     }
-    var slots = TaskInit.slots(service.orElseThrow(), view.tasksOfService(serviceId));
-    instances.removeIf(instance -> prune(slots.getOrDefault(instance, List.of()), limit, toDelete));
+    instances.removeIf(
+        instance -> {
+          List<String> ids = bySlot.getOrDefault(new ServiceSlot(serviceId, instance), List.of());
+          return ids.size() <= limit
+              || prune(
+                  ids.stream().flatMap(id -> view.get(ObjectKind.TASK, id).stream()).toList(),
+                  limit,
+                  toDelete);
+        });
     return instances.isEmpty();
   }
 

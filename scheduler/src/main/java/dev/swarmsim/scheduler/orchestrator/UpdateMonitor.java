@@ -1,13 +1,14 @@
 package dev.swarmsim.scheduler.orchestrator;
 
-import java.util.TreeMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.TreeSet;
 
 /** Tracks the tasks that an update created and counts their failures. */
 final class UpdateMonitor {
   private static final long NOT_YET = -1;
 
-  private final TreeMap<String, Long> startedNanos = new TreeMap<>();
+  private final Map<String, Long> startedNanos = new LinkedHashMap<>();
   private final TreeSet<String> failed = new TreeSet<>();
 
   void created(String taskId) {

@@ -56,6 +56,9 @@ final class UpdateSupervisor {
   }
 
   void committed(long nowNanos, List<StoreEvent<?>> events) {
+    if (updates.isEmpty()) {
+      return;
+    }
     for (StoreEvent<?> event : events) {
       event
           .about(ObjectKind.SERVICE)
@@ -70,6 +73,9 @@ final class UpdateSupervisor {
   }
 
   long deadlineNanos() {
+    if (updates.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
     long earliest = Long.MAX_VALUE;
     for (RollingUpdate update : updates.values()) {
       earliest = Math.min(earliest, update.deadlineNanos());

@@ -57,6 +57,19 @@ final class UpdateWorker {
     return phase == Phase.IDLE;
   }
 
+  /**
+   * Returns the id of the task that must change before this worker can continue, if there is one.
+   */
+  Optional<String> awaitedTask() {
+    return phase != Phase.AWAITING_RUNNING
+        ? Optional.empty()
+        : transactor
+            .view()
+            .get(ObjectKind.TASK, taskId)
+            .filter(task -> task.getStatus().getStateValue() < TaskState.RUNNING_VALUE)
+            .map(Task::getId);
+  }
+
   long deadlineNanos() {
     return phase == Phase.PAUSING ? pauseEndNanos : Long.MAX_VALUE;
   }

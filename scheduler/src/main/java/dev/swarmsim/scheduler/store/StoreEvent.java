@@ -13,7 +13,7 @@ import java.util.Optional;
 public record StoreEvent<T>(ObjectKind<T> kind, Optional<T> before, Optional<T> after) {
   /** Returns the object's new state, or its last state if it was deleted. */
   public T object() {
-    return after.or(() -> before).orElseThrow();
+    return (after.isPresent() ? after : before).orElseThrow();
   }
 
   /** Returns this event, typed, if it concerns the given kind. */

@@ -29,13 +29,17 @@ public interface StoreView {
 
   /** Returns the cluster object, once the first leader has created it. */
   default Optional<Cluster> cluster() {
-    return all(ObjectKind.CLUSTER).stream().findFirst();
+    List<Cluster> clusters = all(ObjectKind.CLUSTER);
+    return clusters.isEmpty() ? Optional.empty() : Optional.of(clusters.getFirst());
   }
 
   /** Returns the network of the routing mesh, unless it was removed. */
   default Optional<Network> ingress() {
-    return all(ObjectKind.NETWORK).stream()
-        .filter(network -> network.getSpec().getIngress())
-        .findFirst();
+    for (Network network : all(ObjectKind.NETWORK)) {
+      if (network.getSpec().getIngress()) {
+        return Optional.of(network);
+      }
+    }
+    return Optional.empty();
   }
 }

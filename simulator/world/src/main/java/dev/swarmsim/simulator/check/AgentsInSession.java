@@ -9,6 +9,8 @@ import dev.swarmsim.scheduler.model.SwarmMessage.HeartbeatReply;
 import dev.swarmsim.scheduler.model.SwarmMessage.SessionReply;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,7 +30,7 @@ final class AgentsInSession extends StoreCheck {
   /** The leader and the dispatcher sessions of one term. */
   private static final class LeaderTerm {
     private final String leader;
-    private final TreeMap<String, ObservedSession> sessions = new TreeMap<>();
+    private final Map<String, ObservedSession> sessions = new HashMap<>();
 
     LeaderTerm(String leader) {
       this.leader = leader;

@@ -8,7 +8,10 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -47,13 +50,13 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   private record Written(String leader, long timeNanos, long freeNanos) {}
 
   // Slots to check, with the limit at their last task creation. A changed limit skips the check.
-  private final TreeMap<Place, Long> pending = new TreeMap<>();
+  private final Map<Place, Long> pending = new HashMap<>();
   private long lastCommitNanos = Long.MAX_VALUE;
   private long disturbedNanos = -1;
 
   // Virtual times of task creation and end. The tasks' own timestamps come from leaders' clocks.
-  private final TreeMap<String, Long> createdNanos = new TreeMap<>();
-  private final TreeMap<String, Long> endedNanos = new TreeMap<>();
+  private final Map<String, Long> createdNanos = new HashMap<>();
+  private final Map<String, Long> endedNanos = new HashMap<>();
   // Uncommitted entries of the leader, by index.
   private final TreeMap<Long, Written> written = new TreeMap<>();
   private long diskSyncedNanos = -1;
@@ -78,14 +81,22 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
       if (step.input() instanceof Input.Persisted) {
         diskSyncedNanos = step.timeNanos();
       }
-      var now = new Written(step.node(), step.timeNanos(), diskSyncedNanos);
-      step.entries().forEach(entry -> written.put(entry.index(), now));
+      if (!step.entries().isEmpty()) {
+        var now = new Written(step.node(), step.timeNanos(), diskSyncedNanos);
+        step.entries().forEach(entry -> written.put(entry.index(), now));
+      }
     }
   }
 
   private static boolean rejectsProposal(MemberStep step) {
-    return step.input() instanceof Input.Propose
-        && step.effects().stream().anyMatch(effect -> effect instanceof Effect.Refused);
+    if (step.input() instanceof Input.Propose) {
+      for (Effect effect : step.effects()) {
+        if (effect instanceof Effect.Refused) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   @Override
@@ -99,7 +110,9 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
     // Measure up to the write, not the commit: a partitioned leader's deletions are blocked too.
     Written own = written.get(commit.index());
     boolean byThisLeader = own != null;
-    written.headMap(commit.index(), true).clear();
+    while (!written.isEmpty() && written.firstKey() <= commit.index()) {
+      written.pollFirstEntry();
+    }
     // Followers can commit an entry before the leader's disk has synced it.
     boolean quiet =
         byThisLeader
@@ -107,7 +120,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
             && own.timeNanos() - Math.max(lastCommitNanos, own.freeNanos()) >= QUIET_NANOS
             && disturbedNanos < lastCommitNanos;
     if (quiet) {
-      pending.forEach((place, limit) -> check(commit, place, limit));
+      checkPending(commit);
       pending.clear();
     }
     for (StoreEvent<?> event : commit.events()) {
@@ -128,6 +141,22 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
     lastCommitNanos = commit.timeNanos();
   }
 
+  private void checkPending(StoreCommit commit) {
+    if (pending.isEmpty()) {
+      return;
+    }
+    var slots = new TreeMap<Place, List<Task>>();
+    for (String serviceId : pending.keySet().stream().map(Place::serviceId).distinct().toList()) {
+      for (Task task : commit.store().tasksOfService(serviceId)) {
+        Place place = Place.of(task);
+        if (pending.containsKey(place)) {
+          slots.computeIfAbsent(place, key -> new ArrayList<>(1)).add(task);
+        }
+      }
+    }
+    slots.forEach((place, tasks) -> check(commit, place, tasks, pending.get(place)));
+  }
+
   private void remember(StoreCommit commit, StoreEvent<Task> event) {
     String id = event.object().getId();
     if (event.after().isEmpty()) {
@@ -141,14 +170,13 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
     }
   }
 
-  private void check(StoreCommit commit, Place place, long limit) {
+  private void check(StoreCommit commit, Place place, List<Task> tasks, long limit) {
     Service service = commit.store().get(ObjectKind.SERVICE, place.serviceId()).orElse(null);
-    if (service == null || limit < 0 || limit(commit, service) != limit) {
+    if (service == null || limit < 0 || tasks.size() <= limit || limit(commit, service) != limit) {
       return;
     }
     List<Task> before =
-        commit.store().tasksOfService(place.serviceId()).stream()
-            .filter(task -> Place.of(task).equals(place))
+        tasks.stream()
             .filter(
                 task -> createdNanos.getOrDefault(task.getId(), Long.MAX_VALUE) <= lastCommitNanos)
             .toList();

@@ -27,6 +27,7 @@ final class NoOvercommit extends StoreCheck {
         commit,
         event ->
             assigned(event)
+                .filter(task -> task.getSpec().getReservations().getSerializedSize() > 0)
                 .ifPresent(
                     task ->
                         newcomers

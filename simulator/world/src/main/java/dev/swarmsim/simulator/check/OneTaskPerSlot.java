@@ -12,11 +12,12 @@ import java.util.function.Consumer;
  * may leave both.
  */
 final class OneTaskPerSlot extends StoreCheck {
-  private final DesiredTasks places = new DesiredTasks();
+  private final DesiredTasks places;
   private final TreeSet<String> excepted = new TreeSet<>();
 
   OneTaskPerSlot(SharedHistory shared, Consumer<Violation> violations) {
     super("one-task-per-slot", violations);
+    this.places = shared.desiredTasks();
   }
 
   @Override
@@ -35,9 +36,9 @@ final class OneTaskPerSlot extends StoreCheck {
     }
     places
         .of(service.getId())
+        .contested()
         .forEach(
-            (place, ids) -> {
-              if (ids.size() > 1) {
+            (place, ids) ->
                 report(
                     commit,
                     "service %s has %d competing desired tasks in %s: %s"
@@ -45,9 +46,7 @@ final class OneTaskPerSlot extends StoreCheck {
                             service.getSpec().getAnnotations().getName(),
                             ids.size(),
                             place,
-                            String.join(", ", ids)));
-              }
-            });
+                            String.join(", ", new TreeSet<>(ids)))));
   }
 
   private static boolean startsFirst(Service service) {

@@ -12,10 +12,13 @@ import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -34,142 +37,176 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   /** One minute on a clock that runs 10% slow. */
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(67);
 
-  private final DesiredTasks places = new DesiredTasks();
+  private final DesiredTasks places;
+  private final Discrepancies discrepancies = new Discrepancies();
 
-  /** Current discrepancies and their start times, by service id. */
-  private final TreeMap<String, SortedMap<String, Since>> discrepancies = new TreeMap<>();
+  /** The ids of the nodes that are down or drained. */
+  private final Set<String> lostNodes = new HashSet<>();
 
+  private boolean begun;
   private long leaderTerm;
   private LeaderBacklog backlog = new LeaderBacklog();
 
-  /** The entry that caused a discrepancy, and the time from which the leader could see it. */
-  private record Since(long index, long nanos) {}
-
   ServicesAreWhole(SharedHistory shared, Consumer<Violation> violations) {
     super("services-are-whole", violations);
+    this.places = shared.desiredTasks();
   }
 
-  /**
-   * Restarts all deadlines for a new leader, and those of entries that a leader with a slow disk
-   * has not applied yet.
-   */
   @Override
   public void stepped(MemberStep step) {
     if (step.electsLeader()) {
-
       leaderTerm = step.raft().term();
       backlog = new LeaderBacklog();
-      restart(0, step.timeNanos());
+      discrepancies.restart(0, step.timeNanos());
     } else if (step.raft().role() == Effect.Role.LEADER && step.raft().term() == leaderTerm) {
       backlog.stepped(step);
-      restart(step.raft().appliedIndex() + 1, step.timeNanos());
-    }
-  }
-
-  private void restart(long fromIndex, long nowNanos) {
-    for (SortedMap<String, Since> ofService : discrepancies.values()) {
-      ofService.replaceAll(
-          (text, since) -> since.index() >= fromIndex ? new Since(since.index(), nowNanos) : since);
+      // The leader cannot react to an entry that it has not applied.
+      discrepancies.restart(step.raft().appliedIndex() + 1, step.timeNanos());
     }
   }
 
   @Override
   public void committed(StoreCommit commit) {
     SortedSet<String> changed = places.apply(commit);
-    if (commit.events().stream().anyMatch(event -> event.about(ObjectKind.NODE).isPresent())) {
-      boolean lostOrFound =
-          commit.events().stream()
-              .flatMap(event -> event.about(ObjectKind.NODE).stream())
-              .anyMatch(ServicesAreWhole::isLostOrFound);
-      for (Service service : commit.store().all(ObjectKind.SERVICE)) {
-        if (service.getSpec().hasGlobal() || lostOrFound) {
-          changed.add(service.getId());
-        }
-      }
+    if (begun) {
+      checkChanges(commit, changed);
+    } else {
+      begun = true;
+      commit.store().all(ObjectKind.NODE).stream()
+          .filter(ServicesAreWhole::isLost)
+          .forEach(node -> lostNodes.add(node.getId()));
+      commit.store().all(ObjectKind.SERVICE).forEach(service -> check(commit, service));
     }
-    changed.forEach(serviceId -> check(commit, serviceId));
-    for (SortedMap<String, Since> ofService : discrepancies.values()) {
-      ofService.replaceAll((text, since) -> checkDeadline(commit, text, since));
+    // The leader has a minute, plus the time to drain its write queue.
+for (String text :
+        discrepancies.overdue(
+            since ->
+                commit.timeNanos() - since > TIMEOUT_NANOS
+                    && backlog.emptySince(since + TIMEOUT_NANOS))) {
+      report(commit, text + " for a minute");
     }
     for (StoreEvent<?> event : commit.events()) {
       event
           .about(ObjectKind.SERVICE)
           .filter(change -> change.after().isEmpty())
-          .ifPresent(change -> discrepancies.remove(change.object().getId()));
+          .ifPresent(change -> discrepancies.setAll(commit, change.object().getId(), Map.of()));
     }
   }
 
   /**
-   * Reports an overdue discrepancy. The leader has a minute, plus the time to drain its write
-   * queue.
+   * Checks the services that a commit affects; a global one only on the affected nodes, unless it
+   * changed itself.
    */
-  private Since checkDeadline(StoreCommit commit, String text, Since since) {
-    if (commit.timeNanos() - since.nanos() <= TIMEOUT_NANOS) {
-      return since;
+  private void checkChanges(StoreCommit commit, SortedSet<String> changed) {
+    List<String> nodes = new ArrayList<>();
+    boolean lostOrFound = false;
+    for (StoreEvent<?> event : commit.events()) {
+      if (event.object() instanceof Node node) {
+        nodes.add(node.getId());
+        lostOrFound |=
+            event.after().isPresent() && isLost(node)
+                ? lostNodes.add(node.getId())
+                : lostNodes.remove(node.getId());
+      }
     }
-
-    if (!backlog.emptySince(since.nanos() + TIMEOUT_NANOS)) {
-      return since;
+    if (!nodes.isEmpty()) {
+      for (Service service : commit.store().all(ObjectKind.SERVICE)) {
+        if (service.getSpec().hasGlobal()) {
+          checkOnNodes(commit, service, nodes);
+        } else if (lostOrFound) {
+          check(commit, service);
+        }
+      }
     }
-    report(commit, text + " for a minute");
-    return since;
+    for (String serviceId : changed) {
+      commit
+          .store()
+          .get(ObjectKind.SERVICE, serviceId)
+          .ifPresent(service -> checkChanged(commit, service));
+    }
   }
 
-  private void check(StoreCommit commit, String serviceId) {
-    List<String> wrong =
-        commit
-            .store()
-            .get(ObjectKind.SERVICE, serviceId)
-            .filter(service -> keepsTasksAlive(service.getSpec().getTask()))
-            .map(service -> wrong(commit, service))
-            .orElse(List.of());
-    if (wrong.isEmpty()) {
-      discrepancies.remove(serviceId);
+  private void checkChanged(StoreCommit commit, Service service) {
+    if (!service.getSpec().hasGlobal()
+        || commit.events().stream().anyMatch(event -> event.kind() == ObjectKind.SERVICE)) {
+      check(commit, service);
       return;
     }
-    SortedMap<String, Since> known =
-        discrepancies.computeIfAbsent(serviceId, id -> new TreeMap<>());
-    known.keySet().retainAll(wrong);
-    wrong.forEach(text -> known.putIfAbsent(text, new Since(commit.index(), commit.timeNanos())));
+    List<String> nodes = new ArrayList<>();
+    eachTask(
+        commit,
+        event -> {
+          if (event.object().getServiceId().equals(service.getId())) {
+            event.before().ifPresent(task -> nodes.add(task.getNodeId()));
+            event.after().ifPresent(task -> nodes.add(task.getNodeId()));
+          }
+        });
+    checkOnNodes(commit, service, nodes);
   }
 
-  private static boolean keepsTasksAlive(TaskSpec spec) {
+  private void check(StoreCommit commit, Service service) {
+    if (service.getSpec().hasGlobal()) {
+      checkOnNodes(
+          commit, service, commit.store().all(ObjectKind.NODE).stream().map(Node::getId).toList());
+    } else if (service.getSpec().hasReplicated()) {
+      discrepancies.setAll(
+          commit, service.getId(), keepsTasksAlive(service) ? inWrongSlots(service) : Map.of());
+    }
+  }
+
+  private static boolean keepsTasksAlive(Service service) {
+    TaskSpec spec = service.getSpec().getTask();
     return Defaults.restartCondition(spec) == RestartPolicy.Condition.ANY
         && spec.getRestart().getMaxAttempts() == 0;
   }
 
-  private List<String> wrong(StoreCommit commit, Service service) {
-    SortedMap<String, SortedSet<String>> desired = places.of(service.getId());
-    List<String> wrong =
-        switch (service.getSpec().getModeCase()) {
-          case REPLICATED -> inWrongSlots(commit, service, desired);
-          case GLOBAL -> onWrongNodes(commit, service, desired);
-          case REPLICATED_JOB, GLOBAL_JOB, MODE_NOT_SET -> List.of();
-        };
-    String name = service.getSpec().getAnnotations().getName();
-    return wrong.stream().map(text -> "service " + name + text).toList();
-  }
-
-  /**
-   * Describes a replicated service's discrepancies. The texts are map keys and omit counts, so a
-   * deadline keeps running when the counts change.
-   */
-  private static List<String> inWrongSlots(
-      StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> desired) {
+  /** Returns texts by node id. They omit counts, so that a timer keeps running when the counts change. */
+private Map<String, String> inWrongSlots(Service service) {
+    DesiredTasks.OfService desired = places.of(service.getId());
     long replicas = service.getSpec().getReplicated().getReplicas();
-    if (desired.size() < replicas) {
-      return List.of(" has had fewer active slots than replicas");
+    if (desired.places() != replicas) {
+      return Map.of(
+          "",
+          hasHad(
+              service,
+              (desired.places() < replicas ? "fewer" : "more") + " active slots than replicas"));
     }
-    if (desired.size() > replicas) {
-      return List.of(" has had more active slots than replicas");
+    Map<String, String> wrong = new HashMap<>();
+    for (String nodeId : lostNodes.size() < desired.nodes().size() ? lostNodes : desired.nodes()) {
+      if (lostNodes.contains(nodeId) && desired.nodes().contains(nodeId)) {
+        wrong.put(nodeId, onLostNode(service, nodeId));
+      }
     }
-    return onLostNodes(commit, desired);
+    return wrong;
   }
 
-  private static boolean isLostOrFound(StoreEvent<Node> change) {
-    boolean wasLost = change.before().map(ServicesAreWhole::isLost).orElse(false);
-    boolean isLost = change.after().map(ServicesAreWhole::isLost).orElse(true);
-    return wasLost != isLost;
+  private void checkOnNodes(StoreCommit commit, Service global, List<String> nodeIds) {
+    List<Constraint> constraints =
+        Constraint.parseOrNone(global.getSpec().getTask().getPlacement());
+    for (String nodeId : nodeIds) {
+      Optional<Node> node =
+          keepsTasksAlive(global) ? commit.store().get(ObjectKind.NODE, nodeId) : Optional.empty();
+      discrepancies.set(
+          commit,
+          global.getId(),
+          nodeId,
+          node.flatMap(found -> onWrongNode(global, constraints, found)));
+    }
+  }
+
+  private Optional<String> onWrongNode(Service global, List<Constraint> constraints, Node node) {
+    if (places.of(global.getId()).nodes().contains(node.getId())) {
+      return isLost(node) ? Optional.of(onLostNode(global, node.getId())) : Optional.empty();
+    }
+    boolean suits =
+        !isLost(node)
+            && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
+            && Constraint.allMatch(constraints, node);
+    return suits
+        ? Optional.of(
+            hasHad(
+                global, "no desired task on node " + node.getId() + ", which is eligible for it,"))
+        : Optional.empty();
   }
 
   private static boolean isLost(Node node) {
@@ -177,41 +214,11 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
         || node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN;
   }
 
-  private static List<String> onLostNodes(
-      StoreCommit commit, SortedMap<String, SortedSet<String>> desired) {
-    return desired.values().stream()
-        .flatMap(ids -> ids.stream())
-        .flatMap(id -> commit.store().get(ObjectKind.TASK, id).stream())
-        .flatMap(task -> commit.store().get(ObjectKind.NODE, task.getNodeId()).stream())
-        .filter(ServicesAreWhole::isLost)
-        .map(ServicesAreWhole::onLostNode)
-        .toList();
+  private static String onLostNode(Service service, String nodeId) {
+    return hasHad(service, "a desired task on node " + nodeId + ", which is down or drained");
   }
 
-  private static String onLostNode(Node node) {
-    return " has had a desired task on node " + node.getId() + ", which is down or drained";
-  }
-
-  private static List<String> onWrongNodes(
-      StoreCommit commit, Service service, SortedMap<String, SortedSet<String>> desired) {
-    List<Constraint> constraints =
-        Constraint.parseOrNone(service.getSpec().getTask().getPlacement());
-    List<String> wrong = new ArrayList<>();
-    for (Node node : commit.store().all(ObjectKind.NODE)) {
-      boolean lost = isLost(node);
-      boolean suits =
-          !lost
-              && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
-              && Constraint.allMatch(constraints, node);
-      boolean has = desired.containsKey("node " + node.getId());
-      if (suits && !has) {
-        wrong.add(
-            " has had no desired task on node " + node.getId() + ", which is eligible for it,");
-      }
-      if (lost && has) {
-        wrong.add(onLostNode(node));
-      }
-    }
-    return wrong;
+  private static String hasHad(Service service, String what) {
+    return "service " + service.getSpec().getAnnotations().getName() + " has had " + what;
   }
 }

@@ -30,6 +30,7 @@ public final class SharedHistory {
   private final Map<MemberId, String> hosts = new HashMap<>();
   private final List<Committed> committed = new ArrayList<>();
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+  private final DesiredTasks desiredTasks = new DesiredTasks();
   private long beginsBehind;
   private boolean configurationIsNew;
 
@@ -109,6 +110,10 @@ public final class SharedHistory {
   /** Returns whether the last step changed its member's configuration. */
   boolean configurationIsNew() {
     return configurationIsNew;
+  }
+
+  DesiredTasks desiredTasks() {
+    return desiredTasks;
   }
 
   /** Returns the log of the member on a host. */

@@ -40,18 +40,20 @@ final class TaskLifecycle implements Check {
       return;
     }
     Task before = event.before().get();
-    require(
-        after.getStatus().getState().getNumber() >= before.getStatus().getState().getNumber(),
-        commit,
-        after,
-        "went back from %s to %s"
-            .formatted(before.getStatus().getState(), after.getStatus().getState()));
-    require(
-        after.getDesiredState().getNumber() >= before.getDesiredState().getNumber(),
-        commit,
-        after,
-        "is desired to be %s after %s"
-            .formatted(after.getDesiredState(), before.getDesiredState()));
+    if (after.getStatus().getStateValue() < before.getStatus().getStateValue()) {
+      report(
+          commit,
+          after,
+          "went back from %s to %s"
+              .formatted(before.getStatus().getState(), after.getStatus().getState()));
+    }
+    if (after.getDesiredStateValue() < before.getDesiredStateValue()) {
+      report(
+          commit,
+          after,
+          "is desired to be %s after %s"
+              .formatted(after.getDesiredState(), before.getDesiredState()));
+    }
     require(
         after.getServiceId().equals(before.getServiceId()) && after.getSlot() == before.getSlot(),
         commit,
@@ -66,17 +68,21 @@ final class TaskLifecycle implements Check {
 
   private void require(boolean holds, StoreCommit commit, Task task, String otherwise) {
     if (!holds) {
-      violations.accept(
-          new Violation(
-              name(),
-              commit.timeNanos(),
-              "task %s of %s, slot %d, %s (entry %d)"
-                  .formatted(
-                      task.getId(),
-                      task.getServiceAnnotations().getName(),
-                      task.getSlot(),
-                      otherwise,
-                      commit.index())));
+      report(commit, task, otherwise);
     }
+  }
+
+  private void report(StoreCommit commit, Task task, String text) {
+    violations.accept(
+        new Violation(
+            name(),
+            commit.timeNanos(),
+            "task %s of %s, slot %d, %s (entry %d)"
+                .formatted(
+                    task.getId(),
+                    task.getServiceAnnotations().getName(),
+                    task.getSlot(),
+                    text,
+                    commit.index())));
   }
 }

@@ -7,7 +7,9 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,7 +23,7 @@ import java.util.function.Function;
  * count: their addresses may be reused while their records remain.
  */
 final class UniqueAddresses extends StoreCheck {
-  private final TreeMap<String, TreeSet<String>> owners = new TreeMap<>();
+  private final Map<String, TreeSet<String>> owners = new HashMap<>();
   private boolean begun;
 
   UniqueAddresses(SharedHistory shared, Consumer<Violation> violations) {
@@ -46,11 +48,13 @@ final class UniqueAddresses extends StoreCheck {
           .all(ObjectKind.NODE)
           .forEach(node -> allocate(ofNode(node), node.getId(), allocated));
     } else {
+      var changes = new ArrayList<>(commit.events());
+      changes.removeIf(event -> endpoints(event.before()).equals(endpoints(event.after())));
       // Process releases before allocations: one commit may do both for the same address.
-      for (StoreEvent<?> event : commit.events()) {
-        held(event, StoreEvent::before).forEach((what, who) -> release(what, who));
+      for (StoreEvent<?> event : changes) {
+        held(event, StoreEvent::before).forEach(this::release);
       }
-      for (StoreEvent<?> event : commit.events()) {
+      for (StoreEvent<?> event : changes) {
         held(event, StoreEvent::after)
             .forEach((what, who) -> allocate(List.of(what), who, allocated));
       }
@@ -62,6 +66,16 @@ final class UniqueAddresses extends StoreCheck {
             commit, "address %s belongs to %s".formatted(address, String.join(" and ", holders)));
       }
     }
+  }
+
+  /** Returns the part of an object that holds its addresses. */
+  private static List<?> endpoints(Optional<?> object) {
+    return switch (object.orElse(null)) {
+      case Task task when !hasEnded(task) -> task.getNetworksList();
+      case Service service -> service.getEndpoint().getVirtualIpsList();
+      case Node node -> node.getAttachmentsList();
+      case null, default -> List.of();
+    };
   }
 
   private void allocate(List<String> addresses, String owner, SortedSet<String> allocated) {

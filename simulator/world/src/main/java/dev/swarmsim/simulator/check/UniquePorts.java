@@ -21,18 +21,18 @@ final class UniquePorts extends StoreCheck {
   @Override
   public void committed(StoreCommit commit) {
     eachTask(commit, event -> assigned(event).ifPresent(task -> checkHostPorts(commit, task)));
-    boolean served =
-        commit.events().stream()
-            .flatMap(event -> event.about(ObjectKind.SERVICE).stream())
-            .anyMatch(UniquePorts::changesIngress);
-    if (served) {
-      checkIngressPorts(commit);
+    for (StoreEvent<?> event : commit.events()) {
+      if (event.about(ObjectKind.SERVICE).filter(UniquePorts::changesIngress).isPresent()) {
+        checkIngressPorts(commit);
+        return;
+      }
     }
   }
 
   private static boolean changesIngress(StoreEvent<Service> change) {
     return change
         .after()
+        .filter(after -> after.getEndpoint().getPortsCount() > 0)
         .filter(
             after ->
                 change
@@ -78,9 +78,11 @@ final class UniquePorts extends StoreCheck {
   }
 
   private static List<String> published(List<PortConfig> ports, PortConfig.PublishMode mode) {
-    return ports.stream()
-        .filter(port -> port.getPublishMode() == mode && port.getPublishedPort() != 0)
-        .map(port -> port.getPublishedPort() + "/" + port.getProtocol())
-        .toList();
+    return ports.isEmpty()
+        ? List.of()
+        : ports.stream()
+            .filter(port -> port.getPublishMode() == mode && port.getPublishedPort() != 0)
+            .map(port -> port.getPublishedPort() + "/" + port.getProtocol())
+            .toList();
   }
 }

@@ -4,7 +4,9 @@ import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.RandomStreams;
 import io.netty.buffer.ByteBuf;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
@@ -21,8 +23,8 @@ public final class SimNetwork {
   private final EventQueue queue;
   private final RandomStreams streams;
   private final NodeGate.Turn turn = new NodeGate.Turn();
-  private final TreeMap<String, Host> hosts = new TreeMap<>();
-  private final TreeMap<String, TreeMap<String, Link>> links = new TreeMap<>();
+  private final Map<String, Host> hosts = new HashMap<>();
+  private final Map<String, Map<String, Link>> links = new HashMap<>();
   private final TreeMap<Long, SimConnection> connections = new TreeMap<>();
   private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
   private long connectionIds;
@@ -181,7 +183,7 @@ public final class SimNetwork {
 
   Link link(String from, String to) {
     return links
-        .computeIfAbsent(from, name -> new TreeMap<>())
+        .computeIfAbsent(from, name -> new HashMap<>())
         .computeIfAbsent(to, name -> new Link(streams, from, name, usualDelay));
   }
 

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -38,7 +39,7 @@ public final class Gossip {
   private final Machines machines;
   private final SimNetwork network;
   private final VirtualClock clock;
-  private final TreeMap<String, Status> statuses = new TreeMap<>();
+  private final Map<String, Status> statuses = new HashMap<>();
 
   public Gossip(Machines machines, SimNetwork network, VirtualClock clock) {
     this.machines = machines;

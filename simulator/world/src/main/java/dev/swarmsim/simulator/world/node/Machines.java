@@ -3,14 +3,15 @@ package dev.swarmsim.simulator.world.node;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The machines of a world, with lookup by name and by address. */
 public final class Machines {
-  private final Map<String, Machine> machines = new TreeMap<>();
+  private final Map<String, Machine> machines = new HashMap<>();
 
   private final List<Machine> inPlanOrder = new ArrayList<>();
 
@@ -33,7 +34,7 @@ public final class Machines {
     Machine machine = machines.get(name);
     if (machine == null) {
       throw new IllegalArgumentException(
-          "no machine is called " + name + "; there are " + machines.keySet());
+          "no machine is called " + name + "; there are " + new TreeSet<>(machines.keySet()));
     }
     return machine;
   }

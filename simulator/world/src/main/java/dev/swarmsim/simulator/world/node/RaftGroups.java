@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.raft.MemberId;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ import java.util.random.RandomGenerator;
 public final class RaftGroups {
   private final Map<Long, String> members = new TreeMap<>();
   private final Map<String, Integer> ages = new TreeMap<>();
-  private final Map<String, Long> committed = new TreeMap<>();
+  private final Map<String, Long> committed = new HashMap<>();
 
   private final RandomGenerator memberIds;
 
