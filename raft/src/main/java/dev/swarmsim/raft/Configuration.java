@@ -47,7 +47,7 @@ public record Configuration(
 
   /** Sorts by id and rejects duplicates, which would get two votes. */
   private static List<Member> sorted(List<Member> members) {
-    List<Member> sorted = members.stream().sorted().toList();
+    List<Member> sorted = members.isEmpty() ? List.of() : members.stream().sorted().toList();
     for (int i = 1; i < sorted.size(); i++) {
       Member one = sorted.get(i - 1);
       Member other = sorted.get(i);
@@ -69,6 +69,9 @@ public record Configuration(
    * Returns all members, sorted by id. For a member in two lists, the entry in {@code voters} wins.
    */
   public List<Member> members() {
+    if (outgoing.isEmpty() && learners.isEmpty()) {
+      return voters;
+    }
     List<Member> all = new ArrayList<>(voters);
     addUnknown(all, outgoing);
     addUnknown(all, learners);
@@ -85,7 +88,8 @@ public record Configuration(
 
   /** Finds a voter, outgoing voter or learner by id. */
   public Optional<Member> member(MemberId id) {
-    return find(voters, id).or(() -> find(outgoing, id)).or(() -> find(learners, id));
+    Optional<Member> voter = find(voters, id);
+    return voter.isPresent() ? voter : find(outgoing, id).or(() -> find(learners, id));
   }
 
   /** Returns whether the member is a voter or an outgoing voter. */
@@ -94,7 +98,8 @@ public record Configuration(
   }
 
   private static Optional<Member> find(List<Member> members, MemberId id) {
-    for (Member member : members) {
+    for (int i = 0; i < members.size(); i++) {
+      Member member = members.get(i);
       if (member.id().equals(id)) {
         return Optional.of(member);
       }

@@ -11,14 +11,15 @@ final class ConfigurationHistory {
   private record Since(long index, Configuration configuration) {}
 
   private final List<Since> history = new ArrayList<>();
+  private Configuration latest;
 
   ConfigurationHistory(long index, Configuration configuration) {
-    history.add(new Since(index, configuration));
+    appended(index, configuration);
   }
 
   /** Returns the latest configuration, committed or not: it takes effect when appended (§6). */
   Configuration latest() {
-    return history.getLast().configuration();
+    return latest;
   }
 
   /** Returns the index of the latest configuration entry, or 0 if there is none. */
@@ -37,12 +38,14 @@ final class ConfigurationHistory {
 
   void appended(long index, Configuration configuration) {
     history.add(new Since(index, configuration));
+    latest = configuration;
   }
 
   void truncatedFrom(long index) {
     while (history.size() > 1 && history.getLast().index() >= index) {
       history.removeLast();
     }
+    latest = history.getLast().configuration();
   }
 
   /** Discards configurations that were superseded at or before the index. */
@@ -54,6 +57,6 @@ final class ConfigurationHistory {
 
   void restartAt(long index, Configuration configuration) {
     history.clear();
-    history.add(new Since(index, configuration));
+    appended(index, configuration);
   }
 }

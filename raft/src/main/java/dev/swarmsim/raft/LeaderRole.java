@@ -1,6 +1,8 @@
 package dev.swarmsim.raft;
 
 import dev.swarmsim.raft.Effect.Refusal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,10 +15,12 @@ final class LeaderRole implements RoleBehavior {
   private final LeaderReads reads;
   private final LeaderChanges changes;
   private final LeaderTransfer transfer;
+  private final Optional<MemberId> self;
 
   private LeaderRole(MemberState state) {
     long firstOwnIndex = state.log.lastIndex() + 1;
     this.state = state;
+    this.self = Optional.of(state.id);
     this.appender = new ProposalAppender(state);
     this.replicator = new Replicator(state);
     this.heartbeats = new LeaderHeartbeats(state, replicator);
@@ -48,7 +52,7 @@ final class LeaderRole implements RoleBehavior {
 
   @Override
   public Optional<MemberId> leader() {
-    return Optional.of(state.id);
+    return self;
   }
 
   @Override
@@ -212,7 +216,11 @@ final class LeaderRole implements RoleBehavior {
 
   @Override
   public List<FollowerStatus> followers() {
-    return replicator.followers().stream().map(Progress::status).toList();
+    var statuses = new ArrayList<FollowerStatus>(replicator.followers().size());
+    for (Progress follower : replicator.followers()) {
+      statuses.add(follower.status());
+    }
+    return Collections.unmodifiableList(statuses);
   }
 
   /** Appends a configuration, which takes effect immediately (§6). */

@@ -28,7 +28,7 @@ final class LeaderTransfer {
   }
 
   long deadlineNanos() {
-    return inProgress.map(ActiveTransfer::endNanos).orElse(Long.MAX_VALUE);
+    return inProgress.isPresent() ? inProgress.get().endNanos() : Long.MAX_VALUE;
   }
 
   void onDeadline() {

@@ -13,6 +13,19 @@ public record LogPosition(long index, long term) implements Comparable<LogPositi
   /** The position before the first entry of every log. */
   public static final LogPosition ORIGIN = new LogPosition(0, 0);
 
+  // Written out, as in MemberId.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof LogPosition position
+        && index == position.index
+        && term == position.term;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Long.hashCode(index) + Long.hashCode(term);
+  }
+
   @Override
   public int compareTo(LogPosition other) {
     int byTerm = Long.compare(term, other.term);

@@ -12,6 +12,17 @@ public record MemberId(long value) implements Comparable<MemberId> {
     }
   }
 
+  // Written out: the generated method is slow until the optimising compiler has run.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof MemberId id && value == id.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
+  }
+
   @Override
   public int compareTo(MemberId other) {
     return Long.compare(value, other.value);

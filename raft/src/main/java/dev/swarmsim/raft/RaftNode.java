@@ -170,12 +170,8 @@ public final class RaftNode {
     return switch (input) {
       case Input.Woken() -> state.nowNanos >= role.deadlineNanos() ? role.onDeadline() : role;
       // Ignore messages that claim to come from this member.
-      case Input.Received(MemberId from, Message message) when from.equals(state.id) -> role;
       case Input.Received(MemberId from, Message message) ->
-          termRules
-              .admit(role, from, message)
-              .map(admitted -> dispatch(admitted, from, message))
-              .orElse(role);
+          from.equals(state.id) ? role : receive(from, message);
       case Input.Persisted(long number) -> {
         state.outbox.persisted(number);
         state.log.persisted(number);
@@ -192,6 +188,11 @@ public final class RaftNode {
       }
       case Input.Unreachable(MemberId member) -> role.onUnreachable(member);
     };
+  }
+
+  private RoleBehavior receive(MemberId from, Message message) {
+    Optional<RoleBehavior> admitted = termRules.admit(role, from, message);
+    return admitted.isPresent() ? dispatch(admitted.get(), from, message) : role;
   }
 
   private static RoleBehavior dispatch(RoleBehavior role, MemberId from, Message message) {
@@ -243,10 +244,12 @@ public final class RaftNode {
 
   /** Emits the snapshot, entries and reads that are committed and locally durable. */
   private void emitCommitted() {
-    state
-        .log
-        .takeRestorable()
-        .ifPresent(snapshot -> state.outbox.add(new Effect.Restore(snapshot)));
+    if (state.log.restorePending()) {
+      state
+          .log
+          .takeRestorable()
+          .ifPresent(snapshot -> state.outbox.add(new Effect.Restore(snapshot)));
+    }
     List<Entry> applicable = state.log.takeApplicable();
     if (!applicable.isEmpty()) {
       state.outbox.add(new Effect.Apply(applicable));

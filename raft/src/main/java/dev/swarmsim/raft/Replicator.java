@@ -217,7 +217,8 @@ final class Replicator {
   }
 
   private Progress find(MemberId id) {
-    for (Progress follower : followers) {
+    for (int i = 0; i < followers.size(); i++) {
+      Progress follower = followers.get(i);
       if (follower.id().equals(id)) {
         return follower;
       }

@@ -1,6 +1,5 @@
 package dev.swarmsim.scheduler;
 
-import java.math.BigInteger;
 import java.util.random.RandomGenerator;
 
 /**
@@ -13,6 +12,11 @@ public final class Ids {
 
   private static final int BASE = 36;
   private static final int BYTES = 17;
+  private static final int ALL_DIGITS = 27;
+  private static final int GROUP_DIGITS = 10;
+
+  /** 36 to the power of {@link #GROUP_DIGITS}. */
+  private static final long GROUP = 3_656_158_440_062_976L;
 
   private Ids() {}
 
@@ -22,15 +26,34 @@ public final class Ids {
     random.nextBytes(bytes);
     // Setting the top bit gives all numbers the same length. It biases the first digit, so that
     // digit is dropped.
-    String digits = new BigInteger(1, bytes).setBit(BYTES * Byte.SIZE - 1).toString(BASE);
-    return digits.substring(1, 1 + LENGTH);
+    bytes[0] |= (byte) 0x80;
+    return new String(base36(bytes, ALL_DIGITS), 1, LENGTH);
+  }
+
+  /**
+   * Returns the last digits of an unsigned big-endian number; several times faster than BigInteger.
+   */
+  private static char[] base36(byte[] number, int count) {
+    char[] digits = new char[count];
+    for (int at = count; at > 0; ) {
+      long rest = 0;
+      for (int i = 0; i < number.length; i++) {
+        rest = rest << Byte.SIZE | Byte.toUnsignedLong(number[i]);
+        number[i] = (byte) (rest / GROUP);
+        rest %= GROUP;
+      }
+      for (int i = 0; i < GROUP_DIGITS && at > 0; i++) {
+        digits[--at] = Character.forDigit((int) (rest % BASE), BASE);
+        rest /= BASE;
+      }
+    }
+    return digits;
   }
 
   /** Returns {@code byteCount} random bytes in base 36, left-padded with zeros. */
   static String digits(RandomGenerator random, int byteCount, int digitCount) {
     byte[] bytes = new byte[byteCount];
     random.nextBytes(bytes);
-    String digits = new BigInteger(1, bytes).toString(BASE);
-    return "0".repeat(digitCount - digits.length()) + digits;
+    return new String(base36(bytes, digitCount));
   }
 }

@@ -8,7 +8,6 @@ import dev.swarmsim.raft.RaftNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 
 /**
  * Steps a {@link RaftNode} and passes its effects to a handler in a safe order. It has no thread,
@@ -48,7 +47,7 @@ public final class EffectPump {
   private final RaftNode raft;
   private final Hands handler;
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
-  private final TreeMap<Long, List<Effect.Send>> held = new TreeMap<>();
+  private final ArrayDeque<Effect.Send> held = new ArrayDeque<>();
   private List<Effect.Persist> unwritten = new ArrayList<>();
   private long durable;
   private long inFlight;
@@ -83,11 +82,8 @@ public final class EffectPump {
         Input next = inputs.poll();
         List<Effect> effects = raft.step(handler.nowNanos(), next);
         handler.stepped(next, effects);
-        for (Effect effect : effects) {
-          if (stopped) {
-            return;
-          }
-          perform(effect);
+        for (int i = 0; i < effects.size() && !stopped; i++) {
+          perform(effects.get(i));
         }
       }
     } finally {
@@ -131,7 +127,8 @@ public final class EffectPump {
         if (send.afterPersist() <= durable) {
           handler.send(send.to(), send.message());
         } else {
-          held.computeIfAbsent(send.afterPersist(), number -> new ArrayList<>()).add(send);
+          // Write numbers only grow, so this queue is sorted.
+          held.add(send);
         }
       }
       case Effect.Apply apply -> handler.perform(apply);
@@ -158,10 +155,9 @@ public final class EffectPump {
   }
 
   private void release() {
-    while (!held.isEmpty() && held.firstKey() <= durable) {
-      for (Effect.Send send : held.pollFirstEntry().getValue()) {
-        handler.send(send.to(), send.message());
-      }
+    while (!held.isEmpty() && held.peek().afterPersist() <= durable) {
+      Effect.Send send = held.remove();
+      handler.send(send.to(), send.message());
     }
   }
 }

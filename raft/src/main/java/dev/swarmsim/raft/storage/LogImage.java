@@ -57,7 +57,10 @@ final class LogImage {
         record.hasSnapshot()
             ? Optional.of(WireTypes.fromWire(record.getSnapshot()))
             : Optional.empty();
-    List<Entry> entries = record.getEntriesList().stream().map(WireTypes::fromWire).toList();
+    List<Entry> entries = new ArrayList<>(record.getEntriesCount());
+    for (int i = 0; i < record.getEntriesCount(); i++) {
+      entries.add(WireTypes.fromWire(record.getEntries(i)));
+    }
     check(position, entries);
     apply(hardState(record), position, entries);
   }
@@ -87,8 +90,10 @@ final class LogImage {
 
   private void apply(
       Optional<HardState> newState, Optional<LogPosition> newSnapshot, List<Entry> entries) {
-    newState.ifPresent(state -> hardState = state);
-    newSnapshot.ifPresent(this::startFrom);
+    hardState = newState.orElse(hardState);
+    if (newSnapshot.isPresent()) {
+      startFrom(newSnapshot.get());
+    }
     if (!entries.isEmpty()) {
       dropFrom(entries.getFirst().index());
       tail.addAll(entries);

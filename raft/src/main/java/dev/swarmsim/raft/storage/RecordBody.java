@@ -5,7 +5,6 @@ import com.google.protobuf.WireFormat;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
-import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.codec.EntryBytes;
 import dev.swarmsim.raft.wire.WirePosition;
 import dev.swarmsim.raft.wire.WireRecord;
@@ -88,6 +87,6 @@ record RecordBody(
   }
 
   private static long vote(HardState state) {
-    return state.vote().map(MemberId::value).orElse(0L);
+    return state.vote().isPresent() ? state.vote().get().value() : 0;
   }
 }

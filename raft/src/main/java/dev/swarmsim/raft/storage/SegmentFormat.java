@@ -5,8 +5,8 @@ import dev.swarmsim.raft.wire.WireRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -28,6 +28,7 @@ final class SegmentFormat {
   private static final int MAGIC = 0x53574C31;
   private static final String PREFIX = "log-";
   private static final String SUFFIX = ".wal";
+  private static final Pattern NAME = Pattern.compile("log-0[0-9]{19}\\.wal");
 
   /**
    * Limit on the search for valid records after a break, in passes over the segment. A payload that
@@ -57,11 +58,17 @@ final class SegmentFormat {
   record Content(List<Stored> records, long validBytes, long usedBytes, Optional<Break> broken) {}
 
   static String name(long firstSequence) {
-    return String.format(Locale.ROOT, "%s%020d%s", PREFIX, firstSequence, SUFFIX);
+    return PREFIX + padded(firstSequence) + SUFFIX;
+  }
+
+  /** Returns a number with 20 digits, so that names sort by it. */
+  static String padded(long number) {
+    String digits = Long.toString(number);
+    return "0".repeat(20 - digits.length()) + digits;
   }
 
   static boolean isName(String name) {
-    return name.matches("log-0[0-9]{19}\\.wal");
+    return NAME.matcher(name).matches();
   }
 
   static long firstSequence(String name) {
@@ -141,6 +148,10 @@ final class SegmentFormat {
   /** Returns the length of the segment without trailing zeros. */
   private static int usedBytes(byte[] bytes) {
     int used = bytes.length;
+    var words = ByteBuffer.wrap(bytes);
+    while (used >= Long.BYTES && words.getLong(used - Long.BYTES) == 0) {
+      used -= Long.BYTES;
+    }
     while (used > 0 && bytes[used - 1] == 0) {
       used--;
     }

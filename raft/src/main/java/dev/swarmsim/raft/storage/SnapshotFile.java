@@ -7,7 +7,7 @@ import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.codec.WireTypes;
 import dev.swarmsim.raft.wire.WireSnapshotHead;
 import java.nio.ByteBuffer;
-import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -26,14 +26,20 @@ final class SnapshotFile {
   private static final int MAGIC = 0x53534E31;
   private static final int PREFIX_BYTES = 16;
 
+  private static final Pattern NAME = Pattern.compile("snapshot-0[0-9]{19}-0[0-9]{19}\\.snap");
+
   private SnapshotFile() {}
 
   static String name(LogPosition last) {
-    return String.format(Locale.ROOT, "snapshot-%020d-%020d.snap", last.index(), last.term());
+    return "snapshot-"
+        + SegmentFormat.padded(last.index())
+        + "-"
+        + SegmentFormat.padded(last.term())
+        + ".snap";
   }
 
   static boolean isName(String name) {
-    return name.matches("snapshot-0[0-9]{19}-0[0-9]{19}\\.snap");
+    return NAME.matcher(name).matches();
   }
 
   /** Parses the position from a file name. */

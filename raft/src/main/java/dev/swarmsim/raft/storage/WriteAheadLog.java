@@ -212,8 +212,10 @@ public final class WriteAheadLog implements AutoCloseable {
 
   private void syncRecord() {
     segments.sync();
-    undurableCheckpoint.ifPresent(this::removeUnneeded);
-    undurableCheckpoint = Optional.empty();
+    if (undurableCheckpoint.isPresent()) {
+      var unused = removeUnneeded(undurableCheckpoint.get());
+      undurableCheckpoint = Optional.empty();
+    }
   }
 
   /** Deletes the files that recovery from the given segment does not need. It must be durable. */

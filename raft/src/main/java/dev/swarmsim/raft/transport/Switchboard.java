@@ -1,10 +1,11 @@
 package dev.swarmsim.raft.transport;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Connection manager of one node: connects, accepts and times out its peers. It has no clock,
@@ -28,7 +29,7 @@ public final class Switchboard<M> {
   private final Map<String, PeerLink<M>> links = new LinkedHashMap<>();
 
   /** Accepted connections that have not sent a hello yet. */
-  private final List<Connection<M>> awaitingHello = new ArrayList<>();
+  private final Set<Connection<M>> awaitingHello = new LinkedHashSet<>();
 
   private String lastRefusal;
   private long earliestNanos = Long.MAX_VALUE;
@@ -217,6 +218,11 @@ public final class Switchboard<M> {
 
   /** Drops connections that have timed out. */
   public void tick(long nowNanos) {
+    findEarliest();
+    if (earliestNanos > nowNanos) {
+      // The usual case: the awaited reply has arrived.
+      return;
+    }
     // Iterate over copies: a listener may send messages and so add links.
     for (Connection<M> incoming : List.copyOf(awaitingHello)) {
       if (incoming.helloDueNanos <= nowNanos) {
@@ -226,10 +232,17 @@ public final class Switchboard<M> {
     for (PeerLink<M> link : List.copyOf(links.values())) {
       link.tick(nowNanos);
     }
+    findEarliest();
+  }
+
+  private void findEarliest() {
     earliestNanos = Long.MAX_VALUE;
-    awaitingHello.forEach(
-        incoming -> earliestNanos = Math.min(earliestNanos, incoming.helloDueNanos));
-    links.values().forEach(this::watch);
+    for (Connection<M> incoming : awaitingHello) {
+      earliestNanos = Math.min(earliestNanos, incoming.helloDueNanos);
+    }
+    for (PeerLink<M> link : links.values()) {
+      watch(link);
+    }
   }
 
   /** Closes all connections without notifying the listener. */

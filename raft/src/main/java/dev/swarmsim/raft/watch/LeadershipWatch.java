@@ -12,6 +12,7 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.quorum.Quorums;
 import dev.swarmsim.raft.quorum.VoteResult;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -46,7 +47,7 @@ final class LeadershipWatch {
     long now = raft.clockNanos();
     RaftConfig config = raft.config();
     boolean slept = now - steppedNanos > 2L * config.heartbeatTicks() * config.tickNanos();
-    if (!leads || slept || !led.equals(raft.configuration())) {
+    if (!leads || slept || !Objects.equals(led, raft.configuration())) {
       leadingSinceNanos = now;
       led = raft.configuration();
     }

@@ -32,7 +32,7 @@ public final class Agent {
   private final StatusReporter reporter = new StatusReporter();
   private final NodeTasks tasks;
   private final NodePayloads payloads = new NodePayloads();
-  private List<AgentEffect> effects = new ArrayList<>();
+  private final List<AgentEffect> effects = new ArrayList<>();
   private Node node = Node.getDefaultInstance();
   private NodeSpec.Role role;
   private long sequence;
@@ -129,7 +129,7 @@ public final class Agent {
     }
     report(nowNanos);
     var done = List.copyOf(effects);
-    effects = new ArrayList<>();
+    effects.clear();
     return done;
   }
 

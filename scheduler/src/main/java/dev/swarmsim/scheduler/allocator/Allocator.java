@@ -86,10 +86,15 @@ public final class Allocator implements ControlLoop {
   @Override
   public void committed(long nowNanos, List<StoreEvent<?>> events) {
     for (StoreEvent<?> event : events) {
-      event.about(ObjectKind.NETWORK).ifPresent(this::onNetwork);
-      event.about(ObjectKind.SERVICE).ifPresent(this::onService);
-      event.about(ObjectKind.NODE).ifPresent(this::onNode);
-      event.about(ObjectKind.TASK).ifPresent(this::onTask);
+      if (event.kind() == ObjectKind.NETWORK) {
+        onNetwork(event.as(ObjectKind.NETWORK));
+      } else if (event.kind() == ObjectKind.SERVICE) {
+        onService(event.as(ObjectKind.SERVICE));
+      } else if (event.kind() == ObjectKind.NODE) {
+        onNode(event.as(ObjectKind.NODE));
+      } else if (event.kind() == ObjectKind.TASK) {
+        onTask(event.as(ObjectKind.TASK));
+      }
     }
     if (released) {
       retry(nowNanos);

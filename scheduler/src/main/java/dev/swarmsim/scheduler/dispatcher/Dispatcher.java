@@ -81,7 +81,9 @@ public final class Dispatcher implements ControlLoop {
                   sessions
                       .open(change.object().getNodeId())
                       .ifPresent(session -> tasks.changed(nowNanos, session, change)));
-      event.about(ObjectKind.NODE).ifPresent(sessions::nodeChanged);
+      if (event.kind() == ObjectKind.NODE) {
+        sessions.nodeChanged(event.as(ObjectKind.NODE));
+      }
       clusterChanged |= event.kind() == ObjectKind.CLUSTER;
     }
     if (clusterChanged) {

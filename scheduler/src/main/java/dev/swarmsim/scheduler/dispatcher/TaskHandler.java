@@ -114,11 +114,13 @@ final class TaskHandler {
   }
 
   private Optional<ControlError> foreign(TaskStatusRequest request) {
-    boolean foreign =
-        request.getUpdatesList().stream()
-            .flatMap(update -> transactor.view().get(ObjectKind.TASK, update.getTaskId()).stream())
-            .anyMatch(task -> !task.getNodeId().equals(request.getNodeId()));
-    return foreign ? Optional.of(DispatcherErrors.foreignTask()) : Optional.empty();
+    for (TaskStatusRequest.Update update : request.getUpdatesList()) {
+      Optional<Task> task = transactor.view().get(ObjectKind.TASK, update.getTaskId());
+      if (task.isPresent() && !task.get().getNodeId().equals(request.getNodeId())) {
+        return Optional.of(DispatcherErrors.foreignTask());
+      }
+    }
+    return Optional.empty();
   }
 
   private void sendReply(String address, TaskStatusRequest request, Optional<ControlError> error) {

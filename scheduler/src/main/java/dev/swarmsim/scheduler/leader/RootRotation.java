@@ -36,8 +36,10 @@ final class RootRotation implements ControlLoop {
 
   @Override
   public void committed(long nowNanos, List<StoreEvent<?>> events) {
-    if (events.stream().anyMatch(event -> event.about(ObjectKind.CLUSTER).isPresent())) {
-      schedulePoll(nowNanos);
+    for (StoreEvent<?> event : events) {
+      if (event.kind() == ObjectKind.CLUSTER) {
+        schedulePoll(nowNanos);
+      }
     }
   }
 

@@ -68,8 +68,11 @@ final class DelayedStarts {
       return;
     }
     for (StoreEvent<?> event : events) {
-      event.about(ObjectKind.TASK).ifPresent(this::noteTask);
-      event.about(ObjectKind.NODE).ifPresent(this::noteNode);
+      if (event.kind() == ObjectKind.TASK) {
+        noteTask(event.as(ObjectKind.TASK));
+      } else if (event.kind() == ObjectKind.NODE) {
+        noteNode(event.as(ObjectKind.NODE));
+      }
     }
   }
 

@@ -101,9 +101,13 @@ final class Orchestrator implements ControlLoop {
     restarts.committed(nowNanos, events);
     updates.committed(nowNanos, events);
     for (StoreEvent<?> event : events) {
-      event.about(ObjectKind.SERVICE).ifPresent(this::onService);
-      event.about(ObjectKind.NODE).ifPresent(node -> mode.nodeChanged(node, this::suspect));
-      event.about(ObjectKind.TASK).ifPresent(this::onTask);
+      if (event.kind() == ObjectKind.SERVICE) {
+        onService(event.as(ObjectKind.SERVICE));
+      } else if (event.kind() == ObjectKind.NODE) {
+        mode.nodeChanged(event.as(ObjectKind.NODE), this::suspect);
+      } else if (event.kind() == ObjectKind.TASK) {
+        onTask(event.as(ObjectKind.TASK));
+      }
     }
     submitWork();
   }

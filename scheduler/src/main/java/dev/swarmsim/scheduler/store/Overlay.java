@@ -26,7 +26,8 @@ final class Overlay implements Transaction {
   private final long commitIndex;
 
   /** Writes by kind position, then by id. The maps are created lazily. */
-  private final List<Map<String, Write<?>>> byKind = new ArrayList<>();
+  private final List<Map<String, Write<?>>> byKind =
+      new ArrayList<>(Collections.nCopies(ObjectKind.ALL.size(), Map.of()));
 
   /** All writes, in the order in which their objects were first written. */
   private final List<Write<?>> order = new ArrayList<>();
@@ -63,7 +64,6 @@ final class Overlay implements Transaction {
     this.nowNanos = nowNanos;
     this.wallNanos = wallNanos;
     this.commitIndex = commitIndex;
-    ObjectKind.ALL.forEach(kind -> byKind.add(Map.of()));
   }
 
   @Override
@@ -152,6 +152,9 @@ final class Overlay implements Transaction {
 
   /** Returns this transaction's changes as one Raft entry. */
   StoreActions actions() {
+    if (order.isEmpty()) {
+      return StoreActions.getDefaultInstance();
+    }
     var actions = StoreActions.newBuilder();
     for (Write<?> write : order) {
       write.change().map(Change::toAction).ifPresent(actions::addActions);

@@ -75,7 +75,7 @@ final class SortedRows<T> {
       sort();
       List<T> objects = new ArrayList<>(size);
       for (int i = 0; i < size; i++) {
-        entries[i].object.ifPresent(objects::add);
+        objects.add(entries[i].object.orElseThrow());
       }
       listed = Optional.of(Collections.unmodifiableList(objects));
     }

@@ -77,7 +77,10 @@ public final class Store implements StoreView {
   public List<StoreEvent<?>> apply(StoreActions entry) {
     var events = new ArrayList<StoreEvent<?>>(entry.getActionsCount());
     for (StoreAction action : entry.getActionsList()) {
-      Change.fromAction(action).applyTo(tables).ifPresent(events::add);
+      var event = Change.fromAction(action).applyTo(tables);
+      if (event.isPresent()) {
+        events.add(event.get());
+      }
     }
     return Collections.unmodifiableList(events);
   }

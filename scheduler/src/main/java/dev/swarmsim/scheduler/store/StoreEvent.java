@@ -21,4 +21,18 @@ public record StoreEvent<T>(ObjectKind<T> kind, Optional<T> before, Optional<T> 
   public <U> Optional<StoreEvent<U>> about(ObjectKind<U> other) {
     return kind == other ? Optional.of((StoreEvent<U>) this) : Optional.empty();
   }
+
+  /**
+   * Returns this event as one of its kind. In hot loops, comparing {@link #kind} first is cheaper
+   * than {@link #about} with a lambda.
+   *
+   * @throws IllegalArgumentException if it is of another kind
+   */
+  @SuppressWarnings("unchecked") // As above.
+  public <U> StoreEvent<U> as(ObjectKind<U> own) {
+    if (kind != own) {
+      throw new IllegalArgumentException("the event is about a " + kind + ", not a " + own);
+    }
+    return (StoreEvent<U>) this;
+  }
 }

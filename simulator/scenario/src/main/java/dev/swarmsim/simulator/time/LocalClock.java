@@ -29,7 +29,7 @@ public final class LocalClock {
 
   /** Returns the monotonic time, in nanoseconds. */
   public long nowNanos() {
-    return localAt(queue.nowNanos());
+    return untouched() ? queue.nowNanos() : localAt(queue.nowNanos());
   }
 
   /** Returns the date, in nanoseconds since {@link VirtualClock#EPOCH}; it can be negative. */

@@ -2,12 +2,12 @@ package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -44,9 +44,9 @@ final class AcknowledgedWritesLast implements StepCheck {
   private final Consumer<Violation> violations;
   private final DiskLosses diskLosses;
   private final TreeMap<Long, AcknowledgedEntry> kept = new TreeMap<>();
-  // The map is for lookup; the list is for iteration in order of acknowledgement.
+  // The map is for lookup; the set is for iteration in order of acknowledgement.
   private final Map<ObjectId, ObjectHistory> objects = new HashMap<>();
-  private final List<ObjectHistory> acknowledged = new ArrayList<>();
+  private final Set<ObjectHistory> acknowledged = new LinkedHashSet<>();
 
   /** Commit index of each member, in a mutable one-element array. */
   private final Map<String, long[]> committed = new HashMap<>();
@@ -57,6 +57,11 @@ final class AcknowledgedWritesLast implements StepCheck {
     this.shared = shared;
     this.violations = violations;
     this.diskLosses = new DiskLosses(shared);
+  }
+
+  @Override
+  public boolean readsIdleSteps() {
+    return false;
   }
 
   @Override
@@ -111,6 +116,9 @@ final class AcknowledgedWritesLast implements StepCheck {
   }
 
   private void commits(MemberStep step, long before, long commit) {
+    if (kept.isEmpty() || kept.lastKey() <= before) {
+      return;
+    }
     Map.Entry<Long, AcknowledgedEntry> newest = kept.floorEntry(commit);
     Fingerprints log = shared.log(step.node());
     if (newest != null && newest.getKey() > before && log.covers(newest.getKey())) {
@@ -220,7 +228,7 @@ final class AcknowledgedWritesLast implements StepCheck {
   private static String describe(ObjectWrite write) {
     return switch (write.verb()) {
       case CREATE -> "the creation of " + write;
-      case UPDATE -> "version %d of %s".formatted(write.newVersion(), write);
+      case UPDATE -> "version " + write.newVersion() + " of " + write;
       case REMOVE -> "the removal of " + write;
     };
   }

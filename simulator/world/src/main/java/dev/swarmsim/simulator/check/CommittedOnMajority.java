@@ -22,6 +22,11 @@ final class CommittedOnMajority implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public String name() {
     return "committed-on-majority";
   }

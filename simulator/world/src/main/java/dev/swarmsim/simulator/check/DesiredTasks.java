@@ -89,7 +89,9 @@ final class DesiredTasks {
     } else {
       StoreCheck.eachTask(commit, event -> onTask(commit, event));
       for (StoreEvent<?> event : commit.events()) {
-        event.about(ObjectKind.SERVICE).ifPresent(this::onService);
+        if (event.kind() == ObjectKind.SERVICE) {
+          onService(event.as(ObjectKind.SERVICE));
+        }
       }
     }
     applied = commit;

@@ -5,9 +5,9 @@ import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Tracks the legitimate reasons why a connected majority takes long to elect a leader. */
 final class ElectionDelays {
@@ -19,7 +19,7 @@ final class ElectionDelays {
    */
   private record Writes(long number, long slowNanos) {}
 
-  private final Map<String, Writes> unfinished = new TreeMap<>();
+  private final Map<String, Writes> unfinished = new HashMap<>();
   private long diskWaitNanos = -1;
   private long timerRestartedNanos = -1;
 

@@ -32,8 +32,12 @@ final class Fingerprints {
 
   /** Applies the snapshot and entries that a step persists. */
   void write(Effect.Persist persist, SharedHistory history) {
-    persist.snapshot().ifPresent(snapshot -> install(snapshot.last(), history));
-    persist.entries().forEach(this::append);
+    if (persist.snapshot().isPresent()) {
+      install(persist.snapshot().get().last(), history);
+    }
+    for (Entry entry : persist.entries()) {
+      append(entry);
+    }
   }
 
   private void install(LogPosition last, SharedHistory history) {

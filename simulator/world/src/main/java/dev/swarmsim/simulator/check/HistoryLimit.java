@@ -100,6 +100,11 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public void worldChanged(Connectivity world) {
     // A pause does not count as idle time.
     disturbedNanos = world.nowNanos();

@@ -16,6 +16,11 @@ final class LeaderCompleteness implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public String name() {
     return "leader-completeness";
   }

@@ -24,6 +24,11 @@ final class LogMatching implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public String name() {
     return "log-matching";
   }

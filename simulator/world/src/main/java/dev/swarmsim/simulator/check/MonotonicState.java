@@ -25,6 +25,11 @@ final class MonotonicState implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public String name() {
     return "monotonic-state";
   }

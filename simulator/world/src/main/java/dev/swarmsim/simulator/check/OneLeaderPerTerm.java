@@ -19,6 +19,11 @@ final class OneLeaderPerTerm implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public String name() {
     return "one-leader-per-term";
   }

@@ -2,8 +2,6 @@ package dev.swarmsim.simulator.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Records when each manager was last up and each link last open. Directions are tracked separately:
@@ -17,17 +15,12 @@ final class Reachability {
   /** Time value for a condition that never held. */
   private static final long NEVER = -1;
 
-  private record Direction(String from, String to) implements Comparable<Direction> {
-    @Override
-    public int compareTo(Direction other) {
-      int byFrom = from.compareTo(other.from);
-      return byFrom != 0 ? byFrom : to.compareTo(other.to);
-    }
-  }
-
+  /** The managers seen so far; the position of each is its index in the table. */
   private final List<String> managers = new ArrayList<>();
-  private final Map<String, Long> lastUp = new TreeMap<>();
-  private final Map<Direction, Long> lastOpen = new TreeMap<>();
+
+  /** When each direction was last open; on the diagonal, when each manager was last up. */
+  private long[][] lastNanos = {};
+
   private Connectivity world;
   private long firstChangeNanos = NEVER;
 
@@ -43,30 +36,23 @@ final class Reachability {
     }
     world = now;
     List<String> live = now.liveManagers();
-    live.stream().filter(name -> !managers.contains(name)).forEach(managers::add);
-    for (String name : managers) {
-      // Only changes are reported, so a manager seen for the first time was healthy until now.
-      lastUp.put(name, last(lastUp.getOrDefault(name, STILL), last(live.contains(name))));
-      for (String other : managers) {
-        if (!name.equals(other)) {
-          var way = new Direction(name, other);
-          long before = lastOpen.getOrDefault(way, STILL);
-          lastOpen.put(way, last(before, last(now.reaches(name, other))));
-        }
+    for (String name : live) {
+      if (!managers.contains(name)) {
+        managers.add(name);
       }
     }
-  }
-
-  private static long last(boolean holds) {
-    return holds ? STILL : NEVER;
-  }
-
-  /** Returns the last time a condition held, given its previous and current values. */
-  private long last(long before, long now) {
-    if (now == STILL) {
-      return STILL;
+    long[][] before = lastNanos;
+    lastNanos = new long[managers.size()][];
+    for (int from = 0; from < managers.size(); from++) {
+      lastNanos[from] = new long[managers.size()];
+      String name = managers.get(from);
+      for (int to = 0; to < managers.size(); to++) {
+        boolean holds = from == to ? live.contains(name) : now.reaches(name, managers.get(to));
+        // Only changes are reported, so a manager seen for the first time was healthy until now.
+        long last = Math.max(from, to) < before.length ? before[from][to] : STILL;
+        lastNanos[from][to] = holds ? STILL : Math.min(last, now.nowNanos());
+      }
     }
-    return before == STILL ? world.nowNanos() : before;
   }
 
   /**
@@ -74,14 +60,15 @@ final class Reachability {
    * at some point since the given time.
    */
   boolean since(long timeNanos, String node, String other) {
-    Long up = lastUp.get(other);
-    Long there = lastOpen.get(new Direction(node, other));
-    Long back = lastOpen.get(new Direction(other, node));
-    if (up == null || there == null || back == null) {
+    int from = managers.indexOf(node);
+    int to = managers.indexOf(other);
+    if (from < 0 || to < 0) {
       // Not seen at any change: it joined after the last one, or the first one took it down.
       boolean now = world.liveManagers().contains(other) && world.connected(node, other);
       return now || firstChangeNanos >= timeNanos;
     }
-    return up >= timeNanos && there >= timeNanos && back >= timeNanos;
+    return lastNanos[to][to] >= timeNanos
+        && lastNanos[from][to] >= timeNanos
+        && lastNanos[to][from] >= timeNanos;
   }
 }

@@ -78,7 +78,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
       commit.store().all(ObjectKind.SERVICE).forEach(service -> check(commit, service));
     }
     // The leader has a minute, plus the time to drain its write queue.
-for (String text :
+    for (String text :
         discrepancies.overdue(
             since ->
                 commit.timeNanos() - since > TIMEOUT_NANOS
@@ -103,10 +103,8 @@ for (String text :
     for (StoreEvent<?> event : commit.events()) {
       if (event.object() instanceof Node node) {
         nodes.add(node.getId());
-        lostOrFound |=
-            event.after().isPresent() && isLost(node)
-                ? lostNodes.add(node.getId())
-                : lostNodes.remove(node.getId());
+        boolean lost = event.after().isPresent() && isLost(node);
+        lostOrFound |= lost ? lostNodes.add(node.getId()) : lostNodes.remove(node.getId());
       }
     }
     if (!nodes.isEmpty()) {
@@ -160,8 +158,11 @@ for (String text :
         && spec.getRestart().getMaxAttempts() == 0;
   }
 
-  /** Returns texts by node id. They omit counts, so that a timer keeps running when the counts change. */
-private Map<String, String> inWrongSlots(Service service) {
+  /**
+   * Returns texts by node id. They omit counts, so that a timer keeps running when the counts
+   * change.
+   */
+  private Map<String, String> inWrongSlots(Service service) {
     DesiredTasks.OfService desired = places.of(service.getId());
     long replicas = service.getSpec().getReplicated().getReplicas();
     if (desired.places() != replicas) {

@@ -33,6 +33,7 @@ public final class SharedHistory {
   private final DesiredTasks desiredTasks = new DesiredTasks();
   private long beginsBehind;
   private boolean configurationIsNew;
+  private boolean stepIsIdle;
 
   /** Observed state of the member on one host. */
   private static final class Seen {
@@ -41,6 +42,25 @@ public final class SharedHistory {
     private long durableIndex;
     private RaftNode raft;
     private Configuration configuration;
+    private Effect.Role role;
+    private long term;
+    private long commitIndex;
+    private long appliedIndex;
+
+    /** Stores the member's role, term and indexes, and returns whether any of them changed. */
+    boolean advance(RaftNode now) {
+      if (role == now.role()
+          && term == now.term()
+          && commitIndex == now.commitIndex()
+          && appliedIndex == now.appliedIndex()) {
+        return false;
+      }
+      role = now.role();
+      term = now.term();
+      commitIndex = now.commitIndex();
+      appliedIndex = now.appliedIndex();
+      return true;
+    }
   }
 
   /** An unsynced write, and the last log index after it. */
@@ -73,7 +93,10 @@ public final class SharedHistory {
     if (step.input() instanceof Input.Persisted persisted) {
       done(seen, persisted.number());
     }
-    step.write().ifPresent(write -> write(seen, write));
+    Optional<Effect.Persist> write = step.write();
+    if (write.isPresent()) {
+      write(seen, write.get());
+    }
     Configuration configuration = step.raft().configuration();
     configurationIsNew = seen.raft != step.raft() || seen.configuration != configuration;
     if (configurationIsNew) {
@@ -81,6 +104,17 @@ public final class SharedHistory {
       seen.configuration = configuration;
       hosts.put(step.raft().id(), step.node());
     }
+    stepIsIdle =
+        !seen.advance(step.raft())
+            && !configurationIsNew
+            && write.isEmpty()
+            && step.roleChange().isEmpty()
+            && (step.input() instanceof Input.Received || step.input() instanceof Input.Woken);
+  }
+
+  /** Whether the latest step was idle; see {@link StepCheck#readsIdleSteps}. */
+  boolean stepIsIdle() {
+    return stepIsIdle;
   }
 
   /** Records a durable write. The member may crash before it is notified. */

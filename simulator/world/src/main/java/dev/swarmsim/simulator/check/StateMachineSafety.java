@@ -22,6 +22,11 @@ final class StateMachineSafety implements StepCheck {
   }
 
   @Override
+  public boolean readsIdleSteps() {
+    return false;
+  }
+
+  @Override
   public String name() {
     return "state-machine-safety";
   }

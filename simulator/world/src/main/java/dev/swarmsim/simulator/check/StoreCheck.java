@@ -36,7 +36,9 @@ abstract class StoreCheck implements Check {
   /** Visits the task events of a commit in order. */
   static void eachTask(StoreCommit commit, Consumer<StoreEvent<Task>> what) {
     for (StoreEvent<?> event : commit.events()) {
-      event.about(ObjectKind.TASK).ifPresent(what);
+      if (event.kind() == ObjectKind.TASK) {
+        what.accept(event.as(ObjectKind.TASK));
+      }
     }
   }
 

@@ -25,7 +25,9 @@ final class TaskLifecycle implements Check {
   @Override
   public void committed(StoreCommit commit) {
     for (StoreEvent<?> event : commit.events()) {
-      event.about(ObjectKind.TASK).ifPresent(about -> compare(commit, about));
+      if (event.kind() == ObjectKind.TASK) {
+        compare(commit, event.as(ObjectKind.TASK));
+      }
     }
   }
 

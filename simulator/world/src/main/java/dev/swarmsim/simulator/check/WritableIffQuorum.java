@@ -6,6 +6,7 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.quorum.QuorumRule;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +78,9 @@ final class WritableIffQuorum implements StepCheck {
         lookForMajority(world.get());
       }
     }
-    for (Entry entry : step.entries()) {
-      writtenNanos.putIfAbsent(entry.position(), step.timeNanos());
+    List<Entry> entries = step.entries();
+    for (int i = 0; i < entries.size(); i++) {
+      writtenNanos.putIfAbsent(entries.get(i).position(), step.timeNanos());
     }
     if (step.raft().role() == Effect.Role.LEADER) {
       overdue(step.timeNanos());
@@ -162,15 +164,17 @@ final class WritableIffQuorum implements StepCheck {
    * may be in progress, so they must be a majority in each of their configurations.
    */
   private boolean connectedMajority(Connectivity world) {
-    List<String> live = world.liveManagers().stream().filter(members::containsKey).toList();
+    List<String> live = new ArrayList<>(world.liveManagers());
+    live.retainAll(members.keySet());
     for (String centre : live) {
       Configuration voters = members.get(centre).configuration();
-      List<RaftNode> group =
-          live.stream()
-              .filter(other -> other.equals(centre) || world.connected(centre, other))
-              .map(members::get)
-              .filter(member -> voters.votes(member.id()))
-              .toList();
+      List<RaftNode> group = new ArrayList<>();
+      for (String other : live) {
+        RaftNode member = members.get(other);
+        if (voters.votes(member.id()) && (other.equals(centre) || world.connected(centre, other))) {
+          group.add(member);
+        }
+      }
       if (!group.isEmpty() && group.stream().allMatch(one -> isMajority(group, one))) {
         return true;
       }
@@ -180,7 +184,10 @@ final class WritableIffQuorum implements StepCheck {
 
   private static boolean isMajority(List<RaftNode> group, RaftNode forOne) {
     Configuration configuration = forOne.configuration();
-    long votes = group.stream().filter(member -> configuration.votes(member.id())).count();
+    int votes = 0;
+    for (RaftNode member : group) {
+      votes += configuration.votes(member.id()) ? 1 : 0;
+    }
     return votes >= QuorumRule.MAJORITY.quorum(configuration.voters().size());
   }
 }

@@ -13,13 +13,14 @@ import java.util.function.Predicate;
  *
  * <p>Only Raft is designed to tolerate loss, duplication and reordering, so the simulator selects
  * only Raft messages. Other messages, and any that are too large for a datagram, use the underlying
- * streams. Datagrams are always encoded to bytes.
+ * streams.
  */
 public final class DatagramWires implements Wires {
   private final Wires streams;
   private final Datagrams datagrams;
   private final DatagramModel model;
   private final Predicate<Object> carried;
+  private Predicate<Object> unencoded = message -> false;
 
   /** Looked up only, never iterated. */
   private final Map<String, DatagramTransport<?>> sockets = new HashMap<>();
@@ -35,6 +36,12 @@ public final class DatagramWires implements Wires {
     this.datagrams = new Datagrams(streams.network());
     this.model = model;
     this.carried = carried;
+  }
+
+  /** Lets the selected messages pass as objects. They must be immutable and fit into a datagram. */
+  public DatagramWires skippingBytesOf(Predicate<Object> small) {
+    unencoded = small;
+    return this;
   }
 
   @Override
@@ -84,11 +91,14 @@ public final class DatagramWires implements Wires {
     private final WireCodec<M> codec;
     private final Listener<M> listener;
     private final NodeGate gate;
+    private final String sender;
+    private final Map<String, Link> links = new HashMap<>();
     private boolean closed;
 
     private DatagramTransport(
         SimAddress address, Transport<M> stream, WireCodec<M> codec, Listener<M> listener) {
       this.address = address;
+      this.sender = address.toString();
       this.stream = stream;
       this.codec = codec;
       this.listener = listener;
@@ -101,29 +111,42 @@ public final class DatagramWires implements Wires {
         stream.send(to, message);
         return;
       }
+      if (unencoded.test(message)) {
+        datagrams.send(link(to), model, () -> arrived(to, message));
+        return;
+      }
       ByteBuf bytes = Unpooled.buffer();
       codec.encode(message, bytes);
       if (bytes.readableBytes() > Datagrams.MAX_BYTES) {
         stream.send(to, message);
       } else {
-        datagrams.send(
-            address.host(), SimAddress.parse(to).host(), model, () -> arrived(to, bytes));
+        datagrams.send(link(to), model, () -> arrived(to, bytes.duplicate()));
       }
     }
 
-    /** Delivers a datagram to the destination socket, or drops it if there is none. */
-    private void arrived(String to, ByteBuf bytes) {
+    private Link link(String to) {
+      Link link = links.get(to);
+      if (link == null) {
+        link = network().link(address.host(), SimAddress.parse(to).host());
+        links.put(to, link);
+      }
+      return link;
+    }
+
+    private void arrived(String to, Object payload) {
       DatagramTransport<?> there = sockets.get(to);
       if (there != null) {
-        there.take(address.toString(), bytes.duplicate());
+        there.take(sender, payload);
       }
     }
 
-    private void take(String from, ByteBuf bytes) {
+    @SuppressWarnings("unchecked") // Sender and receiver use the same codec.
+    private void take(String from, Object payload) {
       gate.enter(
           () -> {
             if (!closed) {
-              listener.received(from, codec.decode(bytes));
+              listener.received(
+                  from, payload instanceof ByteBuf bytes ? codec.decode(bytes) : (M) payload);
             }
           });
     }

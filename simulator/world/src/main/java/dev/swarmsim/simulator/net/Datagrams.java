@@ -19,8 +19,8 @@ final class Datagrams {
    *
    * @param arrival called on arrival; twice for a duplicated datagram
    */
-  void send(String from, String to, DatagramModel model, Runnable arrival) {
-    Link link = network.link(from, to);
+  void send(Link link, DatagramModel model, Runnable arrival) {
+
     DatagramFaultState faults = link.datagrams();
     if (faults.loses(model)) {
       return;

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.net;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /** Timers of a node on the direct wire: the link deadlines of its transports. */
 final class DirectTimers implements NodeGate.Timers {
-  private final List<DirectTransport<?>> transports = new ArrayList<>();
+  private DirectTransport<?>[] transports = {};
 
   void add(DirectTransport<?> transport) {
-    transports.add(transport);
+    transports = Arrays.copyOf(transports, transports.length + 1);
+    transports[transports.length - 1] = transport;
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.swarmsim.simulator.net;
 
 import dev.swarmsim.simulator.time.LocalClock;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** Network state of one machine: whether it is up, its clock and its listening ports. */
 final class Host {
@@ -18,6 +20,9 @@ final class Host {
 
   /** Looked up only, never iterated. */
   private final Map<Integer, SimServer> servers = new HashMap<>();
+
+  /** The connections from or to this host, oldest first. */
+  final Set<SimConnection> connections = new LinkedHashSet<>();
 
   Host(String name, LocalClock clock) {
     this.name = name;

@@ -76,6 +76,10 @@ final class Link {
     return (long) (delay.draw(delays) * slowness) + extra;
   }
 
+  long sampleDelay(RandomGenerator random) {
+    return (long) (delay.draw(random) * slowness) + extraDelay.draw(random);
+  }
+
   /** Draws the time from healing the link to retransmitting stalled bytes. */
   long drawRetransmit() {
     return (long) (retransmits.nextDouble() * RETRANSMIT_NANOS);

@@ -33,6 +33,7 @@ public final class NodeGate {
   private final Timers timers;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final Runnable onTurn = this::onTurn;
+  private final Runnable onAlarm = this::onAlarm;
   private final List<PauseListener> pauseListeners = new ArrayList<>();
   private EventQueue.Scheduled alarm;
   private boolean turnScheduled;
@@ -212,13 +213,12 @@ public final class NodeGate {
     if (alarm != null) {
       alarm.cancel();
     }
-    alarm =
-        queue.at(
-            next,
-            () -> {
-              alarm = null;
-              onTurnIfIdle();
-            });
+    alarm = queue.at(next, onAlarm);
+  }
+
+  private void onAlarm() {
+    alarm = null;
+    onTurnIfIdle();
   }
 
   private void onTurnIfIdle() {

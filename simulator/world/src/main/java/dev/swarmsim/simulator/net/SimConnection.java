@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.net;
 
 import io.netty.util.ReferenceCountUtil;
+import java.util.List;
 
 /** A simulated TCP connection between two hosts. */
 final class SimConnection {
@@ -51,6 +52,10 @@ final class SimConnection {
 
   long id() {
     return id;
+  }
+
+  List<Host> hosts() {
+    return List.of(diallerHost, acceptorHost);
   }
 
   SimAddress diallerAddress() {
@@ -137,7 +142,14 @@ final class SimConnection {
 
   void deliver(boolean atAcceptor, Object payload) {
     End end = atAcceptor ? acceptor : dialler;
-    end.gate().enter(() -> end.endpoint().arrived(payload));
+    end.gate().enter(new Delivery(end.endpoint(), payload));
+  }
+
+  private record Delivery(Endpoint endpoint, Object payload) implements Runnable {
+    @Override
+    public void run() {
+      endpoint.arrived(payload);
+    }
   }
 
   /** Closes one end and notifies it of the reason. */

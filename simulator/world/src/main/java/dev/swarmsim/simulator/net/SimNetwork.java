@@ -5,10 +5,11 @@ import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.RandomStreams;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.random.RandomGenerator;
 
 /**
  * Simulated network on virtual time, which applies partitions, delays and connection resets.
@@ -25,7 +26,7 @@ public final class SimNetwork {
   private final NodeGate.Turn turn = new NodeGate.Turn();
   private final Map<String, Host> hosts = new HashMap<>();
   private final Map<String, Map<String, Link>> links = new HashMap<>();
-  private final TreeMap<Long, SimConnection> connections = new TreeMap<>();
+  private final Map<Long, SimConnection> connections = new LinkedHashMap<>();
   private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
   private long connectionIds;
   private long channelIds;
@@ -99,6 +100,14 @@ public final class SimNetwork {
     link(from, to).delay(delay);
   }
 
+  /**
+   * Draws a one-way delay of a link from the given stream, without affecting the link's own draws
+   * or counters.
+   */
+  public long sampleDelayNanos(String from, String to, RandomGenerator random) {
+    return link(from, to).sampleDelay(random);
+  }
+
   /** Sets an additional delay for later flushes in one direction. */
   public void extraDelay(String from, String to, LinkDelay extra) {
     link(from, to).extraDelay(extra);
@@ -124,14 +133,9 @@ public final class SimNetwork {
    * @return the number of connections reset
    */
   public int reset(String one, String other) {
-    int broken = 0;
-    for (SimConnection connection : List.copyOf(connections.values())) {
-      if (connection.between(one, other)) {
-        connection.resetBoth();
-        broken++;
-      }
-    }
-    return broken;
+    List<SimConnection> broken = between(one, other);
+    broken.forEach(SimConnection::resetBoth);
+    return broken.size();
   }
 
   /**
@@ -182,13 +186,18 @@ public final class SimNetwork {
   }
 
   Link link(String from, String to) {
-    return links
-        .computeIfAbsent(from, name -> new HashMap<>())
-        .computeIfAbsent(to, name -> new Link(streams, from, name, usualDelay));
+    Map<String, Link> row = links.computeIfAbsent(from, name -> new HashMap<>());
+    Link known = row.get(to);
+    return known != null
+        ? known
+        : row.computeIfAbsent(to, name -> new Link(streams, from, name, usualDelay));
   }
 
   private Host host(String name) {
-    return hosts.computeIfAbsent(name, unused -> new Host(name, new LocalClock(queue)));
+    Host known = hosts.get(name);
+    return known != null
+        ? known
+        : hosts.computeIfAbsent(name, unused -> new Host(name, new LocalClock(queue)));
   }
 
   /** Brings a host up with the given executor, and retransmits the data stalled for it. */
@@ -199,7 +208,7 @@ public final class SimNetwork {
     }
     host.gate = gate;
     host.up = true;
-    for (SimConnection connection : List.copyOf(connections.values())) {
+    for (SimConnection connection : connections.values()) {
       connection.release();
     }
   }
@@ -218,7 +227,7 @@ public final class SimNetwork {
     host.gate.crash();
     host.up = !machine;
     host.unlistenAll();
-    for (SimConnection connection : List.copyOf(connections.values())) {
+    for (SimConnection connection : List.copyOf(host.connections)) {
       connection.hostTerminated(host, machine);
     }
   }
@@ -240,6 +249,7 @@ public final class SimNetwork {
     var connection =
         new SimConnection(this, ++connectionIds, host(from), host(to.host()), to, endpoint);
     connections.put(connection.id(), connection);
+    connection.hosts().forEach(host -> host.connections.add(connection));
     Link there = link(from, to.host());
     travel(there, () -> onDial(connection, there, to));
     return connection;
@@ -282,13 +292,15 @@ public final class SimNetwork {
 
   void forget(SimConnection connection) {
     connections.remove(connection.id());
+    connection.hosts().forEach(host -> host.connections.remove(connection));
   }
 
   private void release(String from, String to) {
-    for (SimConnection connection : List.copyOf(connections.values())) {
-      if (connection.between(from, to)) {
-        connection.release();
-      }
-    }
+    between(from, to).forEach(SimConnection::release);
+  }
+
+  private List<SimConnection> between(String one, String other) {
+    Host fewer = host(host(one).connections.size() < host(other).connections.size() ? one : other);
+    return fewer.connections.stream().filter(connection -> connection.between(one, other)).toList();
   }
 }

@@ -65,7 +65,15 @@ final class TcpFlow {
   private void arriveAfter(long delayNanos, Object payload) {
     // A stream preserves order: never arrive before an earlier flush.
     lastArrivalNanos = Math.max(network.queue().nowNanos() + delayNanos, lastArrivalNanos);
-    network.queue().at(lastArrivalNanos, () -> arrive(payload));
+    network.queue().at(lastArrivalNanos, new Arrival(this, payload));
+  }
+
+  // Not a lambda: until the optimising compiler has run, capturing one costs a call into the JVM.
+  private record Arrival(TcpFlow flow, Object payload) implements Runnable {
+    @Override
+    public void run() {
+      flow.arrive(payload);
+    }
   }
 
   private void arrive(Object payload) {

@@ -68,8 +68,11 @@ final class RunLogWriter {
   /** Logs the node and task changes of a committed transaction. */
   void committed(long timeNanos, List<StoreEvent<?>> events, StoreView store) {
     for (StoreEvent<?> event : events) {
-      event.about(ObjectKind.NODE).ifPresent(about -> node(timeNanos, about));
-      event.about(ObjectKind.TASK).ifPresent(about -> task(timeNanos, about, store));
+      if (event.kind() == ObjectKind.NODE) {
+        node(timeNanos, event.as(ObjectKind.NODE));
+      } else if (event.kind() == ObjectKind.TASK) {
+        task(timeNanos, event.as(ObjectKind.TASK), store);
+      }
     }
   }
 

@@ -73,9 +73,9 @@ final class WorldEvents implements DaemonListener {
         raft.term() * 31 + raft.log().lastIndex());
     checks.stepped(step);
     observer.stepped(step);
-    step.roleChange()
-        .ifPresent(
-            changed -> log.roleChanged(step.timeNanos(), step.node(), changed, leader.get()));
+    if (step.roleChange().isPresent()) {
+      log.roleChanged(step.timeNanos(), step.node(), step.roleChange().get(), leader.get());
+    }
   }
 
   @Override

@@ -45,7 +45,11 @@ public final class WorldFacts implements Facts {
 
   @Override
   public int leaders() {
-    return (int) live().stream().filter(WorldFacts::leads).count();
+    int leaders = 0;
+    for (Manager manager : live()) {
+      leaders += leads(manager) ? 1 : 0;
+    }
+    return leaders;
   }
 
   @Override
@@ -247,7 +251,10 @@ public final class WorldFacts implements Facts {
   private List<Manager> live() {
     var live = new ArrayList<Manager>();
     for (String name : world.liveManagers()) {
-      manager(name).ifPresent(live::add);
+      Optional<Manager> manager = manager(name);
+      if (manager.isPresent()) {
+        live.add(manager.get());
+      }
     }
     return live;
   }

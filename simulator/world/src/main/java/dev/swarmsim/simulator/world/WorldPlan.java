@@ -137,7 +137,11 @@ public record WorldPlan(
     return datagrams
         .<Wires>map(
             model ->
-                new DatagramWires(streams, model, message -> message instanceof NodeMessage.Raft))
+                new DatagramWires(streams, model, message -> message instanceof NodeMessage.Raft)
+                    .skippingBytesOf(
+                        message ->
+                            wire == NetworkModel.Wire.DIRECT
+                                && ((NodeMessage.Raft) message).isSmall()))
         .orElse(streams);
   }
 

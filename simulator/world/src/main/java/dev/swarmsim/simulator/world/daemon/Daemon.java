@@ -225,7 +225,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
         membership.onRaftMessage(envelope);
-        manager.ifPresent(member -> member.received(from, envelope));
+        if (manager.isPresent()) {
+          manager.get().received(from, envelope);
+        }
       }
       case NodeMessage.Swarm(var swarm) -> received(from, swarm);
       case NodeMessage.Removed(var member) -> membership.removed(member);

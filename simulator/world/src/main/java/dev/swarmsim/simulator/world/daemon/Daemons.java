@@ -4,15 +4,23 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The running daemons, at most one on each machine. */
 public final class Daemons {
-  private final Map<String, Daemon> running = new TreeMap<>();
-  private final MutualTls tls = new MutualTls(running);
+  private final Map<String, Daemon> running = new HashMap<>();
+
+  /**
+   * The running daemons that are or were managers, by host name, so that queries skip the workers.
+   */
+  private final List<Daemon> managers = new ArrayList<>();
+
+  private final MutualTls tls = new MutualTls(running, managers);
 
   public MutualTls tls() {
     return tls;
@@ -26,15 +34,25 @@ public final class Daemons {
   public void start(Environment world, Machine machine, int lostContainers) {
     machine.powered(true);
     var daemon = new Daemon(world, machine, tls);
-    running.put(machine.hostname(), daemon);
+    managers.remove(running.put(machine.hostname(), daemon));
+    machine.onSaved(() -> noteManager(machine));
+    noteManager(machine);
     machine.process(Optional.of(daemon.process()));
     daemon.start(lostContainers);
+  }
+
+  private void noteManager(Machine machine) {
+    Daemon daemon = running.get(machine.hostname());
+    if (daemon != null && machine.isManager() && !managers.contains(daemon)) {
+      managers.add(daemon);
+      managers.sort(Comparator.comparing(Daemon::hostname));
+    }
   }
 
   /** Kills the daemon on a machine, if one runs. The caller closes its connections. */
   public void kill(Machine machine) {
     on(machine).ifPresent(Daemon::kill);
-    running.remove(machine.hostname());
+    managers.remove(running.remove(machine.hostname()));
     machine.process(Optional.empty());
   }
 
@@ -47,7 +65,7 @@ public final class Daemons {
   public Optional<String> leader() {
     Optional<String> best = Optional.empty();
     long bestTerm = 0;
-    for (Daemon daemon : running.values()) {
+    for (Daemon daemon : managers) {
       Optional<Manager> manager = daemon.manager();
       if (daemon.machine().up()
           && manager.isPresent()
@@ -62,10 +80,15 @@ public final class Daemons {
 
   /** Returns the managers that are not paused, locked or failed, sorted by name. */
   public List<String> liveManagers() {
-    return running.values().stream()
-        .filter(daemon -> daemon.machine().up() && daemon.isManager())
-        .filter(daemon -> !daemon.membership().isLocked() && daemon.membership().error().isEmpty())
-        .map(Daemon::hostname)
-        .toList();
+    var live = new ArrayList<String>(managers.size());
+    for (Daemon daemon : managers) {
+      if (daemon.machine().up()
+          && daemon.isManager()
+          && !daemon.membership().isLocked()
+          && daemon.membership().error().isEmpty()) {
+        live.add(daemon.hostname());
+      }
+    }
+    return live;
   }
 }

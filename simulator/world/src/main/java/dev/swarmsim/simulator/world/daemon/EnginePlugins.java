@@ -24,12 +24,18 @@ final class EnginePlugins {
   private static final List<String> NETWORK =
       List.of("bridge", "host", "ipvlan", "macvlan", "null", "overlay");
   private static final List<String> VOLUME = List.of("local");
+  private static final List<Plugin> BUILT_IN = builtInAnd(List.of());
 
   private EnginePlugins() {}
 
   /** Returns all drivers, sorted by type and then by name. */
   static List<Plugin> of(HostSetup host) {
-    List<Plugin> installed = host.plugins().stream().map(EnginePlugins::described).toList();
+    return host.plugins().isEmpty()
+        ? BUILT_IN
+        : builtInAnd(host.plugins().stream().map(EnginePlugins::described).toList());
+  }
+
+  private static List<Plugin> builtInAnd(List<Plugin> installed) {
     return Stream.of(
             plugins("Log", LOG), plugins("Network", NETWORK), plugins("Volume", VOLUME), installed)
         .flatMap(List::stream)

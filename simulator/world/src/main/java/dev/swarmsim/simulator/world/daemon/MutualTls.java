@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.membership.CertificateAuthority;
 import dev.swarmsim.simulator.world.node.NodeCertificate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,9 +13,11 @@ import java.util.Optional;
  */
 public final class MutualTls {
   private final Map<String, Daemon> running;
+  private final List<Daemon> managers;
   private long lastRejectionNanos = -1;
 
-  MutualTls(Map<String, Daemon> running) {
+  MutualTls(Map<String, Daemon> running, List<Daemon> managers) {
+    this.managers = managers;
     this.running = running;
   }
 
@@ -56,7 +59,7 @@ public final class MutualTls {
 
   /** Requests a certificate from a leader that the node can reach. No messages are sent. */
   Optional<NodeCertificate> requestCertificate(Daemon node) {
-    return running.values().stream()
+    return managers.stream()
         .filter(issuer -> issuer.manager().isPresent() && canCall(node, issuer))
         .flatMap(issuer -> CertificateAuthority.issue(issuer, node.nodeId()).stream())
         .findFirst();

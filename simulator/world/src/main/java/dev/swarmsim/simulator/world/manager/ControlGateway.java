@@ -147,10 +147,20 @@ public final class ControlGateway {
 
   /** Substitutes the managers' advertised addresses, which docker prints in join commands. */
   private ControlReply asAdvertised(ControlReply reply) {
+    if (!reply.hasNodes() && !reply.hasNode()) {
+      return reply;
+    }
     var rewritten = reply.toBuilder();
     if (reply.hasNodes()) {
-      rewritten.getNodesBuilder().getNodesBuilderList().forEach(this::advertise);
-    } else if (reply.hasNode()) {
+      var nodes = rewritten.getNodesBuilder();
+      for (int i = 0; i < nodes.getNodesCount(); i++) {
+        if (nodes.getNodes(i).hasManagerStatus()) {
+          Node.Builder manager = nodes.getNodes(i).toBuilder();
+          advertise(manager);
+          nodes.setNodes(i, manager);
+        }
+      }
+    } else {
       advertise(rewritten.getNodeBuilder());
     }
     return rewritten.build();

@@ -24,10 +24,11 @@ import dev.swarmsim.simulator.check.AgentTalk;
 import dev.swarmsim.simulator.world.node.DeadlineTimer;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -59,10 +60,10 @@ public final class Leadership {
 
   private final Leader leader;
   private final DeadlineTimer timer;
-  private final TreeMap<Long, RaftRequest> submitted = new TreeMap<>();
-  private final TreeMap<Long, Appended> appended = new TreeMap<>();
-  private final TreeMap<Long, Consumer<ControlReply>> controlReplies = new TreeMap<>();
-  private final TreeMap<Long, Consumer<SwarmMessage>> joinReplies = new TreeMap<>();
+  private final Map<Long, RaftRequest> submitted = new HashMap<>();
+  private final Map<Long, Appended> appended = new HashMap<>();
+  private final Map<Long, Consumer<ControlReply>> controlReplies = new HashMap<>();
+  private final Map<Long, Consumer<SwarmMessage>> joinReplies = new HashMap<>();
   private Dispatcher dispatcher;
   private long lastToken;
   private boolean ended;
@@ -259,7 +260,9 @@ public final class Leadership {
     if (ended) {
       return;
     }
-    effects.forEach(this::perform);
+    for (int i = 0; i < effects.size(); i++) {
+      perform(effects.get(i));
+    }
     if (dispatcher != null) {
       for (DispatcherEffect effect : dispatcher.drain()) {
         switch (effect) {

@@ -23,6 +23,7 @@ import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The manager in a daemon: a Raft member with a {@link Replica} of the store and, while it is
@@ -35,6 +36,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   private final RaftHost host;
   private final PeerTracker peerTracker;
   private final Replica replica;
+  private final Supplier<String> leaderName = this::leaderName;
   private Optional<Leadership> leadership = Optional.empty();
   private boolean leaderKnown;
   private boolean wasMember;
@@ -230,18 +232,15 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   @Override
   public void send(MemberId to, Message message) {
-    addressOf(to)
-        .ifPresent(
-            address ->
-                daemon.send(address, new NodeMessage.Raft(new RaftEnvelope(id, to, message))));
+    Optional<String> address = addressOf(to);
+    if (address.isPresent()) {
+      daemon.send(address.get(), new NodeMessage.Raft(new RaftEnvelope(id, to, message)));
+    }
   }
 
   private Optional<String> addressOf(MemberId member) {
-    return raft()
-        .configuration()
-        .member(member)
-        .map(dev.swarmsim.raft.Member::address)
-        .or(() -> peerTracker.addressOf(member));
+    var known = raft().configuration().member(member);
+    return known.isPresent() ? Optional.of(known.get().address()) : peerTracker.addressOf(member);
   }
 
   @Override
@@ -252,7 +251,7 @@ public final class Manager implements RaftHost.Application, MemberList {
         .memberStepped(
             new MemberStep(
                 daemon.world().nowNanos(), daemon.hostname(), group, raft(), input, effects),
-            this::leaderName);
+            leaderName);
   }
 
   private String leaderName() {
@@ -270,7 +269,9 @@ public final class Manager implements RaftHost.Application, MemberList {
   public void perform(Effect effect) {
     switch (effect) {
       case Effect.Apply(var entries) -> {
-        entries.forEach(this::apply);
+        for (Entry entry : entries) {
+          apply(entry);
+        }
         startLeadershipWhenReady();
         replica.snapshotDue(raft().appliedIndex()).ifPresent(host::input);
       }
@@ -338,7 +339,9 @@ public final class Manager implements RaftHost.Application, MemberList {
       case Entry.Command(var data) -> {
         List<StoreEvent<?>> events = replica.apply(data);
         publishCommit(entry, events);
-        leadership.ifPresent(held -> held.applied(entry, events));
+        if (leadership.isPresent()) {
+          leadership.get().applied(entry, events);
+        }
       }
       case Entry.Membership(var committed) -> {
         membershipCommitted(committed);

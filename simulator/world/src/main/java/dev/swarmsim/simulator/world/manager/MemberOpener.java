@@ -12,8 +12,10 @@ import dev.swarmsim.raft.storage.WriteAheadLog;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.world.node.NodeContext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -89,9 +91,10 @@ public final class MemberOpener {
     DurableState state = begin.from(onDisk);
     if (!state.equals(onDisk)) {
       long known = onDisk.entries().isEmpty() ? 0 : onDisk.entries().getLast().index();
+      Set<Entry> stored = new HashSet<>(onDisk.entries());
       List<Entry> changed =
           state.entries().stream()
-              .filter(entry -> !onDisk.entries().contains(entry) || entry.index() > known)
+              .filter(entry -> !stored.contains(entry) || entry.index() > known)
               .toList();
       opened
           .log()

@@ -50,9 +50,10 @@ final class RaftJoin {
 
   /** Returns whether the node is still waiting for its membership to be committed. */
   boolean isPending() {
+    Optional<Manager> manager = daemon.manager();
     return requested
-        && daemon.isManager()
-        && !daemon.manager().map(Manager::isCommittedMember).orElse(false);
+        && (manager.isEmpty() || !manager.get().isCommittedMember())
+        && daemon.isManager();
   }
 
   /** Starts to join, unless the node is already joining or runs a manager. */

@@ -50,7 +50,14 @@ public final class DaemonProcess implements VirtualClock {
 
   /** Schedules a task at a time; it runs only if the process still exists. */
   public EventQueue.Scheduled at(long timeNanos, Runnable task) {
-    return queue.at(clock.virtualAt(timeNanos), () -> gate.enter(task));
+    return queue.at(clock.virtualAt(timeNanos), new Gated(gate, task));
+  }
+
+  private record Gated(NodeGate gate, Runnable task) implements Runnable {
+    @Override
+    public void run() {
+      gate.enter(task);
+    }
   }
 
   /** Converts a time on the machine's clock to virtual time. */
@@ -83,7 +90,7 @@ public final class DaemonProcess implements VirtualClock {
    * Like {@link #after}, but measures the delay in virtual time instead of on the machine's clock.
    */
   public EventQueue.Scheduled afterVirtual(long delayNanos, Runnable task) {
-    return queue.after(delayNanos, () -> gate.enter(task));
+    return queue.after(delayNanos, new Gated(gate, task));
   }
 
   /** Runs a task now, or on resume if the process is paused; drops it if the process was killed. */

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.time.EventQueue;
 public final class DeadlineTimer {
   private final DaemonProcess process;
   private final Runnable due;
+  private final Runnable wake = this::wake;
   private long deadlineNanos = Long.MAX_VALUE;
   private EventQueue.Scheduled scheduled;
 
@@ -28,7 +29,7 @@ public final class DeadlineTimer {
     if (scheduled != null) {
       scheduled.cancel();
     }
-    scheduled = process.at(nanos, this::wake);
+    scheduled = process.at(nanos, wake);
   }
 
   /** Reschedules the timer after the machine's clock has changed. */

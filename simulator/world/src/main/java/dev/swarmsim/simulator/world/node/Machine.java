@@ -28,6 +28,7 @@ public final class Machine {
   private Optional<Supplier<AgentState>> agentState = Optional.empty();
   private final LocalNetworks networks;
   private final CrashPointTrigger crashPoint = new CrashPointTrigger();
+  private Runnable savedChanged = () -> {};
   private boolean powered;
   private int swarmsBegun;
   private final MachineAddress ip;
@@ -156,6 +157,7 @@ public final class Machine {
 
   public void saved(Optional<SavedNode> now) {
     saved = now;
+    savedChanged.run();
     if (now.isEmpty()) {
       agentState = Optional.empty();
       certificate = Optional.empty();
@@ -167,6 +169,17 @@ public final class Machine {
   /** Changes the saved state; does nothing outside a swarm. */
   public void updateSaved(UnaryOperator<SavedNode> change) {
     saved = saved.map(change);
+    savedChanged.run();
+  }
+
+  /** Sets the callback that follows every change of the saved node. */
+  public void onSaved(Runnable callback) {
+    savedChanged = callback;
+  }
+
+  /** Whether the saved node has the role of a manager. */
+  public boolean isManager() {
+    return saved.isPresent() && saved.get().manager();
   }
 
   /** Saves the managers that the agent may call; an empty list is ignored. */

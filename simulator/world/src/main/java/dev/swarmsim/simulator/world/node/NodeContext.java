@@ -31,6 +31,6 @@ public interface NodeContext {
 
   /** Returns whether the node has a manager's certificate. */
   default boolean isManager() {
-    return machine().saved().filter(SavedNode::manager).isPresent();
+    return machine().isManager();
   }
 }

@@ -1,13 +1,37 @@
 package dev.swarmsim.simulator.world.node;
 
+import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.codec.EntryBytes;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 
 /** A message between nodes: Raft among managers, or the swarm protocol. */
 public sealed interface NodeMessage {
   /** A message of the Raft group. */
-  record Raft(RaftEnvelope envelope) implements NodeMessage {}
+  record Raft(RaftEnvelope envelope) implements NodeMessage {
+    private static final int SMALL_BYTES = 60_000;
+
+    /** An upper bound for the tags, lengths, index and term of a command. */
+    private static final int ENTRY_BYTES = 40;
+
+    /** Whether the message is certain to fit into a datagram, without encoding it. */
+    public boolean isSmall() {
+      if (!(envelope.message() instanceof Message.AppendRequest append)) {
+        return !(envelope.message() instanceof Message.SnapshotChunk);
+      }
+      long bytes = 0;
+      for (Entry entry : append.entries()) {
+        bytes +=
+            ENTRY_BYTES
+                + (entry.payload() instanceof Entry.Command(var data)
+                    ? data.size()
+                    : EntryBytes.size(entry));
+      }
+      return bytes < SMALL_BYTES;
+    }
+  }
 
   /** The reply to a Raft message from a removed member (SwarmKit, {@code ErrMemberRemoved}). */
   record Removed(MemberId member) implements NodeMessage {}

@@ -1,7 +1,8 @@
 package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.simulator.engine.EngineException;
-import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
  */
 public final class PendingCalls<T> {
   private final DaemonProcess process;
-  private final TreeMap<Long, CompletableFuture<T>> waiting = new TreeMap<>();
+  private final Map<Long, CompletableFuture<T>> waiting = new HashMap<>();
   private long last;
 
   public PendingCalls(DaemonProcess process) {
