@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
+import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.draw.Draw;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Action;
@@ -13,6 +14,7 @@ import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
 import java.util.List;
@@ -171,6 +173,17 @@ public final class ScenarioRunner {
     Optional<String> text = scenario.files().open(path);
     text.ifPresent(read -> stage.observers().fileRead(path, read));
     return text;
+  }
+
+  /**
+   * Schedules a further step.
+   *
+   * @param step a step with an id and a time in the future
+   * @param files the files that its docker command can read
+   */
+  public void add(Step step, Workspace files) {
+    new StepRunner(world, stage.observers(), ledger, stage.accounts(), files)
+        .schedule(List.of(step));
   }
 
   /** Returns the simulated world. */

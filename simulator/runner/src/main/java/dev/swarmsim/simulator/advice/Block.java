@@ -1,0 +1,57 @@
+package dev.swarmsim.simulator.advice;
+
+import java.util.List;
+
+/** A part of an {@link Advice}. */
+public sealed interface Block {
+  /** The title of the following blocks. */
+  record Heading(String text) implements Block {}
+
+  /** One or more sentences. */
+  record Paragraph(Tone tone, String text) implements Block {}
+
+  /** A table whose rows have as many cells as its header. */
+  record Table(List<String> header, List<Row> rows) implements Block {}
+
+  /** A table row. */
+  record Row(Tone tone, List<String> cells) {}
+
+  /** Shell commands to run in order. */
+  record Commands(List<Command> commands) implements Block {}
+
+  /** A quoted shell command and a comment; either may be empty. */
+  record Command(String line, String comment) {}
+
+  /** Objects that are added, changed or removed. */
+  record Diff(List<Entry> entries) implements Block {}
+
+  /** An object in a diff, with a sign such as {@code +}, its settings and the consequences. */
+  record Entry(String sign, String subject, List<String> settings, List<Paragraph> effects) {}
+
+  /** A block that only a page shows; it must not hold facts that the verdict depends on. */
+  sealed interface Picture extends Block {}
+
+  /** Running tasks over time, one line per service. */
+  record Chart(List<Series> series) implements Picture {}
+
+  /** The line of one service; it starts at time 0. */
+  record Series(String name, List<Point> points) {}
+
+  /** A number of running tasks, valid until the next point. */
+  record Point(long nanos, int running) {}
+
+  /** Nodes with their tasks. */
+  record NodeMap(List<Card> nodes) implements Picture {}
+
+  /** A node, with the service name of each task that stays, stops or starts there. */
+  record Card(
+      String name,
+      String status,
+      Tone tone,
+      List<String> kept,
+      List<String> stopped,
+      List<String> started) {}
+
+  /** Results for pairs: row i has the cells for names 0 to i, so its last is name i alone. */
+  record Matrix(List<String> names, List<List<Paragraph>> rows) implements Picture {}
+}

@@ -1,0 +1,77 @@
+package dev.swarmsim.simulator.rehearsal;
+
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.WorldFacts;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the swarm's objects and machines from a running world, with or without a quorum. */
+final class SwarmProbe {
+  private final SimWorld world;
+  private final Map<String, Machine> machines = new HashMap<>();
+  private StoreView store = new Store();
+
+  SwarmProbe(SimWorld world) {
+    this.world = world;
+  }
+
+  SimWorld world() {
+    return world;
+  }
+
+  /** Returns the leader's store, else a live manager's, else the last one seen. */
+  StoreView store() {
+    world
+        .leader()
+        .or(() -> world.liveManagers().stream().findFirst())
+        .flatMap(world::objects)
+        .ifPresent(newest -> store = newest);
+    return store;
+  }
+
+  /** Learns the node ids of machines that have joined since the last call. */
+  void refresh() {
+    for (Machine machine : world.machines().all()) {
+      machine.saved().ifPresent(saved -> machines.put(saved.nodeId(), machine));
+    }
+  }
+
+  Optional<Machine> machine(String nodeId) {
+    return Optional.ofNullable(machines.get(nodeId));
+  }
+
+  /** Returns whether a daemon is running as this node. */
+  boolean isUp(String nodeId) {
+    return machine(nodeId)
+        .filter(Machine::up)
+        .flatMap(Machine::saved)
+        .filter(saved -> saved.nodeId().equals(nodeId))
+        .isPresent();
+  }
+
+  /** Returns whether a task runs, has passed its health check and is not being stopped. */
+  boolean isRunning(Task task) {
+    return task.getStatus().getState() == TaskState.RUNNING
+        && SwarmState.isDesired(task)
+        && container(task).isPresent();
+  }
+
+  /** Returns the task's container if it runs. */
+  Optional<Container> container(Task task) {
+    return machine(task.getNodeId())
+        .filter(Machine::powered)
+        .flatMap(machine -> machine.containers().tasks().of(task.getId()))
+        .filter(container -> container.state() == Container.State.RUNNING);
+  }
+
+  boolean isWritable() {
+    return new WorldFacts(world).writable();
+  }
+}
