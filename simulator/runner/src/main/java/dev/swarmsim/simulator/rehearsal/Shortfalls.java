@@ -79,8 +79,8 @@ public final class Shortfalls {
             .filter(node -> !node.passes())
             .min(
                 Comparator.comparing((NodeVerdict node) -> !isEligible(node))
-                    .thenComparing(node -> node.refusals().size())
-                    .thenComparing(node -> -node.memoryBytes()));
+                    .thenComparingInt(node -> node.refusals().size())
+                    .thenComparingLong(node -> -node.memoryBytes()));
     return explanation.refusal()
         + nearest
             .map(

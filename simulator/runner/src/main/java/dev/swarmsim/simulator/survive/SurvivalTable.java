@@ -1,0 +1,74 @@
+package dev.swarmsim.simulator.survive;
+
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+/**
+ * The outcomes of many failures.
+ *
+ * @param state the swarm before any failure
+ * @param cases the failures, the worst first
+ */
+public record SurvivalTable(SwarmState state, List<Case> cases) {
+  private static final Comparator<Case> WORST_FIRST = Comparator.comparing(Case::outcome, LossOutcome.BY_HARM.reversed());
+
+  /**
+   * One failure.
+   *
+   * @param outcome the worst outcome that was computed or seen in the run
+   * @param varies whether another timing had another outcome
+   * @param run its full run, if it has one
+   */
+  public record Case(Loss loss, LossOutcome outcome, boolean varies, Optional<LossRun> run) {
+    private Case with(LossRun full) {
+      boolean differs = !full.outcome().harm().equals(outcome.harm());
+      boolean worse = differs && LossOutcome.BY_HARM.compare(full.outcome(), outcome) > 0;
+      return new Case(loss, worse ? full.outcome() : outcome, varies || differs, Optional.of(full));
+    }
+  }
+
+  /**
+   * Computes all failures and verifies some.
+   *
+   * @param runs the number of full runs: half for the worst failures, half for a random sample
+   */
+  public static SurvivalTable of(Rehearsal swarm, List<Loss> losses, int runs) {
+    SwarmState state = swarm.state();
+    var cases = new ArrayList<Case>();
+    for (Loss loss : losses) {
+      swarm.checkCancelled();
+      List<LossOutcome> outcomes = LossModel.outcomes(state, loss.nodes());
+      cases.add(new Case(loss, outcomes.getFirst(), !outcomes.getFirst().harm().equals(outcomes.getLast().harm()), Optional.empty()));
+    }
+    cases.sort(WORST_FIRST);
+    for (int index : toVerify(cases, Math.min(runs, cases.size()), swarm.scenario().seed())) {
+      Case computed = cases.get(index);
+      cases.set(index, computed.with(LossRun.of(swarm.fresh(), computed.loss())));
+    }
+    cases.sort(WORST_FIRST);
+    return new SurvivalTable(state, List.copyOf(cases));
+  }
+
+  /** Losses of the quorum are all alike, so only the worst of them counts among the worst. */
+  private static Set<Integer> toVerify(List<Case> cases, int runs, long seed) {
+    var chosen = new TreeSet<Integer>();
+    IntStream.range(0, cases.size()).filter(index -> index == 0 || cases.get(index).outcome().quorum()).limit(Math.ceilDiv(runs, 2)).forEach(chosen::add);
+    RandomGenerator random = new RandomStreams(seed).stream("verified-losses");
+    while (chosen.size() < runs) { chosen.add(random.nextInt(cases.size())); }
+    return chosen;
+  }
+
+  /** Returns the failures that have a full run, the worst first. */
+  public List<Case> verified() { return cases.stream().filter(one -> one.run().isPresent()).toList(); }
+
+  /** Returns the failures that cost the quorum or tasks, the worst first. */
+  public List<Case> harmful() { return cases.stream().filter(one -> one.outcome().isHarmful()).toList(); }
+}
