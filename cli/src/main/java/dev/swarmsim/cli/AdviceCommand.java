@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
 /** Base class of the commands that examine a user's swarm: their common options and output. */
 abstract class AdviceCommand extends CliCommand {
   /** The help of the parameter that names the swarm. */
@@ -41,21 +42,41 @@ abstract class AdviceCommand extends CliCommand {
 
   private static final long MAX_DOWN_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  enum Format { TEXT, JSON, MARKDOWN, HTML }
+  enum Format {
+    TEXT,
+    JSON,
+    MARKDOWN,
+    HTML
+  }
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = "text, json, markdown or html (default: by the extension of -o, else text).")
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "text, json, markdown or html (default: by the extension of -o, else text).")
   private Optional<Format> format = Optional.empty();
 
-  @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Write to FILE instead of standard output.")
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Write to FILE instead of standard output.")
   private Optional<Path> output = Optional.empty();
 
   @Option(names = "--show-run", description = "Print the log of the run behind the result instead.")
   private boolean showRun;
 
-  @Option(names = "--save-run", paramLabel = "FILE", description = "Save that run as a scenario for run, explain and report. It includes every file and variable that the run reads.")
+  @Option(
+      names = "--save-run",
+      paramLabel = "FILE",
+      description =
+          "Save that run as a scenario for run, explain and report. It includes every file and"
+              + " variable that the run reads.")
   private Optional<Path> saveRun = Optional.empty();
 
-  @Option(names = "--seed", paramLabel = "N", converter = Seeds.class, description = "Random seed, for other timings (default: the scenario's seed).")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      converter = Seeds.class,
+      description = "Random seed, for other timings (default: the scenario's seed).")
   private Optional<Long> seed = Optional.empty();
 
   @Spec private CommandSpec parsed;
@@ -73,11 +94,15 @@ abstract class AdviceCommand extends CliCommand {
   abstract int advise() throws ScenarioException;
 
   /** Returns whether the command line can be printed, which it cannot if it has private values. */
-  boolean mayRepeatArguments() { return true; }
+  boolean mayRepeatArguments() {
+    return true;
+  }
 
   @Override
   public final Integer call() throws ScenarioException {
-    require(!showRun || format() == Format.TEXT, "--show-run prints text; for a page of the run, use --save-run and the command report");
+    require(
+        !showRun || format() == Format.TEXT,
+        "--show-run prints text; for a page of the run, use --save-run and the command report");
     outputs().forEach(ReportSink::requireWritable);
     try {
       return advise();
@@ -90,19 +115,27 @@ abstract class AdviceCommand extends CliCommand {
 
   /** Throws a usage error unless the condition holds. */
   static void require(boolean condition, String message) {
-    if (!condition) { throw new UserErrorException(ExitCode.USAGE, message); }
+    if (!condition) {
+      throw new UserErrorException(ExitCode.USAGE, message);
+    }
   }
 
   /** Validates the duration of a reboot. */
-  static void requireDownTime(long nanos) { require(nanos > 0 && nanos <= MAX_DOWN_NANOS, "--down must be more than 0s and at most 1h"); }
+  static void requireDownTime(long nanos) {
+    require(nanos > 0 && nanos <= MAX_DOWN_NANOS, "--down must be more than 0s and at most 1h");
+  }
 
-  private List<Path> outputs() { return Stream.concat(output.stream(), saveRun.stream()).toList(); }
+  private List<Path> outputs() {
+    return Stream.concat(output.stream(), saveRun.stream()).toList();
+  }
 
   /** Rejects an output file that would replace this input. */
   final void protect(Path input) {
     for (Path file : outputs()) {
       try {
-        require(!Files.exists(file) || !Files.isSameFile(file, input), "\"" + file + "\" is an input of this command; write to another file");
+        require(
+            !Files.exists(file) || !Files.isSameFile(file, input),
+            "\"" + file + "\" is an input of this command; write to another file");
       } catch (IOException unreadable) {
         throw ReportSink.error(file, IoErrorText.of(unreadable));
       }
@@ -111,7 +144,9 @@ abstract class AdviceCommand extends CliCommand {
 
   /** Reads an imported swarm or a scenario. */
   final Scenario swarm(Path file) throws ScenarioException {
-    if (!Files.exists(file)) { throw ScenarioLoader.missing(file); }
+    if (!Files.exists(file)) {
+      throw ScenarioLoader.missing(file);
+    }
     protect(file);
     Scenario scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
     return scenario.but().seed(seed.orElse(scenario.seed())).build();
@@ -120,31 +155,45 @@ abstract class AdviceCommand extends CliCommand {
   /** Opens a rehearsal that Ctrl-C cancels. */
   final Rehearsal rehearse(Path file) throws ScenarioException {
     Rehearsal rehearsal = Rehearsal.open(swarm(file), context.interrupted());
-    require(!rehearsal.state().nodes().isEmpty(), "\"" + file + "\" has no swarm with a manager that is up");
+    require(
+        !rehearsal.state().nodes().isEmpty(),
+        "\"" + file + "\" has no swarm with a manager that is up");
     return rehearsal;
   }
 
   /** Writes the advice as the options request. */
   final void present(Advice advice) {
-    require(advice.run().isPresent() || (!showRun && saveRun.isEmpty()), "there is no run behind this result to show or save");
+    require(
+        advice.run().isPresent() || (!showRun && saveRun.isEmpty()),
+        "there is no run behind this result to show or save");
     if (saveRun.isPresent()) {
-      try (LineFeedWriter out = ReportSink.writer(saveRun.get())) { out.write(ScenarioWriter.write(advice.run().orElseThrow())); }
+      try (LineFeedWriter out = ReportSink.writer(saveRun.get())) {
+        out.write(ScenarioWriter.write(advice.run().orElseThrow()));
+      }
     }
     try (ReportSink sink = ReportSink.open(output, this)) {
       Paint paint = sink.paint(context);
-      if (showRun) { printRun(advice.run().orElseThrow(), paint, sink); } else { render(advice, paint).forEach(sink::line); }
+      if (showRun) {
+        printRun(advice.run().orElseThrow(), paint, sink);
+      } else {
+        render(advice, paint).forEach(sink::line);
+      }
     }
     output.ifPresent(file -> print(file + ": " + advice.verdict()));
   }
 
   private Format format() {
-    String extension = output.map(file -> file.toString().replaceFirst(".*\\.", "").toLowerCase(Locale.ROOT)).orElse("");
-    return format.orElse(switch (extension) {
-      case "json" -> Format.JSON;
-      case "md", "markdown" -> Format.MARKDOWN;
-      case "html", "htm" -> Format.HTML;
-      default -> Format.TEXT;
-    });
+    String extension =
+        output
+            .map(file -> file.toString().replaceFirst(".*\\.", "").toLowerCase(Locale.ROOT))
+            .orElse("");
+    return format.orElse(
+        switch (extension) {
+          case "json" -> Format.JSON;
+          case "md", "markdown" -> Format.MARKDOWN;
+          case "html", "htm" -> Format.HTML;
+          default -> Format.TEXT;
+        });
   }
 
   private List<String> render(Advice advice, Paint paint) {
@@ -157,8 +206,12 @@ abstract class AdviceCommand extends CliCommand {
   }
 
   private String json(Advice advice) {
-    JsonObject json = JsonOutput.by(Version.build()).put("command", parsed.name()).put("verdict", advice.verdict()).put("notes", notes)
-        .put("showRun", advice.run().flatMap(run -> runCommand()).orElse(null));
+    JsonObject json =
+        JsonOutput.by(Version.build())
+            .put("command", parsed.name())
+            .put("verdict", advice.verdict())
+            .put("notes", notes)
+            .put("showRun", advice.run().flatMap(run -> runCommand()).orElse(null));
     advice.data().forEach(json::put);
     return JsonOutput.text(json);
   }
@@ -168,8 +221,15 @@ abstract class AdviceCommand extends CliCommand {
     notes.forEach(note -> footer.add(new Block.Paragraph(Tone.PLAIN, note)));
     if (advice.run().isPresent()) {
       Optional<String> command = runCommand();
-      footer.add(new Block.Paragraph(Tone.PLAIN, "To see the run behind this" + (command.isPresent() ? ":" : ", put --show-run after the word " + parsed.name() + ".")));
-      command.ifPresent(line -> footer.add(new Block.Commands(List.of(new Block.Command(line, "")))));
+      footer.add(
+          new Block.Paragraph(
+              Tone.PLAIN,
+              "To see the run behind this"
+                  + (command.isPresent()
+                      ? ":"
+                      : ", put --show-run after the word " + parsed.name() + ".")));
+      command.ifPresent(
+          line -> footer.add(new Block.Commands(List.of(new Block.Command(line, "")))));
     }
     return footer;
   }
@@ -199,8 +259,12 @@ abstract class AdviceCommand extends CliCommand {
         option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
       }
     }
-    if (result.expandedArgs().contains("--")) { words.add("--"); }
-    result.matchedPositionalsSet().forEach(parameter -> words.addAll(parameter.originalStringValues()));
+    if (result.expandedArgs().contains("--")) {
+      words.add("--");
+    }
+    result
+        .matchedPositionalsSet()
+        .forEach(parameter -> words.addAll(parameter.originalStringValues()));
     return words;
   }
 

@@ -31,15 +31,15 @@ public final class ExitCode {
   @Deprecated public static final int UNKNOWN = UNDECIDED;
 
   /** Changes: a plan would change the swarm, or there are commands to run. */
-public static final int CHANGES = 7;
+  public static final int CHANGES = 7;
 
-/** Blocked: docker would reject the command, or tasks would stay pending or keep failing. */
-public static final int BLOCKED = 8;
+  /** Blocked: docker would reject the command, or tasks would stay pending or keep failing. */
+  public static final int BLOCKED = 8;
 
-/** At risk: a failure or an operation would cost the quorum, a service or its data. */
-public static final int AT_RISK = 9;
+  /** At risk: a failure or an operation would cost the quorum, a service or its data. */
+  public static final int AT_RISK = 9;
 
-/** Interrupted by Ctrl-C: 128 plus the signal number, as in shells. */
+  /** Interrupted by Ctrl-C: 128 plus the signal number, as in shells. */
   public static final int INTERRUPTED = 130;
 
   private ExitCode() {}

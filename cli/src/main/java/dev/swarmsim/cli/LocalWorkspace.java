@@ -25,10 +25,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** The user's real files and variables, as a planned docker command reads them. */
 final class LocalWorkspace implements Workspace {
   private static final Pattern COMPOSE_OPTION = Pattern.compile("(?:-c|--compose-file)=?(.*)");
-  private static final Pattern BARE_VARIABLE = Pattern.compile("(?:^| )(?:-e|--env|--env-add)[ =](\\w+)(?= |$)");
+  private static final Pattern BARE_VARIABLE =
+      Pattern.compile("(?:^| )(?:-e|--env|--env-add)[ =](\\w+)(?= |$)");
 
   private final CliContext context;
   private final Consumer<Path> opened;
@@ -48,7 +50,8 @@ final class LocalWorkspace implements Workspace {
   PlannedCommand command(List<String> typed) {
     var variables = new TreeMap<String, String>();
     var words = new ArrayList<>(typed);
-    Function<String, Optional<String>> environment = name -> Optional.ofNullable(variables.computeIfAbsent(name, context.environment()::get));
+    Function<String, Optional<String>> environment =
+        name -> Optional.ofNullable(variables.computeIfAbsent(name, context.environment()::get));
     if (new PlannedCommand(words, variables, this).deploysStack()) {
       try {
         new ComposeLoader(this::read, environment, warning -> {}).load(resolveComposeFiles(words));
@@ -56,8 +59,13 @@ final class LocalWorkspace implements Workspace {
         // With the variables read so far, the command reaches the same error and reports it.
       }
     } else {
-      BARE_VARIABLE.matcher(String.join(" ", words)).results().forEach(bare -> variables.computeIfAbsent(bare.group(1), context.environment()::get));
-      if (List.of("secret", "config").contains(words.getFirst()) && words.getLast().equals("-")) { words.addAll(List.of("<<<", standardInput())); }
+      BARE_VARIABLE
+          .matcher(String.join(" ", words))
+          .results()
+          .forEach(bare -> variables.computeIfAbsent(bare.group(1), context.environment()::get));
+      if (List.of("secret", "config").contains(words.getFirst()) && words.getLast().equals("-")) {
+        words.addAll(List.of("<<<", standardInput()));
+      }
     }
     variables.keySet().removeIf(name -> !DockerCommandLine.isAssignment(name + "="));
     return new PlannedCommand(words, variables, this);
@@ -69,7 +77,10 @@ final class LocalWorkspace implements Workspace {
     for (int i = 0; i < words.size(); i++) {
       Matcher option = COMPOSE_OPTION.matcher(words.get(i));
       if (option.matches()) {
-        String value = option.group(1).isEmpty() && i + 1 < words.size() ? words.remove(i + 1) : option.group(1);
+        String value =
+            option.group(1).isEmpty() && i + 1 < words.size()
+                ? words.remove(i + 1)
+                : option.group(1);
         List<String> files = Arrays.stream(value.split(",", -1)).map(this::resolve).toList();
         words.set(i, "--compose-file=" + String.join(",", files));
         all.addAll(files);
@@ -93,28 +104,38 @@ final class LocalWorkspace implements Workspace {
     var text = new StringBuilder();
     char[] buffer = new char[8192];
     try {
-      for (int count = context.input().read(buffer); count >= 0; count = context.input().read(buffer)) {
-        if (text.append(buffer, 0, count).length() > FileLimit.COMMAND_INPUT.maxBytes()) { throw FileLimit.COMMAND_INPUT.exceeded(); }
+      for (int count = context.input().read(buffer);
+          count >= 0;
+          count = context.input().read(buffer)) {
+        if (text.append(buffer, 0, count).length() > FileLimit.COMMAND_INPUT.maxBytes()) {
+          throw FileLimit.COMMAND_INPUT.exceeded();
+        }
       }
     } catch (IOException unreadable) {
-      throw new UserErrorException(ExitCode.USAGE, "cannot read standard input: " + IoErrorText.of(unreadable));
+      throw new UserErrorException(
+          ExitCode.USAGE, "cannot read standard input: " + IoErrorText.of(unreadable));
     }
     return text.toString();
   }
 
   @Override
-  public Optional<String> read(String path) { return texts.computeIfAbsent(path, this::load); }
+  public Optional<String> read(String path) {
+    return texts.computeIfAbsent(path, this::load);
+  }
 
   private Optional<String> load(String path) {
     try {
       Path file = Path.of(path);
-      if (!Files.exists(file)) { return Optional.empty(); }
+      if (!Files.exists(file)) {
+        return Optional.empty();
+      }
       opened.accept(file);
       return Optional.of(decode(FileLimit.COMMAND_INPUT.read(file)));
     } catch (InvalidPathException impossible) {
       return Optional.empty();
     } catch (IOException unreadable) {
-      throw new UncheckedIOException("read " + path + ": " + IoErrorText.of(unreadable), unreadable);
+      throw new UncheckedIOException(
+          "read " + path + ": " + IoErrorText.of(unreadable), unreadable);
     }
   }
 
@@ -122,7 +143,10 @@ final class LocalWorkspace implements Workspace {
   private static String decode(byte[] bytes) {
     char mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
     try {
-      return (mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return (mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+          .newDecoder()
+          .decode(ByteBuffer.wrap(bytes))
+          .toString();
     } catch (CharacterCodingException binary) {
       return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[^\\p{Print}\\s]", "?");
     }

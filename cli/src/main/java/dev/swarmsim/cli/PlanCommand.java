@@ -15,38 +15,59 @@ import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 /** Shows what a deployment or another docker command would do. */
 @picocli.CommandLine.Command(
     header = "Shows what a deployment would do, without doing it.",
-    description = {"Runs the command on a simulated copy of the swarm, with your files and variables.",
-      "Exit codes: 0 no changes, 7 changes, 8 rejected, pending or failing."},
+    description = {
+      "Runs the command on a simulated copy of the swarm, with your files and variables.",
+      "Exit codes: 0 no changes, 7 changes, 8 rejected, pending or failing."
+    },
     footer = {
       "  swarmsim plan -c docker-stack.yml shop --on shop.swarm",
       "  swarmsim plan -c docker-stack.yml shop --on shop.swarm --failing 0.3 -o plan.md",
-      "  swarmsim plan --on shop.swarm -- service update --image nginx:1.28 shop_web"})
+      "  swarmsim plan --on shop.swarm -- service update --image nginx:1.28 shop_web"
+    })
 final class PlanCommand extends AdviceCommand {
   private static final int MAX_RUNS = 100;
-  private static final Pattern PRIVATE_OPTION = Pattern.compile("-[a-z]*[el].*|--(env(-add)?|args|entrypoint|health-cmd|[a-z-]*label(-add)?|[a-z-]*opt|mount(-add)?|token)(=.*)?|.*-opt=.*|<<<", Pattern.DOTALL);
+  private static final Pattern PRIVATE_OPTION =
+      Pattern.compile(
+          "-[a-z]*[el].*|--(env(-add)?|args|entrypoint|health-cmd|[a-z-]*label(-add)?|[a-z-]*opt|mount(-add)?|token)(=.*)?|.*-opt=.*|<<<",
+          Pattern.DOTALL);
 
-  @Parameters(paramLabel = "STACK | -- COMMAND", hideParamSyntax = true, description = "With -c, the stack's name; otherwise a docker command.")
+  @Parameters(
+      paramLabel = "STACK | -- COMMAND",
+      hideParamSyntax = true,
+      description = "With -c, the stack's name; otherwise a docker command.")
   private List<String> words = new ArrayList<>();
 
   @Option(names = "--on", required = true, paramLabel = "SWARM", description = SWARM_HELP)
   private Path swarm;
 
-  @Option(names = {"-c", "--compose-file"}, paramLabel = "FILE", description = "Stack file, or - for standard input; later ones override earlier ones.")
+  @Option(
+      names = {"-c", "--compose-file"},
+      paramLabel = "FILE",
+      description = "Stack file, or - for standard input; later ones override earlier ones.")
   private List<String> composeFiles = new ArrayList<>();
 
   @Option(names = "--prune", description = "Remove the services that the file no longer has.")
   private boolean prune;
 
-  @Option(names = "--failing", paramLabel = "SHARE", description = "Let this share of the new tasks exit just after their start, 0 to 1.")
+  @Option(
+      names = "--failing",
+      paramLabel = "SHARE",
+      description = "Let this share of the new tasks exit just after their start, 0 to 1.")
   private double failing;
 
-  @Option(names = "--runs", paramLabel = "N", description = "Runs with --failing, at most 100 (default: 10).")
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "Runs with --failing, at most 100 (default: 10).")
   private int runs = 10;
 
-  @Option(names = "--with-values", description = "Show the values of variables, arguments, labels and driver options.")
+  @Option(
+      names = "--with-values",
+      description = "Show the values of variables, arguments, labels and driver options.")
   private boolean withValues;
 
   private final CliContext context;
@@ -64,12 +85,21 @@ final class PlanCommand extends AdviceCommand {
     var inputs = new ArrayList<Path>();
     PlannedCommand command = new LocalWorkspace(context, inputs::add).command(typed);
     Rehearsal rehearsal = rehearse(swarm);
-    List<DeploymentPlan> plans = failing > 0 ? Planner.planFailing(rehearsal, command, withValues, failing, runs) : List.of(Planner.plan(rehearsal, command, withValues));
+    List<DeploymentPlan> plans =
+        failing > 0
+            ? Planner.planFailing(rehearsal, command, withValues, failing, runs)
+            : List.of(Planner.plan(rehearsal, command, withValues));
     inputs.forEach(this::protect);
-    String title = "Plan: docker " + (mayRepeatArguments() ? StepWords.join(typed) : command.name() + " ...");
-    String share = BigDecimal.valueOf(failing).movePointRight(2).stripTrailingZeros().toPlainString();
-    present(PlanAdvice.of(failing > 0 ? title + ", if " + share + "% of new tasks fail" : title, plans));
-    if (plans.getFirst().isBlocked()) { return ExitCode.BLOCKED; }
+    String title =
+        "Plan: docker " + (mayRepeatArguments() ? StepWords.join(typed) : command.name() + " ...");
+    String share =
+        BigDecimal.valueOf(failing).movePointRight(2).stripTrailingZeros().toPlainString();
+    present(
+        PlanAdvice.of(
+            failing > 0 ? title + ", if " + share + "% of new tasks fail" : title, plans));
+    if (plans.getFirst().isBlocked()) {
+      return ExitCode.BLOCKED;
+    }
     return plans.getFirst().changes().isEmpty() ? ExitCode.HELD : ExitCode.CHANGES;
   }
 
@@ -79,10 +109,13 @@ final class PlanCommand extends AdviceCommand {
       require(!prune, "--prune needs -c FILE STACK");
       return words.getFirst().equals("docker") ? words.subList(1, words.size()) : words;
     }
-    require(words.size() == 1, "-c needs exactly one stack name, as in: plan -c docker-stack.yml shop");
+    require(
+        words.size() == 1, "-c needs exactly one stack name, as in: plan -c docker-stack.yml shop");
     var deploy = new ArrayList<>(List.of("stack", "deploy"));
     composeFiles.forEach(file -> deploy.addAll(List.of("-c", file)));
-    if (prune) { deploy.add("--prune"); }
+    if (prune) {
+      deploy.add("--prune");
+    }
     deploy.addAll(words);
     return deploy;
   }
@@ -92,6 +125,8 @@ final class PlanCommand extends AdviceCommand {
     List<String> typed = dockerWords();
     // The words after the image of a new service are its arguments.
     boolean createsService = Collections.indexOfSubList(typed, List.of("service", "create")) == 0;
-    return withValues || typed.getFirst().equals("node") || (!createsService && typed.stream().noneMatch(PRIVATE_OPTION.asMatchPredicate()));
+    return withValues
+        || typed.getFirst().equals("node")
+        || (!createsService && typed.stream().noneMatch(PRIVATE_OPTION.asMatchPredicate()));
   }
 }

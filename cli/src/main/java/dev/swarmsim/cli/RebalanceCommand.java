@@ -6,19 +6,27 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 /** Finds the forced updates that spread tasks evenly again. */
 @picocli.CommandLine.Command(
     header = "Finds the updates that spread tasks again, and what each costs.",
-    description = {"Swarm moves no task to a node that returns; docker service update --force does.", "Exit codes: 0 nothing to do, 7 updates would help, 8 no quorum."},
+    description = {
+      "Swarm moves no task to a node that returns; docker service update --force does.",
+      "Exit codes: 0 nothing to do, 7 updates would help, 8 no quorum."
+    },
     footer = "  swarmsim rebalance shop.swarm")
 final class RebalanceCommand extends AdviceCommand {
   @Parameters(paramLabel = "SWARM", description = SWARM_HELP)
   private Path swarm;
 
-  @Option(names = "--allow-gaps", description = "Include updates that stop all tasks of a service for a while.")
+  @Option(
+      names = "--allow-gaps",
+      description = "Include updates that stop all tasks of a service for a while.")
   private boolean allowGaps;
 
-  RebalanceCommand(Simulator simulator, CliContext context) { super(simulator, context); }
+  RebalanceCommand(Simulator simulator, CliContext context) {
+    super(simulator, context);
+  }
 
   @Override
   int advise() throws ScenarioException {

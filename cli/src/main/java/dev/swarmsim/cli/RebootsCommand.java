@@ -8,19 +8,30 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 /** Finds an order in which to reboot all nodes. */
 @picocli.CommandLine.Command(
     header = "Finds an order in which to reboot all nodes without a gap.",
-    description = {"Prints the steps, which it has tried on a simulated copy of the swarm.", "Exit codes: 0 no gap, 9 some node needs a maintenance window."},
+    description = {
+      "Prints the steps, which it has tried on a simulated copy of the swarm.",
+      "Exit codes: 0 no gap, 9 some node needs a maintenance window."
+    },
     footer = "  swarmsim reboots shop.swarm --down 5m")
 final class RebootsCommand extends AdviceCommand {
   @Parameters(paramLabel = "SWARM", description = SWARM_HELP)
   private Path swarm;
 
-  @Option(names = "--down", paramLabel = "TIME", defaultValue = "2m", converter = DurationConverter.class, description = "How long a reboot takes (default: 2m).")
+  @Option(
+      names = "--down",
+      paramLabel = "TIME",
+      defaultValue = "2m",
+      converter = DurationConverter.class,
+      description = "How long a reboot takes (default: 2m).")
   private long downNanos;
 
-  RebootsCommand(Simulator simulator, CliContext context) { super(simulator, context); }
+  RebootsCommand(Simulator simulator, CliContext context) {
+    super(simulator, context);
+  }
 
   @Override
   int advise() throws ScenarioException {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+
 /** Renders advice as a self-contained HTML page. */
 public final class AdvicePage {
   private AdvicePage() {}
@@ -19,42 +20,65 @@ public final class AdvicePage {
    */
   public static String html(Advice advice, List<Block> footer) {
     return """
-        <!doctype html>
-        <html lang="en">
-        <meta charset="utf-8">
-        <meta name="viewport" content="width=device-width, initial-scale=1">
-        <link rel="icon" href="data:,">
-        <title>%1$s</title>
-        <style>%2$s</style>
-        <main>
-        <div class="advice"><h1>%1$s</h1><p class="summary %3$s">%4$s</p>
-        %5$s</div>
-        <footer class="advice">%6$s</footer>
-        </main>
-        </html>""".formatted(Markup.text(advice.title()), resource("advice.css"), Markup.style(advice.tone()), Markup.text(advice.verdict()), Markup.each(advice.blocks(), AdvicePage::block), Markup.each(footer, AdvicePage::block));
+    <!doctype html>
+    <html lang="en">
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <link rel="icon" href="data:,">
+    <title>%1$s</title>
+    <style>%2$s</style>
+    <main>
+    <div class="advice"><h1>%1$s</h1><p class="summary %3$s">%4$s</p>
+    %5$s</div>
+    <footer class="advice">%6$s</footer>
+    </main>
+    </html>\
+    """
+        .formatted(
+            Markup.text(advice.title()),
+            resource("advice.css"),
+            Markup.style(advice.tone()),
+            Markup.text(advice.verdict()),
+            Markup.each(advice.blocks(), AdvicePage::block),
+            Markup.each(footer, AdvicePage::block));
   }
 
   private static String block(Block block) {
     return switch (block) {
       case Block.Heading(var text) -> Markup.element("h2", text);
-      case Block.Paragraph(var tone, var text) -> "<p class=\"%s\">%s</p>\n".formatted(Markup.style(tone), Markup.text(text));
-      case Block.Table(var header, var rows) -> "<div class=\"rows\" tabindex=\"0\"><table><tr>%s</tr>%s</table></div>\n".formatted(Markup.each(header, cell -> Markup.element("th", cell)), Markup.each(rows, AdvicePage::row));
-      case Block.Commands(var commands) -> preformatted(commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
+      case Block.Paragraph(var tone, var text) ->
+          "<p class=\"%s\">%s</p>\n".formatted(Markup.style(tone), Markup.text(text));
+      case Block.Table(var header, var rows) ->
+          "<div class=\"rows\" tabindex=\"0\"><table><tr>%s</tr>%s</table></div>\n"
+              .formatted(
+                  Markup.each(header, cell -> Markup.element("th", cell)),
+                  Markup.each(rows, AdvicePage::row));
+      case Block.Commands(var commands) ->
+          preformatted(
+              commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
       case Block.Diff(var entries) -> Markup.each(entries, AdvicePage::entry);
       case Block.Picture picture -> AdvicePictures.draw(picture);
     };
   }
 
   private static String row(Block.Row row) {
-    return "<tr class=\"%s\">%s</tr>\n".formatted(Markup.style(row.tone()), Markup.each(row.cells(), cell -> Markup.element("td", cell)));
+    return "<tr class=\"%s\">%s</tr>\n"
+        .formatted(
+            Markup.style(row.tone()), Markup.each(row.cells(), cell -> Markup.element("td", cell)));
   }
 
   private static String entry(Block.Entry entry) {
-    return "<article>" + Markup.element("h2", entry.sign() + " " + entry.subject()) + preformatted(entry.settings()) + Markup.each(entry.effects(), AdvicePage::block) + "</article>\n";
+    return "<article>"
+        + Markup.element("h2", entry.sign() + " " + entry.subject())
+        + preformatted(entry.settings())
+        + Markup.each(entry.effects(), AdvicePage::block)
+        + "</article>\n";
   }
 
   private static String preformatted(List<String> lines) {
-    return lines.isEmpty() ? "" : "<pre>" + Markup.each(lines, line -> Markup.text(line) + "\n") + "</pre>";
+    return lines.isEmpty()
+        ? ""
+        : "<pre>" + Markup.each(lines, line -> Markup.text(line) + "\n") + "</pre>";
   }
 
   private static String resource(String name) {

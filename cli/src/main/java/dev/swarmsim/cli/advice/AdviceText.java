@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.advice.Tone;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+
 /** Renders advice for a terminal, with the verdict last. */
 public final class AdviceText {
   private AdviceText() {}
@@ -20,12 +21,20 @@ public final class AdviceText {
   public static List<String> lines(Advice advice, List<Block> footer, Paint paint) {
     var lines = new ArrayList<String>();
     lines.add(paint.strong(inert(advice.title())));
-    for (List<Block> section : List.of(advice.blocks(), footer, List.<Block>of(new Block.Paragraph(advice.tone(), advice.verdict())))) {
+    for (List<Block> section :
+        List.of(
+            advice.blocks(),
+            footer,
+            List.<Block>of(new Block.Paragraph(advice.tone(), advice.verdict())))) {
       boolean continues = false;
       for (Block block : section) {
         List<String> next = block(block, paint);
-        if (next.isEmpty()) { continue; }
-        if (!continues || block instanceof Block.Heading) { lines.add(""); }
+        if (next.isEmpty()) {
+          continue;
+        }
+        if (!continues || block instanceof Block.Heading) {
+          lines.add("");
+        }
         lines.addAll(next);
         continues = block instanceof Block.Heading || block instanceof Block.Paragraph;
       }
@@ -38,14 +47,17 @@ public final class AdviceText {
       case Block.Heading(var text) -> List.of(paint.strong(inert(text)));
       case Block.Paragraph(var tone, var text) -> List.of(toned(tone, text, paint));
       case Block.Table table -> table(table, paint);
-      case Block.Commands(var commands) -> commands.stream().map(command -> "  " + command(command, paint)).toList();
-      case Block.Diff(var entries) -> entries.stream().flatMap(entry -> entry(entry, paint).stream()).toList();
+      case Block.Commands(var commands) ->
+          commands.stream().map(command -> "  " + command(command, paint)).toList();
+      case Block.Diff(var entries) ->
+          entries.stream().flatMap(entry -> entry(entry, paint).stream()).toList();
       case Block.Picture picture -> List.of();
     };
   }
 
   static String command(Block.Command command, Paint paint) {
-    String comment = command.comment().isEmpty() ? "" : paint.faint("# " + inert(command.comment()));
+    String comment =
+        command.comment().isEmpty() ? "" : paint.faint("# " + inert(command.comment()));
     return (paint.typed(inert(command.line())) + "  " + comment).strip();
   }
 
@@ -53,13 +65,20 @@ public final class AdviceText {
     var lines = new ArrayList<String>();
     lines.add(paint.strong(entry.sign() + " " + inert(entry.subject())));
     entry.settings().forEach(setting -> lines.add("    " + inert(setting)));
-    entry.effects().forEach(effect -> lines.add("    " + toned(effect.tone(), effect.text(), paint)));
+    entry
+        .effects()
+        .forEach(effect -> lines.add("    " + toned(effect.tone(), effect.text(), paint)));
     return lines;
   }
 
   private static List<String> table(Block.Table table, Paint paint) {
     int[] widths = table.header().stream().mapToInt(String::length).toArray();
-    table.rows().forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], inert(row.cells().get(i)).length())));
+    table
+        .rows()
+        .forEach(
+            row ->
+                Arrays.setAll(
+                    widths, i -> Math.max(widths[i], inert(row.cells().get(i)).length())));
     var lines = new ArrayList<String>();
     lines.add(paint.faint(aligned(table.header(), widths)));
     table.rows().forEach(row -> lines.add(toned(row.tone(), aligned(row.cells(), widths), paint)));
@@ -85,5 +104,7 @@ public final class AdviceText {
   }
 
   /** Keeps a text on one line, so that a value cannot pose as another line of the advice. */
-  static String inert(String text) { return InertText.of(text.replace("\r", "\\r").replace("\n", "\\n")); }
+  static String inert(String text) {
+    return InertText.of(text.replace("\r", "\\r").replace("\n", "\\n"));
+  }
 }

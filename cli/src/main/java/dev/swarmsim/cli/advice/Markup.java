@@ -5,21 +5,32 @@ import dev.swarmsim.simulator.advice.Tone;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+
 /** Builds escaped HTML. */
 final class Markup {
   private Markup() {}
 
   /** Escapes text for element content and double-quoted attributes. */
   static String text(String text) {
-    return AdviceText.inert(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+    return AdviceText.inert(text)
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;");
   }
 
   /** Returns an element with escaped text. */
-  static String element(String tag, String text) { return "<" + tag + ">" + text(text) + "</" + tag + ">"; }
+  static String element(String tag, String text) {
+    return "<" + tag + ">" + text(text) + "</" + tag + ">";
+  }
 
   /** Returns the CSS class of a tone. */
-  static String style(Tone tone) { return "tone-" + Prose.word(tone); }
+  static String style(Tone tone) {
+    return "tone-" + Prose.word(tone);
+  }
 
   /** Concatenates the markup of each item. */
-  static <T> String each(Collection<T> items, Function<T, String> markup) { return items.stream().map(markup).collect(Collectors.joining()); }
+  static <T> String each(Collection<T> items, Function<T, String> markup) {
+    return items.stream().map(markup).collect(Collectors.joining());
+  }
 }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+
 /** Runs an operator's steps in a rehearsal, waits for the effect of each, and notes the harm. */
 final class Procedure {
   private final Rehearsal rehearsal;
@@ -49,17 +50,25 @@ final class Procedure {
   }
 
   /** Returns the swarm after the last step. */
-  SwarmState state() { return state; }
+  SwarmState state() {
+    return state;
+  }
 
   /** Runs a command on a manager. Once docker has rejected one, further steps are skipped. */
   void docker(String comment, String... words) {
-    if (rejected) { return; }
+    if (rejected) {
+      return;
+    }
     var line = new ArrayList<>(List.of(words));
     commands.add(new Block.Command("docker " + StepWords.join(line), comment));
-    if (line.getFirst().equals("service")) { line.add(2, "--detach"); }
+    if (line.getFirst().equals("service")) {
+      line.add(2, "--detach");
+    }
     DockerEnd end = rehearsal.docker(rehearsal.manager(), line);
     rejected = end.exitCode() != 0;
-    if (rejected) { find(Tone.BAD, "docker rejects it: " + end.output().strip().replace('\n', ' ')); }
+    if (rejected) {
+      find(Tone.BAD, "docker rejects it: " + end.output().strip().replace('\n', ' '));
+    }
     settle();
   }
 
@@ -70,7 +79,8 @@ final class Procedure {
   /** Shuts a machine down for good. */
   void shutDown(Node node) {
     if (!rejected) {
-      commands.add(new Block.Command("", "shut down " + before.name(node) + "; wait until it is Down"));
+      commands.add(
+          new Block.Command("", "shut down " + before.name(node) + "; wait until it is Down"));
       rehearsal.inject(new NodeFault.Shutdown(new Target.Node(before.name(node))));
       settle();
     }
@@ -78,46 +88,80 @@ final class Procedure {
 
   /** Reboots a machine; the duration includes the time that its containers take to stop. */
   void reboot(Node node, long downNanos) {
-    if (rejected) { return; }
+    if (rejected) {
+      return;
+    }
     String name = before.name(node);
     boolean manager = SwarmState.isManager(node);
-    commands.add(new Block.Command("", "reboot " + name + "; wait until it is Ready" + (manager ? " and Reachable" : "")));
+    commands.add(
+        new Block.Command(
+            "", "reboot " + name + "; wait until it is Ready" + (manager ? " and Reachable" : "")));
     rehearsal.inject(new NodeFault.Shutdown(new Target.Node(name)));
     rehearsal.pass(downNanos);
     observe();
-    if (state.spareManagers() < 0 && before.hasQuorum()) { find(Tone.BAD, "the swarm has no quorum while " + name + " is down"); }
+    if (state.spareManagers() < 0 && before.hasQuorum()) {
+      find(Tone.BAD, "the swarm has no quorum while " + name + " is down");
+    }
     rehearsal.inject(new NodeFault.Restart(new Target.Node(name)));
-    before.store().cluster().filter(cluster -> manager && cluster.getSpec().getAutoLockManagers()).ifPresent(cluster -> unlock(name, cluster));
+    before
+        .store()
+        .cluster()
+        .filter(cluster -> manager && cluster.getSpec().getAutoLockManagers())
+        .ifPresent(cluster -> unlock(name, cluster));
     settle();
   }
 
   private void unlock(String name, Cluster cluster) {
     find(Tone.WARNING, "autolock is on: have the unlock key ready");
-    commands.set(commands.size() - 1, new Block.Command("", "reboot " + name + ", run docker swarm unlock there; wait until it is Ready and Reachable"));
+    commands.set(
+        commands.size() - 1,
+        new Block.Command(
+            "",
+            "reboot "
+                + name
+                + ", run docker swarm unlock there; wait until it is Ready and Reachable"));
     rehearsal.pass(TimeUnit.SECONDS.toNanos(1));
     rehearsal.docker(name, List.of("swarm", "unlock", "<<<", cluster.getUnlockKey()));
   }
 
-  void find(Tone tone, String text) { findings.add(new Block.Paragraph(tone, text)); }
+  void find(Tone tone, String text) {
+    findings.add(new Block.Paragraph(tone, text));
+  }
 
   private void settle() {
-    if (!rehearsal.settle()) { find(Tone.WARNING, "the swarm is still changing after " + Prose.duration(Rehearsal.MAX_SETTLE_NANOS)); }
+    if (!rehearsal.settle()) {
+      find(
+          Tone.WARNING,
+          "the swarm is still changing after " + Prose.duration(Rehearsal.MAX_SETTLE_NANOS));
+    }
     observe();
   }
 
   private void observe() {
     state = rehearsal.state();
     for (Service service : state.services()) {
-      if (state.running(service).size() < before.running(service).size() && !Shortfalls.pending(state, service).isEmpty()) {
+      if (state.running(service).size() < before.running(service).size()
+          && !Shortfalls.pending(state, service).isEmpty()) {
         shortfalls.computeIfAbsent(service.getId(), id -> whyShort(service));
       }
     }
   }
 
   private String whyShort(Service service) {
-    List<String> unavailable = before.nodes().stream().filter(node -> !state.isUp(node)
-        || state.store().get(ObjectKind.NODE, node.getId()).filter(now -> now.getSpec().equals(node.getSpec())).isEmpty()).map(before::name).toList();
-    return Shortfalls.confinement(before, service, unavailable).orElseGet(() -> Shortfalls.reason(state, service));
+    List<String> unavailable =
+        before.nodes().stream()
+            .filter(
+                node ->
+                    !state.isUp(node)
+                        || state
+                            .store()
+                            .get(ObjectKind.NODE, node.getId())
+                            .filter(now -> now.getSpec().equals(node.getSpec()))
+                            .isEmpty())
+            .map(before::name)
+            .toList();
+    return Shortfalls.confinement(before, service, unavailable)
+        .orElseGet(() -> Shortfalls.reason(state, service));
   }
 
   /** Ends the procedure and judges it. */
@@ -126,22 +170,47 @@ final class Procedure {
     if (!state.hasQuorum()) {
       find(Tone.BAD, before.hasQuorum() ? "the swarm loses its quorum" : "the swarm has no quorum");
     } else if (state.spareManagers() < before.spareManagers()) {
-      find(Tone.WARNING, "leaves %s, of which %s may fail".formatted(Prose.count(state.managers().size(), "manager"), state.spareManagers() == 0 ? "none" : Integer.toString(state.spareManagers())));
+      find(
+          Tone.WARNING,
+          "leaves %s, of which %s may fail"
+              .formatted(
+                  Prose.count(state.managers().size(), "manager"),
+                  state.spareManagers() == 0 ? "none" : Integer.toString(state.spareManagers())));
     }
-    List<Impact> impacts = watch.impacts().stream().filter(impact -> before.isSteady(impact.service())).toList();
+    List<Impact> impacts =
+        watch.impacts().stream().filter(impact -> before.isSteady(impact.service())).toList();
     impacts.forEach(this::judge);
-    return new Assessment(List.copyOf(commands), findings.stream().sorted(Comparator.comparing(Block.Paragraph::tone).reversed()).toList(), impacts, rehearsal.nowNanos() - startNanos);
+    return new Assessment(
+        List.copyOf(commands),
+        findings.stream().sorted(Comparator.comparing(Block.Paragraph::tone).reversed()).toList(),
+        impacts,
+        rehearsal.nowNanos() - startNanos);
   }
 
   private void judge(Impact impact) {
     Service service = impact.service();
     Optional<String> reason = Optional.ofNullable(shortfalls.get(service.getId()));
-    if (impact.after() < impact.before() && (service.getSpec().hasReplicated() || impact.after() == 0)) {
-      find(Tone.BAD, "%s stays at %s/%s: %s".formatted(impact.name(), impact.after(), before.desired(service), reason.orElseGet(() -> whyShort(service))));
+    if (impact.after() < impact.before()
+        && (service.getSpec().hasReplicated() || impact.after() == 0)) {
+      find(
+          Tone.BAD,
+          "%s stays at %s/%s: %s"
+              .formatted(
+                  impact.name(),
+                  impact.after(),
+                  before.desired(service),
+                  reason.orElseGet(() -> whyShort(service))));
     } else if (impact.hasGap()) {
-      find(Tone.BAD, impact.name() + ": " + impact.lowPoint() + reason.map(text -> "; " + text).orElse(""));
+      find(
+          Tone.BAD,
+          impact.name() + ": " + impact.lowPoint() + reason.map(text -> "; " + text).orElse(""));
     } else {
-      reason.ifPresent(text -> find(Tone.WARNING, "%s drops to %s/%s meanwhile: %s".formatted(impact.name(), impact.fewest(), impact.before(), text)));
+      reason.ifPresent(
+          text ->
+              find(
+                  Tone.WARNING,
+                  "%s drops to %s/%s meanwhile: %s"
+                      .formatted(impact.name(), impact.fewest(), impact.before(), text)));
     }
     impact.dataLeftBehind(before).ifPresent(text -> find(Tone.BAD, text));
   }

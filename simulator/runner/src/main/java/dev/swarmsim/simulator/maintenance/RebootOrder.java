@@ -27,12 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * Reboots all live nodes one at a time, each drained first, and avoids gaps where it can.
  *
  * <p>Workers go first and the leader last, so that there is one election. Among equals the emptiest
- * node goes first, and one whose tasks would find no room waits, since each drain repacks the swarm.
- * The search is greedy: it does not prove that no better order exists.
+ * node goes first, and one whose tasks would find no room waits, since each drain repacks the
+ * swarm. The search is greedy: it does not prove that no better order exists.
  */
 public final class RebootOrder {
   /** Every node sends heartbeats during every reboot, so the cost is quadratic. */
@@ -50,7 +51,9 @@ public final class RebootOrder {
     SwarmState before = rehearsal.state();
     var waiting = new ArrayList<>(before.nodes().stream().filter(before::isUp).toList());
     if (waiting.size() > MAX_NODES) {
-      throw new RehearsalException("the swarm has %s, and a reboot order is limited to %s; check single nodes with the command safe".formatted(Prose.count(waiting.size(), "live node"), MAX_NODES));
+      throw new RehearsalException(
+          "the swarm has %s, and a reboot order is limited to %s; check single nodes with the command safe"
+              .formatted(Prose.count(waiting.size(), "live node"), MAX_NODES));
     }
     ImpactWatch watch = rehearsal.watch();
     var turns = new LinkedHashMap<String, Assessment>();
@@ -64,19 +67,52 @@ public final class RebootOrder {
       state = procedure.state();
     }
     List<Block> blocks = blocks(turns);
-    List<String> skipped = before.nodes().stream().map(before::name).filter(name -> !turns.containsKey(name)).toList();
-    if (!skipped.isEmpty()) { blocks.add(new Block.Paragraph(Tone.WARNING, (state.hasQuorum() ? "Down, so left out: " : "Left out: ") + Prose.list(skipped))); }
+    List<String> skipped =
+        before.nodes().stream().map(before::name).filter(name -> !turns.containsKey(name)).toList();
+    if (!skipped.isEmpty()) {
+      blocks.add(
+          new Block.Paragraph(
+              Tone.WARNING,
+              (state.hasQuorum() ? "Down, so left out: " : "Left out: ") + Prose.list(skipped)));
+    }
     blocks.add(Pictures.chart(watch.impacts()));
     blocks.add(Pictures.nodes(before, state));
-    return new Advice("In which order can the nodes be rebooted?", turns.values().stream().map(Assessment::tone).reduce(state.hasQuorum() ? Tone.GOOD : Tone.BAD, Tone::or),
-        state.hasQuorum() ? verdict(turns) : "Without a quorum no node can be drained, and stopped tasks are not replaced. Recover it first.", blocks,
-        new JsonObject().put("order", turns.entrySet().stream().map(turn -> turn.getValue().json("node", turn.getKey()).build()).toList()).put("skipped", skipped).build(),
+    return new Advice(
+        "In which order can the nodes be rebooted?",
+        turns.values().stream()
+            .map(Assessment::tone)
+            .reduce(state.hasQuorum() ? Tone.GOOD : Tone.BAD, Tone::or),
+        state.hasQuorum()
+            ? verdict(turns)
+            : "Without a quorum no node can be drained, and stopped tasks are not replaced. Recover"
+                + " it first.",
+        blocks,
+        new JsonObject()
+            .put(
+                "order",
+                turns.entrySet().stream()
+                    .map(turn -> turn.getValue().json("node", turn.getKey()).build())
+                    .toList())
+            .put("skipped", skipped)
+            .build(),
         Optional.of(rehearsal.scenario()));
   }
 
   private static Node next(SwarmState state, List<Node> waiting) {
-    List<Node> ranked = waiting.stream().sorted(Comparator.comparing(state::leads).thenComparing(SwarmState::isManager).thenComparingInt(node -> state.usage(node).activeTasks())).toList();
-    return ranked.stream().filter(node -> !state.leads(node) && !LossModel.outcomes(state, List.of(node)).getFirst().isHarmful()).findFirst().orElse(ranked.getFirst());
+    List<Node> ranked =
+        waiting.stream()
+            .sorted(
+                Comparator.comparing(state::leads)
+                    .thenComparing(SwarmState::isManager)
+                    .thenComparingInt(node -> state.usage(node).activeTasks()))
+            .toList();
+    return ranked.stream()
+        .filter(
+            node ->
+                !state.leads(node)
+                    && !LossModel.outcomes(state, List.of(node)).getFirst().isHarmful())
+        .findFirst()
+        .orElse(ranked.getFirst());
   }
 
   private static void reboot(Procedure procedure, Node node, long downNanos) {
@@ -86,14 +122,20 @@ public final class RebootOrder {
       procedure.reboot(node, downNanos);
       return;
     }
-    List<Service> bridged = state.services().stream().filter(service -> needsExtraTask(state, service, node)).toList();
+    List<Service> bridged =
+        state.services().stream().filter(service -> needsExtraTask(state, service, node)).toList();
     if (!bridged.isEmpty()) {
       procedure.availability(node, "pause", "");
       scale(procedure, bridged, 1, "all tasks are on this node: start one elsewhere");
-      procedure.find(Tone.WARNING, "needs an extra task for a short time: " + Prose.list(bridged.stream().map(ObjectKind.SERVICE::name).toList()));
+      procedure.find(
+          Tone.WARNING,
+          "needs an extra task for a short time: "
+              + Prose.list(bridged.stream().map(ObjectKind.SERVICE::name).toList()));
     }
     procedure.availability(node, "drain", "wait until its tasks run elsewhere");
-    if (!bridged.isEmpty()) { scale(procedure, bridged, 0, ""); }
+    if (!bridged.isEmpty()) {
+      scale(procedure, bridged, 0, "");
+    }
     procedure.reboot(node, downNanos);
     procedure.availability(node, Prose.word(availability), "");
   }
@@ -102,32 +144,82 @@ public final class RebootOrder {
   private static boolean needsExtraTask(SwarmState state, Service service, Node node) {
     List<Task> running = state.running(service);
     // Two tasks that write to the same data could corrupt it.
-    boolean stateless = service.getSpec().getTask().getContainer().getMountsList().stream().allMatch(mount -> mount.getReadOnly() || mount.getType() == Mount.Type.TMPFS || mount.getSource().endsWith("/docker.sock"));
-    if (!service.getSpec().hasReplicated() || !state.isSteady(service) || !stateless || running.isEmpty() || running.stream().anyMatch(task -> !task.getNodeId().equals(node.getId()))) { return false; }
-    List<NodeUsage> elsewhere = state.nodes().stream().filter(other -> !other.getId().equals(node.getId())).map(state::usage).toList();
-    return new Scheduler(elsewhere, new RecentFailures(), 0).place(List.of(SwarmState.replacement(service, running.getFirst()))).unplaced().isEmpty();
+    boolean stateless =
+        service.getSpec().getTask().getContainer().getMountsList().stream()
+            .allMatch(
+                mount ->
+                    mount.getReadOnly()
+                        || mount.getType() == Mount.Type.TMPFS
+                        || mount.getSource().endsWith("/docker.sock"));
+    if (!service.getSpec().hasReplicated()
+        || !state.isSteady(service)
+        || !stateless
+        || running.isEmpty()
+        || running.stream().anyMatch(task -> !task.getNodeId().equals(node.getId()))) {
+      return false;
+    }
+    List<NodeUsage> elsewhere =
+        state.nodes().stream()
+            .filter(other -> !other.getId().equals(node.getId()))
+            .map(state::usage)
+            .toList();
+    return new Scheduler(elsewhere, new RecentFailures(), 0)
+        .place(List.of(SwarmState.replacement(service, running.getFirst())))
+        .unplaced()
+        .isEmpty();
   }
 
-  private static void scale(Procedure procedure, List<Service> services, int extra, String comment) {
-    Stream<String> sizes = services.stream().map(service -> ObjectKind.SERVICE.name(service) + "=" + (service.getSpec().getReplicated().getReplicas() + extra));
-    procedure.docker(comment, Stream.concat(Stream.of("service", "scale"), sizes).toArray(String[]::new));
+  private static void scale(
+      Procedure procedure, List<Service> services, int extra, String comment) {
+    Stream<String> sizes =
+        services.stream()
+            .map(
+                service ->
+                    ObjectKind.SERVICE.name(service)
+                        + "="
+                        + (service.getSpec().getReplicated().getReplicas() + extra));
+    procedure.docker(
+        comment, Stream.concat(Stream.of("service", "scale"), sizes).toArray(String[]::new));
   }
 
   private static List<Block> blocks(Map<String, Assessment> turns) {
     var blocks = new ArrayList<Block>();
-    if (turns.isEmpty()) { return blocks; }
+    if (turns.isEmpty()) {
+      return blocks;
+    }
     var rows = new ArrayList<Block.Row>();
-    turns.forEach((name, turn) -> rows.add(new Block.Row(turn.tone(), List.of((rows.size() + 1) + ". " + name, turn.rating(), Prose.duration(turn.durationNanos()), turn.cost()))));
+    turns.forEach(
+        (name, turn) ->
+            rows.add(
+                new Block.Row(
+                    turn.tone(),
+                    List.of(
+                        (rows.size() + 1) + ". " + name,
+                        turn.rating(),
+                        Prose.duration(turn.durationNanos()),
+                        turn.cost()))));
     blocks.add(new Block.Table(List.of("node", "rating", "takes", "tasks"), rows));
-    turns.forEach((name, turn) -> turn.findings().forEach(finding -> blocks.add(new Block.Paragraph(finding.tone(), name + ": " + finding.text()))));
+    turns.forEach(
+        (name, turn) ->
+            turn.findings()
+                .forEach(
+                    finding ->
+                        blocks.add(
+                            new Block.Paragraph(finding.tone(), name + ": " + finding.text()))));
     blocks.add(new Block.Heading("Steps, one at a time"));
     turns.values().forEach(turn -> blocks.add(new Block.Commands(turn.commands())));
     return blocks;
   }
 
   private static String verdict(Map<String, Assessment> turns) {
-    List<String> unsafe = turns.keySet().stream().filter(name -> turns.get(name).tone() == Tone.BAD).toList();
-    return "Rebooting %s takes about %s. %s".formatted(Prose.count(turns.size(), "node"), Prose.duration(turns.values().stream().mapToLong(Assessment::durationNanos).sum()),
-        unsafe.isEmpty() ? "No service has a gap, and the quorum holds." : "Plan a maintenance window for " + Prose.list(unsafe) + ".");
+    List<String> unsafe =
+        turns.keySet().stream().filter(name -> turns.get(name).tone() == Tone.BAD).toList();
+    return "Rebooting %s takes about %s. %s"
+        .formatted(
+            Prose.count(turns.size(), "node"),
+            Prose.duration(turns.values().stream().mapToLong(Assessment::durationNanos).sum()),
+            unsafe.isEmpty()
+                ? "No service has a gap, and the quorum holds."
+                : "Plan a maintenance window for " + Prose.list(unsafe) + ".");
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.scheduler.model.Node;
 import java.util.List;
+
 /**
  * Machines that lose power together.
  *
@@ -14,5 +15,7 @@ public record Loss(String unit, List<String> parts, List<Node> nodes) {
   public static final String NODE = "node";
 
   /** Returns the parts, such as "m1 + m2". */
-  public String name() { return String.join(" + ", parts); }
+  public String name() {
+    return String.join(" + ", parts);
+  }
 }

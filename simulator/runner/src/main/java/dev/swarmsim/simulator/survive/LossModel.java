@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /**
  * Computes the outcome of one failure with the scheduler, without running the swarm.
  *
@@ -41,40 +42,65 @@ public final class LossModel {
   private final Map<String, Integer> restartsByTask = new HashMap<>();
   private final Map<String, String> reasonsByService = new HashMap<>();
 
-  private LossModel(SwarmState state) { this.state = state; }
+  private LossModel(SwarmState state) {
+    this.state = state;
+  }
 
   /**
    * Returns the outcome.
    *
-   * @param order the ids of the lost nodes in the order of detection; each list is detected together
+   * @param order the ids of the lost nodes in the order of detection; each list is detected
+   *     together
    */
-  public static LossOutcome outcome(SwarmState state, List<List<String>> order) { return new LossModel(state).compute(order); }
+  public static LossOutcome outcome(SwarmState state, List<List<String>> order) {
+    return new LossModel(state).compute(order);
+  }
 
-  /** Returns the outcomes if the nodes are detected in their order or in reverse, the worse first. */
+  /**
+   * Returns the outcomes if the nodes are detected in their order or in reverse, the worse first.
+   */
   public static List<LossOutcome> outcomes(SwarmState state, List<Node> nodes) {
     List<List<String>> order = nodes.stream().map(node -> List.of(node.getId())).toList();
-    return Stream.of(order, order.reversed()).distinct().map(one -> outcome(state, one)).sorted(LossOutcome.BY_HARM.reversed()).toList();
+    return Stream.of(order, order.reversed())
+        .distinct()
+        .map(one -> outcome(state, one))
+        .sorted(LossOutcome.BY_HARM.reversed())
+        .toList();
   }
 
   private LossOutcome compute(List<List<String>> order) {
     order.forEach(lost::addAll);
-    List<Node> managers = state.managers().stream().filter(node -> lost.contains(node.getId())).toList();
+    List<Node> managers =
+        state.managers().stream().filter(node -> lost.contains(node.getId())).toList();
     boolean quorum = state.hasQuorum() && managers.size() <= state.spareManagers();
     // A new leader assigns tasks only to nodes that have registered with it.
     boolean newLeader = managers.stream().anyMatch(state::leads);
     for (Node node : state.nodes()) {
-      usages.put(node.getId(), state.usage(newLeader && lost.contains(node.getId()) ? down(node) : node));
+      usages.put(
+          node.getId(), state.usage(newLeader && lost.contains(node.getId()) ? down(node) : node));
     }
-    if (quorum) { reschedule(order); }
+    if (quorum) {
+      reschedule(order);
+    }
     var outcome = new OutcomeBuilder(state);
     for (String serviceId : tasksOn(lost).stream().map(Task::getServiceId).distinct().toList()) {
       Service service = service(serviceId);
       List<Task> ran = state.running(service);
       int kept = (int) ran.stream().filter(task -> !lost.contains(task.getNodeId())).count();
       int moved = (int) ran.stream().filter(task -> replaced.contains(task.getId())).count();
-      outcome.add(service, kept, kept + moved, () -> quorum ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE) : Shortfalls.NO_QUORUM);
+      outcome.add(
+          service,
+          kept,
+          kept + moved,
+          () ->
+              quorum
+                  ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
+                  : Shortfalls.NO_QUORUM);
     }
-    return outcome.build(quorum, usages.values().stream().filter(usage -> state.isUp(usage.node()) && !lost.contains(usage.id())));
+    return outcome.build(
+        quorum,
+        usages.values().stream()
+            .filter(usage -> state.isUp(usage.node()) && !lost.contains(usage.id())));
   }
 
   private void reschedule(List<List<String>> order) {
@@ -83,7 +109,10 @@ public final class LossModel {
     for (List<String> detected : order) {
       for (String id : detected) {
         var usage = new NodeUsage(down(usages.get(id).node()));
-        misplaced.stream().flatMap(List::stream).filter(task -> task.getNodeId().equals(id)).forEach(usage::add);
+        misplaced.stream()
+            .flatMap(List::stream)
+            .filter(task -> task.getNodeId().equals(id))
+            .forEach(usage::add);
         usages.put(id, usage);
       }
       misplaced.add(replace(tasksOn(detected)));
@@ -99,45 +128,82 @@ public final class LossModel {
     var groups = new TreeMap<String, List<Task>>();
     for (Task task : tasks) {
       Service service = service(task.getServiceId());
-      if (!service.getSpec().hasReplicated() && !service.getSpec().hasReplicatedJob()) { continue; }
+      if (!service.getSpec().hasReplicated() && !service.getSpec().hasReplicatedJob()) {
+        continue;
+      }
       if (useRestart(task)) {
-        groups.computeIfAbsent(service.getId(), id -> new ArrayList<>()).add(SwarmState.replacement(service, task));
+        groups
+            .computeIfAbsent(service.getId(), id -> new ArrayList<>())
+            .add(SwarmState.replacement(service, task));
       } else {
         reasonsByService.putIfAbsent(service.getId(), Shortfalls.NOT_REPLACED);
       }
     }
     var scheduler = new Scheduler(List.copyOf(usages.values()), new RecentFailures(), 0);
     var misplaced = new ArrayList<Task>();
-    groups.forEach((serviceId, group) -> {
-      Scheduler.Outcome outcome = scheduler.place(group);
-      for (Placed placed : outcome.placements()) {
-        if (lost.contains(placed.nodeId())) { misplaced.add(placed.task().toBuilder().setNodeId(placed.nodeId()).build()); }
-        else { replaced.add(placed.taskId()); }
-      }
-      if (!outcome.unplaced().isEmpty()) { reasonsByService.put(serviceId, outcome.explanation().noSuitableNode()); }
-    });
+    groups.forEach(
+        (serviceId, group) -> {
+          Scheduler.Outcome outcome = scheduler.place(group);
+          for (Placed placed : outcome.placements()) {
+            if (lost.contains(placed.nodeId())) {
+              misplaced.add(placed.task().toBuilder().setNodeId(placed.nodeId()).build());
+            } else {
+              replaced.add(placed.taskId());
+            }
+          }
+          if (!outcome.unplaced().isEmpty()) {
+            reasonsByService.put(serviceId, outcome.explanation().noSuitableNode());
+          }
+        });
     return misplaced;
   }
 
   /** Counts a restart of the task's slot, and returns whether the restart policy allows it. */
   private boolean useRestart(Task task) {
     RestartPolicy policy = task.getSpec().getRestart();
-    if (Defaults.restartCondition(task.getSpec()) == RestartPolicy.Condition.NONE) { return false; }
-    if (policy.getMaxAttempts() == 0) { return true; }
+    if (Defaults.restartCondition(task.getSpec()) == RestartPolicy.Condition.NONE) {
+      return false;
+    }
+    if (policy.getMaxAttempts() == 0) {
+      return true;
+    }
     // The window ends at the task's last status, however long ago that was.
-    long sinceNanos = policy.getWindow() == 0 ? Long.MIN_VALUE : task.getStatus().getTimestamp() - policy.getWindow();
-    long earlier = state.store().tasksOfService(task.getServiceId()).stream()
-        .filter(other -> other.getSlot() == task.getSlot() && other.getSpecVersion() == task.getSpecVersion())
-        .mapToLong(other -> other.getMeta().getCreatedAt()).sorted().skip(1).filter(createdNanos -> createdNanos >= sinceNanos).count();
+    long sinceNanos =
+        policy.getWindow() == 0
+            ? Long.MIN_VALUE
+            : task.getStatus().getTimestamp() - policy.getWindow();
+    long earlier =
+        state.store().tasksOfService(task.getServiceId()).stream()
+            .filter(
+                other ->
+                    other.getSlot() == task.getSlot()
+                        && other.getSpecVersion() == task.getSpecVersion())
+            .mapToLong(other -> other.getMeta().getCreatedAt())
+            .sorted()
+            .skip(1)
+            .filter(createdNanos -> createdNanos >= sinceNanos)
+            .count();
     return earlier + restartsByTask.merge(task.getId(), 1, Integer::sum) <= policy.getMaxAttempts();
   }
 
   private List<Task> tasksOn(Collection<String> nodeIds) {
-    return nodeIds.stream().flatMap(id -> state.store().tasksOfNode(id).stream())
-        .filter(task -> SwarmState.isDesired(task) && NodeUsage.isCharged(task) && state.store().get(ObjectKind.SERVICE, task.getServiceId()).isPresent()).toList();
+    return nodeIds.stream()
+        .flatMap(id -> state.store().tasksOfNode(id).stream())
+        .filter(
+            task ->
+                SwarmState.isDesired(task)
+                    && NodeUsage.isCharged(task)
+                    && state.store().get(ObjectKind.SERVICE, task.getServiceId()).isPresent())
+        .toList();
   }
 
-  private Service service(String id) { return state.store().get(ObjectKind.SERVICE, id).orElseThrow(); }
+  private Service service(String id) {
+    return state.store().get(ObjectKind.SERVICE, id).orElseThrow();
+  }
 
-  private static Node down(Node node) { return node.toBuilder().setStatus(node.getStatus().toBuilder().setState(NodeStatus.State.DOWN)).build(); }
+  private static Node down(Node node) {
+    return node.toBuilder()
+        .setStatus(node.getStatus().toBuilder().setState(NodeStatus.State.DOWN))
+        .build();
+  }
 }

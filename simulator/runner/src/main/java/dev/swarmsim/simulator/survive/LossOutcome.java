@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * The state in which a swarm settles after a failure.
  *
@@ -17,50 +18,81 @@ import java.util.stream.Stream;
  * @param withoutData the services with a task that moves away from its local volume
  * @param fullest the fullest remaining node, if any remains
  */
-public record LossOutcome(boolean quorum, List<Shortage> shortages, List<String> interrupted, List<String> withoutData, Optional<Fill> fullest) {
+public record LossOutcome(
+    boolean quorum,
+    List<Shortage> shortages,
+    List<String> interrupted,
+    List<String> withoutData,
+    Optional<Fill> fullest) {
   /** Orders from harmless to worst. */
-  public static final Comparator<LossOutcome> BY_HARM = Comparator.comparing((LossOutcome outcome) -> !outcome.quorum)
-      .thenComparingLong(outcome -> outcome.shortages.stream().filter(one -> one.running == 0).count())
-      .thenComparingInt(outcome -> outcome.shortages.stream().mapToInt(one -> one.desired - one.running).sum())
-      .thenComparingInt(outcome -> outcome.withoutData.size()).thenComparingInt(outcome -> outcome.interrupted.size())
-      .thenComparing(outcome -> outcome.fullest.orElse(null), Comparator.nullsFirst(Fill.ORDER));
+  public static final Comparator<LossOutcome> BY_HARM =
+      Comparator.comparing((LossOutcome outcome) -> !outcome.quorum)
+          .thenComparingLong(
+              outcome -> outcome.shortages.stream().filter(one -> one.running == 0).count())
+          .thenComparingInt(
+              outcome ->
+                  outcome.shortages.stream().mapToInt(one -> one.desired - one.running).sum())
+          .thenComparingInt(outcome -> outcome.withoutData.size())
+          .thenComparingInt(outcome -> outcome.interrupted.size())
+          .thenComparing(
+              outcome -> outcome.fullest.orElse(null), Comparator.nullsFirst(Fill.ORDER));
 
   /** A service that stays short of tasks, and why. */
   public record Shortage(String service, int running, int desired, String reason) {
     /** Returns, for example, "web 4/6". */
-    public String brief() { return service + " " + running + "/" + desired; }
+    public String brief() {
+      return service + " " + running + "/" + desired;
+    }
   }
 
   /** A node's tasks, and the reserved percentage of its scarcer resource, "memory" or "CPU". */
   public record Fill(String node, int percent, String resource, int tasks) {
-    static final Comparator<Fill> ORDER = Comparator.comparingInt(Fill::percent).thenComparingInt(Fill::tasks);
+    static final Comparator<Fill> ORDER =
+        Comparator.comparingInt(Fill::percent).thenComparingInt(Fill::tasks);
 
     static Fill of(String name, NodeUsage usage) {
       Resources total = usage.node().getDescription().getResources();
       int memory = reserved(total.getMemoryBytes(), usage.available().memoryBytes());
       int cpu = reserved(total.getNanoCpus(), usage.available().nanoCpus());
-      return new Fill(name, Math.max(memory, cpu), cpu > memory ? "CPU" : "memory", usage.activeTasks());
+      return new Fill(
+          name, Math.max(memory, cpu), cpu > memory ? "CPU" : "memory", usage.activeTasks());
     }
 
-    private static int reserved(long total, long available) { return total == 0 ? 0 : (int) Math.round(100.0 * (total - available) / total); }
+    private static int reserved(long total, long available) {
+      return total == 0 ? 0 : (int) Math.round(100.0 * (total - available) / total);
+    }
 
     /** Returns, for example, "w3: 91% of memory". */
-    public String brief() { return node + ": " + (percent == 0 ? Prose.count(tasks, "task") : percent + "% of " + resource); }
+    public String brief() {
+      return node
+          + ": "
+          + (percent == 0 ? Prose.count(tasks, "task") : percent + "% of " + resource);
+    }
   }
 
   /** Returns whether the quorum or tasks are lost until a node returns. */
-  public boolean isHarmful() { return !quorum || !shortages.isEmpty(); }
+  public boolean isHarmful() {
+    return !quorum || !shortages.isEmpty();
+  }
 
   /** Returns the lasting harm in words, such as "quorum lost" and "web 4/6". */
   public List<String> harm() {
-    return Stream.concat(quorum ? Stream.empty() : Stream.of("quorum lost"), shortages.stream().map(Shortage::brief)).toList();
+    return Stream.concat(
+            quorum ? Stream.empty() : Stream.of("quorum lost"),
+            shortages.stream().map(Shortage::brief))
+        .toList();
   }
 
   /** Returns the harm that rescheduling ends or hides, in words. */
   public List<String> warnings() {
-    return Stream.concat(withoutData.stream().map(name -> name + " moves without its volume"), interrupted.stream().map(name -> name + " is interrupted")).toList();
+    return Stream.concat(
+            withoutData.stream().map(name -> name + " moves without its volume"),
+            interrupted.stream().map(name -> name + " is interrupted"))
+        .toList();
   }
 
   /** Returns the severity. */
-  public Tone tone() { return isHarmful() ? Tone.BAD : warnings().isEmpty() ? Tone.GOOD : Tone.WARNING; }
+  public Tone tone() {
+    return isHarmful() ? Tone.BAD : warnings().isEmpty() ? Tone.GOOD : Tone.WARNING;
+  }
 }

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.List;
+
 /**
  * A full run of one failure.
  *
@@ -22,26 +23,51 @@ import java.util.List;
  * @param pictures the course of the run
  * @param scenario the scenario that repeats it
  */
-public record LossRun(LossOutcome outcome, LossOutcome expected, List<String> bystanders, List<Block> pictures, Scenario scenario) {
+public record LossRun(
+    LossOutcome outcome,
+    LossOutcome expected,
+    List<String> bystanders,
+    List<Block> pictures,
+    Scenario scenario) {
   /** Cuts the power of the nodes in a rehearsal and waits until the swarm has settled. */
   public static LossRun of(Rehearsal rehearsal, Loss loss) {
     SwarmState before = rehearsal.state();
     ImpactWatch watch = rehearsal.watch();
-    rehearsal.inject(new NodeFault.Crash(Target.named(loss.nodes().stream().map(before::name).toList())));
+    rehearsal.inject(
+        new NodeFault.Crash(Target.named(loss.nodes().stream().map(before::name).toList())));
     rehearsal.settle();
     SwarmState after = rehearsal.state();
     var outcome = new OutcomeBuilder(before);
     for (Impact impact : watch.impacts()) {
-      outcome.add(impact.service(), impact.fewest(), impact.after(), () -> Shortfalls.reason(after, impact.service()));
+      outcome.add(
+          impact.service(),
+          impact.fewest(),
+          impact.after(),
+          () -> Shortfalls.reason(after, impact.service()));
     }
     List<String> lost = loss.nodes().stream().map(Node::getId).toList();
     List<String> down = watch.markedDown().stream().flatMap(List::stream).distinct().toList();
-    List<List<String>> order = down.containsAll(lost) ? watch.markedDown().stream().map(ids -> ids.stream().filter(lost::contains).toList()).toList() : List.of(lost);
-    return new LossRun(outcome.build(after.hasQuorum(), after.nodes().stream().filter(after::isUp).map(after::usage)), LossModel.outcome(before, order),
-        down.stream().filter(id -> !lost.contains(id)).map(before::name).sorted(NaturalOrder.INSTANCE).toList(),
-        List.of(Pictures.chart(watch.impacts()), Pictures.nodes(before, after)), rehearsal.scenario());
+    List<List<String>> order =
+        down.containsAll(lost)
+            ? watch.markedDown().stream()
+                .map(ids -> ids.stream().filter(lost::contains).toList())
+                .toList()
+            : List.of(lost);
+    return new LossRun(
+        outcome.build(
+            after.hasQuorum(), after.nodes().stream().filter(after::isUp).map(after::usage)),
+        LossModel.outcome(before, order),
+        down.stream()
+            .filter(id -> !lost.contains(id))
+            .map(before::name)
+            .sorted(NaturalOrder.INSTANCE)
+            .toList(),
+        List.of(Pictures.chart(watch.impacts()), Pictures.nodes(before, after)),
+        rehearsal.scenario());
   }
 
   /** Returns whether model and run have the same quorum and the same running tasks per service. */
-  public boolean agrees() { return outcome.harm().equals(expected.harm()); }
+  public boolean agrees() {
+    return outcome.harm().equals(expected.harm());
+  }
 }

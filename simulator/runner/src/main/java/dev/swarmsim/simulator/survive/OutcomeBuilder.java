@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 /** Classifies services after a failure, by the same rules for the model and for a run. */
 final class OutcomeBuilder {
   private final SwarmState before;
@@ -17,7 +18,9 @@ final class OutcomeBuilder {
   private final List<String> interrupted = new ArrayList<>();
   private final List<String> withoutData = new ArrayList<>();
 
-  OutcomeBuilder(SwarmState before) { this.before = before; }
+  OutcomeBuilder(SwarmState before) {
+    this.before = before;
+  }
 
   /**
    * Adds a service.
@@ -28,7 +31,9 @@ final class OutcomeBuilder {
    */
   void add(Service service, int fewest, int running, Supplier<String> reason) {
     int ran = before.running(service).size();
-    if (ran == 0 || !before.isSteady(service)) { return; }
+    if (ran == 0 || !before.isSteady(service)) {
+      return;
+    }
     String name = ObjectKind.SERVICE.name(service);
     // A global service is expected to shrink with the swarm.
     if (service.getSpec().hasGlobal() ? running == 0 : running < ran) {
@@ -36,14 +41,24 @@ final class OutcomeBuilder {
     } else if (fewest == 0) {
       interrupted.add(name);
     }
-    if (running > fewest && service.getSpec().hasReplicated() && !SwarmState.localVolumes(service).isEmpty()) { withoutData.add(name); }
+    if (running > fewest
+        && service.getSpec().hasReplicated()
+        && !SwarmState.localVolumes(service).isEmpty()) {
+      withoutData.add(name);
+    }
   }
 
   LossOutcome build(boolean quorum, Stream<NodeUsage> remaining) {
     shortages.sort(Comparator.comparing(LossOutcome.Shortage::service, NaturalOrder.INSTANCE));
     interrupted.sort(NaturalOrder.INSTANCE);
     withoutData.sort(NaturalOrder.INSTANCE);
-    return new LossOutcome(quorum, List.copyOf(shortages), List.copyOf(interrupted), List.copyOf(withoutData),
-        remaining.map(usage -> LossOutcome.Fill.of(before.name(usage.id()), usage)).max(LossOutcome.Fill.ORDER));
+    return new LossOutcome(
+        quorum,
+        List.copyOf(shortages),
+        List.copyOf(interrupted),
+        List.copyOf(withoutData),
+        remaining
+            .map(usage -> LossOutcome.Fill.of(before.name(usage.id()), usage))
+            .max(LossOutcome.Fill.ORDER));
   }
 }

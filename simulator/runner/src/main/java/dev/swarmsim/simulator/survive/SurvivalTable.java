@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+
 /**
  * The outcomes of many failures.
  *
@@ -18,7 +19,8 @@ import java.util.stream.IntStream;
  * @param cases the failures, the worst first
  */
 public record SurvivalTable(SwarmState state, List<Case> cases) {
-  private static final Comparator<Case> WORST_FIRST = Comparator.comparing(Case::outcome, LossOutcome.BY_HARM.reversed());
+  private static final Comparator<Case> WORST_FIRST =
+      Comparator.comparing(Case::outcome, LossOutcome.BY_HARM.reversed());
 
   /**
    * One failure.
@@ -46,7 +48,12 @@ public record SurvivalTable(SwarmState state, List<Case> cases) {
     for (Loss loss : losses) {
       swarm.checkCancelled();
       List<LossOutcome> outcomes = LossModel.outcomes(state, loss.nodes());
-      cases.add(new Case(loss, outcomes.getFirst(), !outcomes.getFirst().harm().equals(outcomes.getLast().harm()), Optional.empty()));
+      cases.add(
+          new Case(
+              loss,
+              outcomes.getFirst(),
+              !outcomes.getFirst().harm().equals(outcomes.getLast().harm()),
+              Optional.empty()));
     }
     cases.sort(WORST_FIRST);
     for (int index : toVerify(cases, Math.min(runs, cases.size()), swarm.scenario().seed())) {
@@ -60,15 +67,24 @@ public record SurvivalTable(SwarmState state, List<Case> cases) {
   /** Losses of the quorum are all alike, so only the worst of them counts among the worst. */
   private static Set<Integer> toVerify(List<Case> cases, int runs, long seed) {
     var chosen = new TreeSet<Integer>();
-    IntStream.range(0, cases.size()).filter(index -> index == 0 || cases.get(index).outcome().quorum()).limit(Math.ceilDiv(runs, 2)).forEach(chosen::add);
+    IntStream.range(0, cases.size())
+        .filter(index -> index == 0 || cases.get(index).outcome().quorum())
+        .limit(Math.ceilDiv(runs, 2))
+        .forEach(chosen::add);
     RandomGenerator random = new RandomStreams(seed).stream("verified-losses");
-    while (chosen.size() < runs) { chosen.add(random.nextInt(cases.size())); }
+    while (chosen.size() < runs) {
+      chosen.add(random.nextInt(cases.size()));
+    }
     return chosen;
   }
 
   /** Returns the failures that have a full run, the worst first. */
-  public List<Case> verified() { return cases.stream().filter(one -> one.run().isPresent()).toList(); }
+  public List<Case> verified() {
+    return cases.stream().filter(one -> one.run().isPresent()).toList();
+  }
 
   /** Returns the failures that cost the quorum or tasks, the worst first. */
-  public List<Case> harmful() { return cases.stream().filter(one -> one.outcome().isHarmful()).toList(); }
+  public List<Case> harmful() {
+    return cases.stream().filter(one -> one.outcome().isHarmful()).toList();
+  }
 }

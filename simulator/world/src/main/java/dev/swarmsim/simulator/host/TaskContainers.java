@@ -190,8 +190,8 @@ public final class TaskContainers {
   }
 
   /**
-   * Returns the running containers of a service ({@code web}) or of one of its slots ({@code
-   * web.1}).
+   * Returns the running containers of a service ({@code web}), a slot ({@code web.1}) or a task
+   * ({@code web.TASKID}).
    */
   public List<ContainerLifecycle> running(String target) {
     return byTask.values().stream()
@@ -204,7 +204,9 @@ public final class TaskContainers {
     String service = lifecycle.task().getServiceAnnotations().getName();
     String name = lifecycle.container().orElseThrow().name();
     boolean slot = target.startsWith(service + ".") && name.startsWith(target + ".");
-    return slot || target.equals(service);
+    return slot
+        || target.equals(service)
+        || target.equals(service + "." + lifecycle.task().getId());
   }
 
   /**
