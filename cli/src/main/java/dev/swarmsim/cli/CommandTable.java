@@ -20,6 +20,13 @@ final class CommandTable {
               new Row("compare", CompareCommand::new),
               new Row("quorum", QuorumCommand::new)),
           group(
+              "Your own swarm",
+              new Row("plan", PlanCommand::new),
+              new Row("survive", SurviveCommand::new),
+              new Row("safe", SafeCommand::new),
+              new Row("reboots", RebootsCommand::new),
+              new Row("rebalance", RebalanceCommand::new)),
+          group(
               "Test",
               new Row("run", RunCommand::new),
               new Row("fuzz", FuzzCommand::new),

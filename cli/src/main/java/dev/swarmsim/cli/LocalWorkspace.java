@@ -48,10 +48,11 @@ final class LocalWorkspace implements Workspace {
 
   /** Returns the command with the files, variables and standard input that it needs. */
   PlannedCommand command(List<String> typed) {
+    Map<String, String> exported = context.environment();
     var variables = new TreeMap<String, String>();
     var words = new ArrayList<>(typed);
     Function<String, Optional<String>> environment =
-        name -> Optional.ofNullable(variables.computeIfAbsent(name, context.environment()::get));
+        name -> Optional.ofNullable(variables.computeIfAbsent(name, exported::get));
     if (new PlannedCommand(words, variables, this).deploysStack()) {
       try {
         new ComposeLoader(this::read, environment, warning -> {}).load(resolveComposeFiles(words));
@@ -62,7 +63,7 @@ final class LocalWorkspace implements Workspace {
       BARE_VARIABLE
           .matcher(String.join(" ", words))
           .results()
-          .forEach(bare -> variables.computeIfAbsent(bare.group(1), context.environment()::get));
+          .forEach(bare -> variables.computeIfAbsent(bare.group(1), exported::get));
       if (List.of("secret", "config").contains(words.getFirst()) && words.getLast().equals("-")) {
         words.addAll(List.of("<<<", standardInput()));
       }

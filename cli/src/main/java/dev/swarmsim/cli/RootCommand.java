@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
       "",
       "Options:     --color auto|always|never, --help, --version",
       "Exit codes:  0 held, 1 check failed, 2 usage error, 3 invalid scenario, 4 internal error,",
-      "             5 replay differed, 6 undecided, 130 interrupted",
+      "             5 replay differed, 6 undecided, 7 changes, 8 blocked, 9 at risk, 130"
+          + " interrupted",
       "More help:   swarmsim help COMMAND",
       "",
       "Every swarm is simulated: no command touches a real Docker daemon."
