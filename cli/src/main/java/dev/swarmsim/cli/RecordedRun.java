@@ -61,7 +61,7 @@ record RecordedRun(
       throw ScenarioLoader.missing(named);
     }
     try {
-      byte[] bytes = FileLimit.SCENARIO.read(file);
+      byte[] bytes = FileLimit.ofScenario(file).read(file);
       Optional<LockHeader> header = LockHeader.of(bytes);
       boolean changed = LockHeader.seal(bytes) == Checksum.Seal.BROKEN;
       return new RecordedRun(file, header, header.flatMap(known -> trace(file)), changed);

@@ -83,7 +83,7 @@ final class ScenarioLoader {
       return reader.read(file.toString(), BuiltInScenarios.text(file.toString()).orElseThrow());
     }
     try {
-      byte[] bytes = FileLimit.SCENARIO.read(file);
+      byte[] bytes = FileLimit.ofScenario(file).read(file);
       Checksum.Seal seal = LockHeader.seal(bytes);
       if (seal == Checksum.Seal.BROKEN) {
         warnings.accept(

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.draw.Draw;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
@@ -86,7 +87,8 @@ public final class ScenarioRunner {
 
   /** Returns a scenario reader that validates check names, docker commands and their flags. */
   public static ScenarioReader reader() {
-    return new ScenarioReader(Checks.names(), ScenarioRunner::validateCommand);
+    return new ScenarioReader(Checks.names(), ScenarioRunner::validateCommand)
+        .withSwarmFiles(SwarmFile::parse);
   }
 
   /** Validates a docker command line and returns the error, if any. */
@@ -127,14 +129,22 @@ public final class ScenarioRunner {
     return scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Explain);
   }
 
-  private void begin() {
+  /** Powers on the machines; completes when the swarm is ready. */
+  private CompletableFuture<Void> boot() {
+    Optional<SwarmFile> imported = SwarmFile.of(scenario);
+    if (imported.isPresent()) {
+      return ImportedSwarm.start(world, stage.observers(), imported.get());
+    }
     List<NodePlan> nodes = scenario.cluster().nodes();
     world.boot();
     if (scenario.cluster().managers().count() > 0) {
       forming = Optional.of(new InitialSwarm(world, scenario.settings(), nodes));
     }
-    CompletableFuture<Void> formed =
-        forming.map(InitialSwarm::form).orElseGet(() -> CompletableFuture.completedFuture(null));
+    return forming.map(InitialSwarm::form).orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  private void begin() {
+    CompletableFuture<Void> formed = boot();
     CompletableFuture<?> unused =
         formed.whenComplete(
             (done, failure) -> {

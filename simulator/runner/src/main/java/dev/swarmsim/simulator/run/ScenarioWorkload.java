@@ -2,21 +2,32 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.CommandModel;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.world.Workload;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Gives each container the behaviour that the scenario defines for its service or image. */
-record ScenarioWorkload(Behaviours behaviours) implements Workload {
+record ScenarioWorkload(Behaviours behaviours, Optional<SwarmFile> imported) implements Workload {
   /** The command that {@code docker ps} shows when the image's default is used. */
   private static final String IMAGE_COMMAND = "/docker-entrypoint.sh";
 
+  ScenarioWorkload(Behaviours behaviours) {
+    this(behaviours, Optional.empty());
+  }
+
   @Override
   public Behaviour of(Task task) {
-    return behaviours.of(
-        task.getServiceAnnotations().getName(), task.getSpec().getContainer().getImage());
+    Behaviour given =
+        behaviours.of(
+            task.getServiceAnnotations().getName(), task.getSpec().getContainer().getImage());
+    return imported
+        .filter(file -> given.equals(Behaviour.standard()))
+        .map(file -> file.observed(given, task))
+        .orElse(given);
   }
 
   @Override

@@ -62,6 +62,9 @@ final class DefaultSettings implements Pass {
   }
 
   private static ClusterPlan plain(ClusterPlan cluster) {
+    if (cluster.imported().isPresent()) {
+      return cluster.withSpares(NodeGroup.of(0));
+    }
     return new ClusterPlan(
         NodeGroup.of(cluster.managers().count()),
         NodeGroup.of(cluster.workers().count()),

@@ -29,6 +29,10 @@ final class FewerNodes implements Pass {
 
   @Override
   public void improve(CandidateTester tester) {
+    if (tester.best().cluster().imported().isPresent()) {
+      // The result must be a failure of the swarm as it is.
+      return;
+    }
     while (!tester.timedOut()) {
       if (tester.improve(smaller(tester.best())).isEmpty()) {
         return;

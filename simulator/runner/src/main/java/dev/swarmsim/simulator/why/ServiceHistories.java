@@ -49,7 +49,9 @@ final class ServiceHistories {
       return;
     }
     if (event.before().isEmpty()) {
-      events.add(new Moment(now, "created", scale(service.getSpec())));
+      events.add(
+          new Moment(now, commit.isImport() ? "imported" : "created", scale(service.getSpec())));
+      status(commit, service).ifPresent(events::add);
       return;
     }
     Service before = event.before().get();

@@ -34,20 +34,26 @@ final class TaskHistories {
   void committed(StoreCommit commit, Placements placements) {
     var causes = new TaskReasons(commit.store());
     for (StoreEvent<?> event : commit.events()) {
-      event
-          .about(ObjectKind.TASK)
-          .ifPresent(about -> changed(commit.timeNanos(), about, causes, placements));
+      event.about(ObjectKind.TASK).ifPresent(about -> changed(commit, about, causes, placements));
     }
   }
 
   private void changed(
-      long timeNanos, StoreEvent<Task> event, TaskReasons causes, Placements placements) {
+      StoreCommit commit, StoreEvent<Task> event, TaskReasons causes, Placements placements) {
+    long timeNanos = commit.timeNanos();
     Task task = event.object();
     Open history = byId.computeIfAbsent(task.getId(), id -> new Open());
     history.name = causes.name(task);
     history.service = task.getServiceAnnotations().getName();
     if (event.after().isEmpty()) {
       history.events.add(new Moment(timeNanos, TaskLife.FORGOTTEN, ofRemoval(task)));
+    } else if (commit.isImport()) {
+      String where = task.getNodeId().isEmpty() ? "" : " on " + causes.nodeName(task.getNodeId());
+      history.events.add(
+          new Moment(
+              timeNanos,
+              "imported as " + word(task.getStatus().getState()) + where,
+              error(task.getStatus())));
     } else if (event.before().isEmpty()) {
       history.events.add(new Moment(timeNanos, created(task), causes.ofCreation(task)));
     } else {

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The machines at the start.
@@ -14,6 +15,26 @@ import java.util.Map;
 public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spares) {
   /** The largest number of managers that a scenario file or a session can have. */
   public static final int MAX_MANAGERS = 99;
+
+  /**
+   * Returns the cluster of a swarm file. Its machines keep their names, and their number is fixed.
+   */
+  public static ClusterPlan of(ImportedCluster swarm) {
+    return new ClusterPlan(
+        NodeGroup.of(swarm, NodePlan.Part.MANAGER),
+        NodeGroup.of(swarm, NodePlan.Part.WORKER),
+        NodeGroup.of(0));
+  }
+
+  /** Returns the swarm file that the managers and workers come from, if any. */
+  public Optional<ImportedCluster> imported() {
+    return managers.host().origin();
+  }
+
+  /** Returns this cluster with other spare machines. */
+  public ClusterPlan withSpares(NodeGroup group) {
+    return new ClusterPlan(managers, workers, group);
+  }
 
   /** Returns every machine: managers, workers, spare ones. */
   public List<NodePlan> nodes() {

@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /** Reads {@code cluster:}. */
 final class ClusterReader {
   private static final List<String> KEYS =
-      List.of("managers", "workers", "spare", "nodes", "quorum-rule");
+      List.of("managers", "workers", "spare", "nodes", "quorum-rule", "from");
   private static final List<String> GROUP_KEYS =
       Stream.concat(
               Stream.of("count", "cpu", "memory", "zones", "labels", "engine-labels"),
@@ -24,8 +24,10 @@ final class ClusterReader {
   private final Problems problems;
   private final Scalars scalars;
   private final HostSetupReader hosts;
+  private final SwarmFileReader swarmFiles;
 
-  ClusterReader(Problems problems) {
+  ClusterReader(SwarmFileReader swarmFiles, Problems problems) {
+    this.swarmFiles = swarmFiles;
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.hosts = new HostSetupReader(problems);
@@ -50,7 +52,31 @@ final class ClusterReader {
     return new Cluster(section.flatMap(this::plan), half ? QuorumRule.HALF : QuorumRule.MAJORITY);
   }
 
+  private Optional<ClusterPlan> imported(Section section, Node from) {
+    for (String key : List.of("managers", "workers", "nodes")) {
+      if (section.has(key)) {
+        problems.add(
+            section.keyNode(key),
+            "the swarm file defines the nodes; omit \"%s\", or add machines with \"spare\""
+                .formatted(key));
+      }
+    }
+    Optional<NodeGroup> spares = optionalGroup(section, "spare");
+    Optional<ClusterPlan> plan =
+        swarmFiles.read(from).map(ClusterPlan::of).flatMap(read -> spares.map(read::withSpares));
+    List<String> names = plan.map(ClusterPlan::names).orElse(List.of());
+    if (names.stream().distinct().count() < names.size()) {
+      problems.add(
+          section.keyNode("spare"),
+          "spare machines are named n1, n2, ..., and so is a node of the swarm file");
+    }
+    return plan;
+  }
+
   private Optional<ClusterPlan> plan(Section section) {
+    if (section.has("from")) {
+      return imported(section, section.get("from").orElseThrow());
+    }
     // With only spare machines, a step runs docker swarm init.
     int least = section.has("spare") && !section.has("workers") ? 0 : 1;
     Optional<NodeGroup> managers =

@@ -10,7 +10,10 @@ public enum FileLimit {
   /** Large, because lock files inline the files that their commands read. */
   SCENARIO(16, "a scenario"),
   /** Stack files, environment files, secrets, configs and standard input. */
-  COMMAND_INPUT(4, "the input of a docker command");
+  COMMAND_INPUT(4, "the input of a docker command"),
+
+  /** The files that {@code swarmsim import} writes. */
+  SWARM(64, "a swarm file");
 
   private final int mebibytes;
   private final String subject;
@@ -32,12 +35,21 @@ public enum FileLimit {
    */
   public byte[] read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(maxBytes() + 1);
-      if (bytes.length > maxBytes()) {
-        throw exceeded();
-      }
-      return bytes;
+      return read(in);
     }
+  }
+
+  /** Returns the limit of a file that is opened as a scenario, by its extension. */
+  public static FileLimit ofScenario(Path file) {
+    return file.toString().endsWith(".swarm") ? SWARM : SCENARIO;
+  }
+
+  byte[] read(InputStream in) throws IOException {
+    byte[] bytes = in.readNBytes(maxBytes() + 1);
+    if (bytes.length > maxBytes()) {
+      throw exceeded();
+    }
+    return bytes;
   }
 
   /** Returns the error for input that is too large. */

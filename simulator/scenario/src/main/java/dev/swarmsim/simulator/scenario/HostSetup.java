@@ -14,12 +14,14 @@ import java.util.TreeMap;
  * @param genericResources by kind, as {@code dockerd --node-generic-resource} would set them
  * @param paths absolute paths that exist, each with its parents and everything below it, in
  *     addition to system paths such as {@code /proc}
+ * @param origin in the setup of a group, the swarm file that defines each of its machines instead
  */
 public record HostSetup(
     Optional<String> ip,
     List<InstalledPlugin> plugins,
     SortedMap<String, Units> genericResources,
-    List<String> paths) {
+    List<String> paths,
+    Optional<ImportedCluster> origin) {
   /** The default address, no plugins, no generic resources, and the usual directories of Linux. */
   public static final HostSetup STANDARD =
       new HostSetup(
@@ -34,6 +36,15 @@ public record HostSetup(
     plugins = plugins.stream().distinct().sorted(InstalledPlugin.ORDER).toList();
     genericResources = Collections.unmodifiableSortedMap(new TreeMap<>(genericResources));
     paths = List.copyOf(paths);
+  }
+
+  /** Creates a setup that does not refer to a swarm file. */
+  public HostSetup(
+      Optional<String> ip,
+      List<InstalledPlugin> plugins,
+      SortedMap<String, Units> genericResources,
+      List<String> paths) {
+    this(ip, plugins, genericResources, paths, Optional.empty());
   }
 
   /** Returns this setup with another address. */

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -75,6 +76,21 @@ public record NodeGroup(
         new TreeMap<>());
   }
 
+  /** Returns the machines that have a role in a swarm file. */
+  static NodeGroup of(ImportedCluster origin, NodePlan.Part part) {
+    var host =
+        new HostSetup(Optional.empty(), List.of(), new TreeMap<>(), List.of(), Optional.of(origin));
+    return new NodeGroup(
+        origin.machines(part).size(),
+        DEFAULT_NANO_CPUS,
+        DEFAULT_MEMORY_BYTES,
+        List.of(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        host,
+        new TreeMap<>());
+  }
+
   /** Returns this group with another number of machines. */
   public NodeGroup times(int machines) {
     return new NodeGroup(
@@ -96,6 +112,9 @@ public record NodeGroup(
 
   /** Returns the i-th machine, counted from 1. */
   NodePlan node(String prefix, NodePlan.Part part, int i) {
+    if (host.origin().isPresent()) {
+      return host.origin().get().machines(part).get(i - 1);
+    }
     var all = new TreeMap<>(labels);
     if (!zones.isEmpty()) {
       all.put("zone", zones.get((i - 1) % zones.size()));

@@ -44,14 +44,16 @@ public final class ScenarioReader {
           "liveness",
           "expect",
           "verdict",
-          "limits");
+          "limits",
+          SwarmFileReader.EMBEDDED);
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
   private static final Pattern SEED = Pattern.compile("0x[0-9a-fA-F]{1,16}|-?[0-9]{1,18}");
   private static final long END_MARGIN_NANOS = 10_000_000_000L;
 
   private final List<String> knownChecks;
-  private final Function<String, Optional<String>> dockerCheck;
+  final Function<String, Optional<String>> dockerCheck;
   private final boolean choicesMade;
+  private final ImportedCluster.Parser swarmFiles;
 
   /**
    * @param knownChecks the names that {@code always:} may list, the likeliest first
@@ -59,13 +61,22 @@ public final class ScenarioReader {
    *     word docker and may contain {@code $NAME}
    */
   public ScenarioReader(List<String> knownChecks, Function<String, Optional<String>> dockerCheck) {
-    this(knownChecks, dockerCheck, false);
+    this(
+        knownChecks,
+        dockerCheck,
+        false,
+        text -> {
+          throw new IllegalArgumentException(
+              "this reader opens no swarm files; use ScenarioRunner.reader()");
+        });
   }
 
   private ScenarioReader(
       List<String> knownChecks,
       Function<String, Optional<String>> dockerCheck,
-      boolean choicesMade) {
+      boolean choicesMade,
+      ImportedCluster.Parser swarmFiles) {
+    this.swarmFiles = swarmFiles;
     this.knownChecks = List.copyOf(knownChecks);
     this.dockerCheck = dockerCheck;
     this.choicesMade = choicesMade;
@@ -76,7 +87,12 @@ public final class ScenarioReader {
    * only other seeds create.
    */
   public ScenarioReader ofChoicesMade() {
-    return new ScenarioReader(knownChecks, dockerCheck, true);
+    return new ScenarioReader(knownChecks, dockerCheck, true, swarmFiles);
+  }
+
+  /** Returns a reader that also opens swarm files, alone or as {@code cluster: {from: FILE}}. */
+  public ScenarioReader withSwarmFiles(ImportedCluster.Parser parser) {
+    return new ScenarioReader(knownChecks, dockerCheck, choicesMade, parser);
   }
 
   /**
@@ -88,12 +104,12 @@ public final class ScenarioReader {
   public Scenario read(Path file) throws IOException, ScenarioException {
     return read(
         file.toString(),
-        decoded(FileLimit.SCENARIO.read(file)),
+        decoded(FileLimit.ofScenario(file).read(file)),
         Optional.of(file.toAbsolutePath().getParent()));
   }
 
   /** Decodes UTF-8, or UTF-16 as written by PowerShell's {@code >}. */
-  private static String decoded(byte[] bytes) {
+  static String decoded(byte[] bytes) {
     char first = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
     boolean utf16 = first == '\ufeff' || first == '\ufffe';
     return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
@@ -111,6 +127,12 @@ public final class ScenarioReader {
 
   private Scenario read(String file, String text, Optional<Path> directory)
       throws ScenarioException {
+    if (SwarmFileReader.isSwarmFile(file, text)) {
+      return SwarmFileReader.scenario(swarmFiles, file, text)
+          .but()
+          .files(new ScenarioFiles(new TreeMap<>(), directory))
+          .build();
+    }
     var problems = new Problems(file, text);
     Optional<Scenario> scenario =
         YamlTree.compose(file, text, problems)
@@ -158,19 +180,24 @@ public final class ScenarioReader {
     return new Step(Optional.of(id), atNanos, read.action(), read.forNanos(), 0);
   }
 
-  private Scenario scenario(Section top, Optional<Path> directory, Problems problems) {
+  Scenario scenario(Section top, Optional<Path> directory, Problems problems) {
     var scalars = new Scalars(problems);
     top.need("scenario", "the file", problems)
         .ifPresent(node -> scalars.oneOf(node, "the format version", List.of("1")));
     ClusterReader.Cluster cluster =
-        new ClusterReader(problems).read(top.need("cluster", "the file", problems));
+        new ClusterReader(
+                new SwarmFileReader(
+                    swarmFiles, directory, top.get(SwarmFileReader.EMBEDDED), problems),
+                problems)
+            .read(top.need("cluster", "the file", problems));
     var actions =
         new StepActionReader(new TargetReader(cluster.plan(), problems), dockerCheck, problems);
     List<Step> steps =
         top.get("steps").map(new StepsReader(actions, problems)::steps).orElse(List.of());
     // An invalid step may be the one that creates a service, so accept any name then.
     boolean anyService = choicesMade || !problems.none() || top.has("swarm");
-    Optional<List<String>> services = anyService ? Optional.empty() : mentionedServices(steps);
+    Optional<List<String>> services =
+        anyService ? Optional.empty() : mentionedServices(cluster.plan(), steps);
     Optional<Vocabulary> vocabulary =
         cluster.plan().map(plan -> new Vocabulary(plan.names(), services));
     vocabulary.ifPresent(actions.faults()::checkServices);
@@ -294,11 +321,13 @@ public final class ScenarioReader {
   }
 
   /**
-   * Returns the words of all docker commands, which include every service name; empty if a stack
-   * file may define more.
+   * Returns the imported services and the words of all docker commands, which include every service
+   * name; empty if a stack file may define more.
    */
-  private static Optional<List<String>> mentionedServices(List<Step> steps) {
+  private static Optional<List<String>> mentionedServices(
+      Optional<ClusterPlan> cluster, List<Step> steps) {
     var words = new TreeSet<String>();
+    cluster.flatMap(ClusterPlan::imported).ifPresent(swarm -> words.addAll(swarm.serviceNames()));
     for (Step step : steps) {
       if (step.action() instanceof Action.Docker docker) {
         if (docker.command().startsWith("stack ")) {

@@ -69,6 +69,14 @@ public final class ScenarioWriter {
     if (!scenario.limits().equals(Limits.STANDARD)) {
       line("limits", "{events: " + scenario.limits().events() + "}");
     }
+    scenario
+        .cluster()
+        .imported()
+        .ifPresent(
+            swarm ->
+                line(
+                    SwarmFileReader.EMBEDDED,
+                    YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
     return text.toString();
   }
 

@@ -14,14 +14,22 @@ final class SettingsWriter {
   private SettingsWriter() {}
 
   static FlowMap cluster(ClusterPlan plan, QuorumRule rule) {
+    return machines(plan)
+        .unless(rule == QuorumRule.MAJORITY, "quorum-rule", rule.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static FlowMap machines(ClusterPlan plan) {
+    if (plan.imported().isPresent()) {
+      FlowMap map = new FlowMap().put("from", SwarmFileReader.EMBEDDED);
+      group(map, "spare", plan.spares());
+      return map;
+    }
     ClusterPlan groups = plan.withHosts(Map.of());
     FlowMap map = new FlowMap().put("managers", group(groups.managers()));
     group(map, "workers", groups.workers());
     group(map, "spare", groups.spares());
     FlowMap nodes = HostSetupWriter.nodes(plan);
-    map.unless(nodes.isEmpty(), "nodes", nodes.toString());
-    return map.unless(
-        rule == QuorumRule.MAJORITY, "quorum-rule", rule.name().toLowerCase(Locale.ROOT));
+    return map.unless(nodes.isEmpty(), "nodes", nodes.toString());
   }
 
   private static void group(FlowMap map, String key, NodeGroup group) {

@@ -10,6 +10,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Reads targets: names, words like {@code leader}, {@code worker-of web.1}, and lists of them. */
 final class TargetReader {
+  private static final int MAX_LISTED = 12;
   private static final Pattern TASK = Pattern.compile("[A-Za-z0-9_-]+\\.[A-Za-z0-9_-]+");
 
   private final Problems problems;
@@ -111,6 +112,15 @@ final class TargetReader {
 
   /** Summarizes the node names: {@code m1..m3, w1..w4}. */
   static String summary(ClusterPlan cluster) {
+    if (cluster.imported().isPresent()) {
+      List<String> names = cluster.names();
+      return names.size() <= MAX_LISTED
+          ? String.join(", ", names)
+          : String.join(", ", names.subList(0, MAX_LISTED))
+              + " and "
+              + (names.size() - MAX_LISTED)
+              + " more";
+    }
     var parts = new ArrayList<String>();
     summary(parts, "m", cluster.managers().count());
     summary(parts, "w", cluster.workers().count());

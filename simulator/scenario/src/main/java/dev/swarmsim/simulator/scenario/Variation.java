@@ -37,6 +37,10 @@ public final class Variation {
     var scalars = new Scalars(problems);
     var settings = new SettingsReader(problems);
     ClusterPlan plan = scenario.cluster();
+    if (plan.imported().isPresent() && (section.has("managers") || section.has("workers"))) {
+      problems.add(section.node(), "the number of nodes of an imported swarm cannot vary");
+      return scenario;
+    }
     ScenarioBuilder varied =
         scenario
             .but()

@@ -80,6 +80,10 @@ public final class SharedHistory {
   void started(MemberStart start) {
     if (members.isEmpty()) {
       beginsBehind = start.durable().snapshot().map(first -> first.last().index()).orElse(0L);
+      start
+          .durable()
+          .snapshot()
+          .ifPresent(first -> configurations.put(beginsBehind, first.configuration()));
     }
     var seen = new Seen();
     seen.log.load(start.durable(), this);

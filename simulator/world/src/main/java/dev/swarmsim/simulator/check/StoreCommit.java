@@ -20,4 +20,17 @@ public record StoreCommit(
     long index,
     long term,
     List<StoreEvent<?>> events,
-    StoreView store) {}
+    StoreView store) {
+  /**
+   * Returns the commit that gives observers the objects of an imported swarm. It has no log entry.
+   */
+  public static StoreCommit imported(
+      long timeNanos, String node, List<StoreEvent<?>> events, StoreView store) {
+    return new StoreCommit(timeNanos, node, 0, 0, events, store);
+  }
+
+  /** Returns whether the objects existed before the run. */
+  public boolean isImport() {
+    return index == 0;
+  }
+}

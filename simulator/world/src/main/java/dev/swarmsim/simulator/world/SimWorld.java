@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.net.Wires;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
@@ -62,6 +63,7 @@ public class SimWorld implements Connectivity, Environment {
   private final Mesh mesh;
   private final List<String> names;
   private Throwable failure;
+  private Optional<SwarmFile> imported = Optional.empty();
 
   @SuppressWarnings("this-escape") // The parts only store the reference.
   SimWorld(WorldPlan plan, Checks checks) {
@@ -102,6 +104,20 @@ public class SimWorld implements Connectivity, Environment {
   /** Replaces the observer. */
   public void observedBy(WorldObserver observer) {
     events.observedBy(observer);
+  }
+
+  @Override
+  public Optional<SwarmFile> imported() {
+    return imported;
+  }
+
+  /**
+   * Powers on the machines in the state that a swarm file describes. The plan must have its
+   * machines.
+   */
+  public void boot(SwarmFile file) {
+    imported = Optional.of(file);
+    new ImportedStart(this, file).boot();
   }
 
   /** Powers on all machines. */

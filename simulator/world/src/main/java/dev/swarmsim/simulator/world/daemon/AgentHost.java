@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.engine.NodeOverlays;
 import dev.swarmsim.simulator.world.engine.TaskStops;
 import dev.swarmsim.simulator.world.node.DeadlineTimer;
+import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeContext;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
@@ -67,7 +68,7 @@ public final class AgentHost {
     this.agent =
         new Agent(
             saved.nodeId(),
-            description(daemon.machine().plan()),
+            description(daemon.machine()),
             new AgentState(saved.role(), saved.managers(), state.tasks()),
             lostContainers == 0 ? OptionalInt.empty() : OptionalInt.of(lostContainers),
             daemon.world().streams().stream(
@@ -76,7 +77,11 @@ public final class AgentHost {
     this.timer = new DeadlineTimer(daemon.process(), () -> input(new AgentInput.Woken()));
   }
 
-  static NodeDescription description(NodePlan plan) {
+  static NodeDescription description(Machine machine) {
+    NodePlan plan = machine.plan();
+    if (machine.description().isPresent()) {
+      return machine.description().get().toBuilder().setResources(EngineResources.of(plan)).build();
+    }
     return NodeDescription.newBuilder()
         .setHostname(plan.name())
         .setPlatform(Platform.newBuilder().setArchitecture("x86_64").setOs("linux"))
@@ -95,7 +100,7 @@ public final class AgentHost {
         .tasks()
         .listen(
             event -> daemon.process().run(() -> fromContainer(event)),
-            task -> SecretAndConfigFiles.of(task, agent));
+            task -> SecretAndConfigFiles.of(task, agent.secrets(), agent.configs()));
     input(new AgentInput.Woken());
     missedExits = MissedExits.of(agent.saved().tasks(), daemon.machine().containers().tasks());
   }

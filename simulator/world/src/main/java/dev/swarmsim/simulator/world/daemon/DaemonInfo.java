@@ -43,7 +43,7 @@ final class DaemonInfo {
         led.map(known -> known.members().size()).orElse(0),
         led.map(known -> known.store().all(ObjectKind.NODE).size()).orElse(0),
         saved.map(known -> managers(daemon.world(), known)).orElse(List.of()),
-        AgentHost.description(daemon.machine().plan()),
+        AgentHost.description(daemon.machine()),
         EngineInfo.SERVER_VERSION,
         running(daemon),
         stopped(daemon));
@@ -79,7 +79,7 @@ final class DaemonInfo {
         0,
         0,
         List.of(),
-        AgentHost.description(daemon.machine().plan()),
+        AgentHost.description(daemon.machine()),
         EngineInfo.SERVER_VERSION,
         running(daemon),
         stopped(daemon));

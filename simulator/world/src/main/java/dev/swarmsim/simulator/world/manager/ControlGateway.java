@@ -51,7 +51,9 @@ public final class ControlGateway {
 
   /** Submits a request; an error fails the future with an {@link EngineException}. */
   public CompletableFuture<ControlReply> submit(ControlRequest request) {
-    var call = new Call(request);
+    var call =
+        new Call(
+            daemon.world().imported().map(file -> file.withPlaceholders(request)).orElse(request));
     long number = calls.open(TIMEOUT_NANOS, call::timeoutError);
     CompletableFuture<ControlReply> result = calls.future(number);
     if (leaderless()) {

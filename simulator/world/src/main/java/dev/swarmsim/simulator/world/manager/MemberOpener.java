@@ -8,8 +8,10 @@ import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import dev.swarmsim.simulator.check.MemberStart;
+import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeContext;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -84,9 +86,7 @@ public final class MemberOpener {
   }
 
   private OpenedMember open(MemberId id, String group, InitialState begin) {
-    String directory = "raft-" + id;
-    WriteAheadLog.Opened opened =
-        WriteAheadLog.open(daemon.machine().disk(), directory, WriteAheadLog.Options.DEFAULT);
+    WriteAheadLog.Opened opened = openLog(daemon.machine(), id);
     DurableState onDisk = opened.state();
     DurableState state = begin.from(onDisk);
     if (!state.equals(onDisk)) {
@@ -110,5 +110,18 @@ public final class MemberOpener {
         .memberStarted(
             new MemberStart(daemon.world().nowNanos(), daemon.hostname(), id, group, state));
     return new OpenedMember(id, group, raft, opened.log());
+  }
+
+  /** Writes a snapshot as the whole log of a member that has not started yet. */
+  public static void install(Machine machine, MemberId id, Snapshot snapshot) {
+    var state = new HardState(snapshot.last().term(), Optional.empty(), snapshot.last().index());
+    try (WriteAheadLog log = openLog(machine, id).log()) {
+      log.write(new Effect.Persist(1, Optional.of(state), Optional.of(snapshot), List.of(), true));
+      log.sync();
+    }
+  }
+
+  private static WriteAheadLog.Opened openLog(Machine machine, MemberId id) {
+    return WriteAheadLog.open(machine.disk(), "raft-" + id, WriteAheadLog.Options.DEFAULT);
   }
 }

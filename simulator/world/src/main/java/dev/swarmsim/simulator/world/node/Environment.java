@@ -4,6 +4,7 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.net.Wires;
 import dev.swarmsim.simulator.scenario.Settings;
@@ -11,6 +12,7 @@ import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** The simulation as a daemon sees it: time, network, settings and the other machines. */
@@ -58,4 +60,9 @@ public interface Environment extends VirtualClock {
 
   /** Ends the run because of a bug in the simulator. */
   void fail(Throwable thrown);
+
+  /** Returns the swarm file from which the world started, if any. */
+  default Optional<SwarmFile> imported() {
+    return Optional.empty();
+  }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.scheduler.agent.AgentState;
+import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.host.ContainerRuntime;
@@ -29,6 +30,7 @@ public final class Machine {
   private final LocalNetworks networks;
   private final CrashPointTrigger crashPoint = new CrashPointTrigger();
   private Runnable savedChanged = () -> {};
+  private Optional<NodeDescription> description = Optional.empty();
   private boolean powered;
   private int swarmsBegun;
   private final MachineAddress ip;
@@ -65,6 +67,15 @@ public final class Machine {
   public void resize(NodePlan changed) {
     plan = changed;
     containers.platform().resize(changed);
+  }
+
+  /** Returns the host name, platform, version and plugins of an imported node. */
+  public Optional<NodeDescription> description() {
+    return description;
+  }
+
+  public void describedAs(NodeDescription imported) {
+    description = Optional.of(imported);
   }
 
   /** Counts a new swarm created on this machine. */

@@ -1,0 +1,122 @@
+package dev.swarmsim.simulator.imported;
+
+import com.google.protobuf.ByteString;
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskSpec;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Replaces private values with placeholders such as {@code hidden:1a2b3c4d}: 32 bits of an
+ * HMAC-SHA256 of the value, its name and its object's id.
+ *
+ * <p>With the key, a guess can be tested. That is how an unchanged value is recognized, and it is
+ * also how a weak password can be found.
+ *
+ * @param key the HMAC key; empty if nothing is hidden or the key was discarded
+ */
+public record HiddenValues(String key) {
+  /** No key. */
+  public static final HiddenValues NONE = new HiddenValues("");
+
+  static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{8}");
+  private static final String ALGORITHM = "HmacSHA256";
+
+  /** Task errors that cannot quote a command, a variable or mount options. */
+  private static final Pattern HARMLESS_ERROR =
+      Pattern.compile(
+          "|task: non-zero exit \\(-?\\d+\\)(: dockerexec: unhealthy container)?|No such"
+              + " (image|container): \\S+|no suitable node.*|assigned node no longer meets"
+              + " constraints|invalid mount config for type \"bind\": bind source path does not"
+              + " exist.*");
+
+  /** Returns whether a text is a placeholder. */
+  public static boolean isHidden(String text) {
+    return PLACEHOLDER.matcher(text).matches();
+  }
+
+  /** Returns whether a value can be compared with a placeholder. */
+  public boolean canCompare() {
+    return !key.isEmpty();
+  }
+
+  /** Returns a capture without private values, with this key and a note that counts them. */
+  public SwarmCapture hide(SwarmCapture capture) {
+    var hidden = new EnumMap<PrivateFields.Kind, Set<String>>(PrivateFields.Kind.class);
+    Function<String, PrivateFields> of =
+        owner ->
+            new PrivateFields(
+                (kind, name, value) -> {
+                  String placeholder = placeholder(owner, name, value);
+                  hidden.computeIfAbsent(kind, unused -> new HashSet<>()).add(placeholder);
+                  return Optional.of(placeholder);
+                });
+    StoreSnapshot.Builder all = capture.objects().toBuilder();
+    all.getClustersBuilder(0).getSpecBuilder().clearExternalCas();
+    all.getClustersBuilderList().forEach(cluster -> of.apply(cluster.getId()).replaceIn(cluster));
+    all.getNetworksBuilderList().forEach(network -> of.apply(network.getId()).replaceIn(network));
+    all.getSecretsBuilderList()
+        .forEach(secret -> of.apply(secret.getId()).replaceIn(secret.getSpecBuilder().clearData()));
+    all.getConfigsBuilderList().forEach(config -> of.apply(config.getId()).replaceIn(config));
+    all.getServicesBuilderList().forEach(service -> of.apply(service.getId()).replaceIn(service));
+    var specs = new HashMap<Map.Entry<String, TaskSpec>, TaskSpec>();
+    for (Task.Builder task : all.getTasksBuilderList()) {
+      task.setSpec(
+          specs.computeIfAbsent(
+              Map.entry(task.getServiceId(), task.getSpec()),
+              first -> {
+                TaskSpec.Builder spec = first.getValue().toBuilder();
+                of.apply(first.getKey()).replaceIn(spec);
+                return spec.build();
+              }));
+      task.getStatusBuilder().setErr(harmless(task.getStatus().getErr()));
+    }
+    var notes = new ArrayList<>(capture.notes());
+    if (!hidden.isEmpty()) {
+      notes.addFirst(
+          hidden.entrySet().stream()
+              .map(
+                  kind ->
+                      kind.getValue().size()
+                          + " "
+                          + kind.getKey().noun
+                          + (kind.getValue().size() == 1 ? "" : "s"))
+              .collect(Collectors.joining(", ", "left out: ", " (--with-values keeps them)")));
+    }
+    return new SwarmCapture(
+        all.build(), capture.capturedNanos(), hidden.isEmpty() ? NONE : this, notes);
+  }
+
+  private static String harmless(String error) {
+    if (HARMLESS_ERROR.matcher(error).matches()) {
+      return error;
+    }
+    String start = "starting container failed: ";
+    return (error.startsWith(start) ? start : "") + "message left out by swarmsim import";
+  }
+
+  String placeholder(String ownerId, String name, ByteString value) {
+    try {
+      Mac mac = Mac.getInstance(ALGORITHM);
+      mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), ALGORITHM));
+      mac.update((ownerId + "\0" + name + "\0").getBytes(StandardCharsets.UTF_8));
+      return "hidden:" + HexFormat.of().formatHex(mac.doFinal(value.toByteArray()), 0, 4);
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package dev.swarmsim.simulator.imported;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Describes a swarm file in one line. */
+public final class ImportSummary {
+  private static final int MAX_NAMES = 5;
+
+  private ImportSummary() {}
+
+  /**
+   * Returns a text such as {@code 3 managers, 9 workers, 6 services, 28 running tasks; down:
+   * worker-2}.
+   */
+  public static String of(SwarmFile file) {
+    StoreSnapshot objects = file.objects();
+    Set<String> live =
+        objects.getNodesList().stream()
+            .filter(file::isUp)
+            .map(Node::getId)
+            .collect(Collectors.toSet());
+    long running =
+        objects.getTasksList().stream()
+            .filter(
+                task ->
+                    task.getStatus().getState() == TaskState.RUNNING
+                        && live.contains(task.getNodeId()))
+            .count();
+    List<String> down =
+        objects.getNodesList().stream()
+            .filter(node -> !file.isUp(node))
+            .map(node -> file.machine(node.getId()))
+            .sorted(NaturalOrder.INSTANCE)
+            .toList();
+    return String.join(
+            ", ",
+            count(file.machines(NodePlan.Part.MANAGER).size(), "manager"),
+            count(file.machines(NodePlan.Part.WORKER).size(), "worker"),
+            count(objects.getServicesCount(), "service"),
+            count(running, "running task"))
+        + (down.isEmpty() ? "" : "; down: " + names(down))
+        + (file.hasQuorum() ? "" : "; no quorum");
+  }
+
+  /** Returns a number with a regular noun. */
+  public static String count(long number, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+  }
+
+  /** Lists the first few names, and counts the rest. */
+  public static String names(Collection<String> names) {
+    return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+  }
+}

@@ -1,0 +1,26 @@
+package dev.swarmsim.simulator.imported;
+
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The content of a swarm file.
+ *
+ * @param objects the objects, with the fields that the Engine API shows
+ * @param capturedNanos when they were read, on the clock of their timestamps
+ * @param hidden the key of the placeholders in them
+ * @param notes what was left out or assumed, one sentence each
+ */
+public record SwarmCapture(
+    StoreSnapshot objects, long capturedNanos, HiddenValues hidden, List<String> notes) {
+  public SwarmCapture {
+    notes = notes.stream().distinct().toList();
+  }
+
+  /** Returns this capture with other objects and additional notes. */
+  public SwarmCapture with(StoreSnapshot changed, List<String> more) {
+    return new SwarmCapture(
+        changed, capturedNanos, hidden, Stream.concat(notes.stream(), more.stream()).toList());
+  }
+}

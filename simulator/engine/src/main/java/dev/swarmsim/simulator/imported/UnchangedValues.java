@@ -1,0 +1,86 @@
+package dev.swarmsim.simulator.imported;
+
+import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.scheduler.model.ConfigSpec;
+import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.Placement;
+import dev.swarmsim.scheduler.model.Platform;
+import dev.swarmsim.scheduler.model.SecretSpec;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Rewrites updates of imported objects, so that what would be no change in the real swarm is none
+ * in the simulation.
+ */
+final class UnchangedValues {
+  private final HiddenValues hidden;
+  private final Set<String> placeholders;
+  private final Map<String, Placement> placements = new HashMap<>();
+
+  /** Secrets and configs whose data was not available. */
+  private final Set<String> unknownData = new HashSet<>();
+
+  UnchangedValues(StoreSnapshot objects, HiddenValues hidden, String text) {
+    this.hidden = hidden;
+    this.placeholders =
+        HiddenValues.PLACEHOLDER
+            .matcher(text)
+            .results()
+            .map(found -> found.group())
+            .collect(Collectors.toCollection(HashSet::new));
+    objects
+        .getServicesList()
+        .forEach(
+            service -> placements.put(service.getId(), service.getSpec().getTask().getPlacement()));
+    objects.getSecretsList().forEach(secret -> unknownData.add(secret.getId()));
+    for (Config config : objects.getConfigsList()) {
+      String data = config.getSpec().getData().toStringUtf8();
+      if (data.isEmpty() || (HiddenValues.isHidden(data) && !hidden.canCompare())) {
+        unknownData.add(config.getId());
+      } else if (HiddenValues.isHidden(data)) {
+        placeholders.add(data);
+      }
+    }
+  }
+
+  ControlRequest restoreIn(ControlRequest request) {
+    ControlRequest.Builder changed = request.toBuilder();
+    if (request.hasUpdateService()) {
+      String id = request.getUpdateService().getId();
+      ServiceSpec.Builder spec = changed.getUpdateServiceBuilder().getSpecBuilder();
+      fields(id).replaceIn(spec);
+      // The docker command copies the platforms from the registry, which the simulation cannot ask.
+      List<Platform> platforms =
+          placements.getOrDefault(id, Placement.getDefaultInstance()).getPlatformsList();
+      if (!platforms.isEmpty() && spec.getTask().getPlacement().getPlatformsCount() == 0) {
+        spec.getTaskBuilder().getPlacementBuilder().addAllPlatforms(platforms);
+      }
+    } else if (request.hasUpdateConfig()) {
+      String id = request.getUpdateConfig().getId();
+      ConfigSpec.Builder spec = changed.getUpdateConfigBuilder().getSpecBuilder();
+      fields(id).replaceIn(unknownData.contains(id) ? spec.clearData() : spec);
+    } else if (request.hasUpdateSecret()) {
+      String id = request.getUpdateSecret().getId();
+      SecretSpec.Builder spec = changed.getUpdateSecretBuilder().getSpecBuilder();
+      fields(id).replaceIn(unknownData.contains(id) ? spec.clearData() : spec);
+    }
+    return changed.build();
+  }
+
+  private PrivateFields fields(String ownerId) {
+    return new PrivateFields(
+        (kind, name, value) ->
+            hidden.canCompare()
+                ? Optional.of(hidden.placeholder(ownerId, name, value))
+                    .filter(placeholders::contains)
+                : Optional.empty());
+  }
+}

@@ -1,0 +1,58 @@
+package dev.swarmsim.simulator.run;
+
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.imported.ImportSummary;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.world.SimWorld;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Starts the swarm of a swarm file, where {@link InitialSwarm} would form a new one. */
+final class ImportedSwarm {
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** Ends the wait, because a fault may keep a node from connecting. */
+  static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private ImportedSwarm() {}
+
+  /**
+   * Boots the world. Completes when the leader has a session with every live node; immediately
+   * without quorum.
+   */
+  static CompletableFuture<Void> start(SimWorld world, Observers observers, SwarmFile file) {
+    observers.log(
+        StoryLine.Kind.NODE, "", "starts from an imported swarm: " + ImportSummary.of(file));
+    world.boot(file);
+    var ready = new CompletableFuture<Void>();
+    poll(world, file, ready, file.hasQuorum() ? MAX_WAIT_NANOS / POLL_NANOS : 0);
+    return ready;
+  }
+
+  private static void poll(
+      SimWorld world, SwarmFile file, CompletableFuture<Void> ready, long polls) {
+    if (polls == 0
+        || world
+            .leader()
+            .flatMap(world::objects)
+            .filter(store -> isReady(file, store))
+            .isPresent()) {
+      ready.complete(null);
+    } else {
+      world.queue().after(POLL_NANOS, () -> poll(world, file, ready, polls - 1));
+    }
+  }
+
+  /** An imported node has no root digest until its agent has registered. */
+  private static boolean isReady(SwarmFile file, StoreView store) {
+    return file.objects().getNodesList().stream()
+        .filter(file::isUp)
+        .flatMap(node -> store.get(ObjectKind.NODE, node.getId()).stream())
+        .allMatch(
+            node ->
+                node.getStatus().getState() == NodeStatus.State.READY
+                    && !node.getDescription().getRootDigest().isEmpty());
+  }
+}
