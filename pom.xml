@@ -34,6 +34,7 @@
 
     <!-- Libraries. -->
     <archunit.version>1.5.0</archunit.version>
+    <axe-core.version>4.10.1</axe-core.version>
     <errorprone.version>2.52.0</errorprone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -127,6 +128,18 @@
         <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Browser tests use only its resource axe.min.js. -->
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe-core.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.github.docker-java</groupId>

@@ -142,7 +142,23 @@ class LauncherTest {
 
     assertEquals(0, said.exitCode());
     assertTrue(said.out().contains(house.file("cli/target/swarmsim.jar").toString()), said.out());
-    assertTrue(said.out().contains("-Dswarmsim.command=" + far), said.out());
+    assertTrue(said.out().contains("-Dswarmsim.command=swarmsim\n"), said.out());
+    assertTrue(house.start(near, "version").out().contains("-Dswarmsim.command=" + near));
+  }
+
+  @Test
+  void usersJvmOptionsReplaceThoseThatConflict() throws Exception {
+    house.jdk("fit", "25");
+    house.start("version");
+    LauncherHouse.write(house.file("cli/target/classes-fit.aot"), "classes");
+    String usual = house.start("version").out();
+    house.set("SWARMSIM_JVM", "-XX:+UseG1GC -Xshare:off");
+    String changed = house.start("version").out();
+
+    for (String option : List.of("-XX:+UseSerialGC", "-XX:AOTCache=")) {
+      assertTrue(usual.contains(option), usual);
+      assertFalse(changed.contains(option), changed);
+    }
   }
 
   @Test

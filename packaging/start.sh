@@ -1,0 +1,39 @@
+# Starts the JVM. Sourced by ./swarmsim and by the launcher of the packages, which set:
+#   java   the java command
+#   jar    the program
+#   cache  an AOT cache (*.aot) or a class archive; the JVM ignores one that does not fit
+# shellcheck shell=sh disable=SC2154
+
+# A single run ends before the optimising compiler pays for itself; searches and servers need it.
+# Tried without gain for a run: other compile thresholds, less inlining, huge pages, fewer picocli converters.
+case ${1:-help} in
+  quorum | fuzz | shrink | cause | serve | survive) tuning= ;;
+  *) tuning=-XX:TieredStopAtLevel=1 ;;
+esac
+
+# The JVM rejects two collectors, and an AOT cache together with options for class archives.
+collector=-XX:+UseSerialGC
+user_options="${SWARMSIM_JVM:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+case $user_options in *+UseG1GC* | *+UseParallelGC* | *+UseZGC* | *+UseShenandoahGC*) collector= ;; esac
+case $user_options in *-Xshare:* | *SharedArchiveFile*) cache= ;; esac
+
+classes=
+if [ -s "$cache" ]; then
+  case $cache in
+    *.aot) classes=-XX:AOTCache=$cache ;;
+    *) classes=-XX:SharedArchiveFile=$cache ;;
+  esac
+fi
+
+terminals=
+[ -t 0 ] && terminals=in
+[ -t 1 ] && terminals=$terminals,out
+[ -t 2 ] && terminals=$terminals,err
+
+# Follow-up commands are printed with the short name if that finds this launcher.
+name=$0
+[ "$(command -v swarmsim || true)" = "$0" ] && name=swarmsim
+
+# shellcheck disable=SC2086
+exec "$java" $collector $tuning ${classes:+"$classes"} -Xlog:disable \
+  -Dswarmsim.command="$name" -Dswarmsim.terminals="$terminals" ${SWARMSIM_JVM:-} -jar "$jar" "$@"
