@@ -23,7 +23,8 @@ import picocli.CommandLine.TypeConversionException;
       "Saved results from other swarmsim versions also count; the report shows how many there are.",
       "",
       "Exit code: 0 held, 1 check failed, 4 internal error, 5 replay differed, 6 undecided (a run"
-          + " is counted as unknown, or saved results are damaged)."
+          + " is counted as unknown, saved results are damaged, or a shard is missing or"
+          + " unfinished)."
     },
     footer = {
       "  swarmsim fuzz --time 10m                             run the built-in campaign",
@@ -32,15 +33,17 @@ import picocli.CommandLine.TypeConversionException;
       "  swarmsim fuzz campaigns/ --out results --resume      continue after Ctrl-C or a crash",
       "  swarmsim fuzz my.yaml --seeds $GITHUB_SHA --time 5m  use new seeds for each commit",
       "  swarmsim fuzz my.yaml --shard 0/4 --out part0        run the first of four shards",
-      "  swarmsim fuzz --merge part0 part1 part2 part3        combine the results of the shards"
+      "  swarmsim fuzz --merge part0 part1 part2 part3        combine the results of the shards",
+      "  swarmsim fuzz --shard 0/4 --shared night             run a shard on a shared file system",
+      "  swarmsim fuzz --status night                         show the progress of all shards"
     })
 final class FuzzCommand extends CliCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|DIR",
       description =
-          "Scenario files or directories (default: the built-in campaign). With --merge: result"
-              + " directories.")
+          "Scenario files or directories (default: the built-in campaign). With --merge or"
+              + " --status: result directories, or their parent.")
   private List<Path> named = new ArrayList<>();
 
   @Option(
@@ -89,7 +92,18 @@ final class FuzzCommand extends CliCommand {
               + " overwritten; continue them with --resume.")
   private Optional<Path> out = Optional.empty();
 
-  @Option(names = "--resume", description = "Continue the campaign saved in --out.")
+  @Option(
+      names = "--shared",
+      paramLabel = "DIR",
+      description =
+          "Like --out, for a directory that all shards share: each writes to its own subdirectory,"
+              + " and --failures counts the failures of all.")
+  private Optional<Path> shared = Optional.empty();
+
+  @Option(names = "--status", description = "Print the progress of running or ended shards.")
+  private boolean status;
+
+  @Option(names = "--resume", description = "Continue the campaign saved in --out or --shared.")
   private boolean resume;
 
   @Option(
@@ -116,7 +130,13 @@ final class FuzzCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    if (resume && out.isEmpty()) {
+    if (shared.isPresent() && out.isPresent()) {
+      throw new UserErrorException(ExitCode.USAGE, "use either --out or --shared");
+    }
+    if (status) {
+      return printStatus();
+    }
+    if (resume && directory().isEmpty()) {
       throw new UserErrorException(
           ExitCode.USAGE, "--resume needs --out DIR, the directory with the saved results");
     }
@@ -131,15 +151,29 @@ final class FuzzCommand extends CliCommand {
       }
     }
     outcome.problems().forEach(this::printError);
-    if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
-      // GitHub reads both streams, and JSON or XML must be alone on standard output.
-      boolean toError = reporting.format() != ReportFormat.TEXT;
-      outcome.report().annotations().forEach(line -> printAnnotation(line, toError));
-    }
+    reporting.annotate(outcome.report().annotations(), this, context);
     if (outcome.writeError().isPresent()) {
       throw outcome.writeError().get();
     }
     return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : outcome.exitCode();
+  }
+
+  private int printStatus() {
+    if (merge || reporting.format() != ReportFormat.TEXT) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "--status prints only progress, as text; use --merge instead for a report");
+    }
+    try (var sink = reporting.open(this)) {
+      FuzzStatus.lines(named).forEach(sink::line);
+    }
+    return ExitCode.HELD;
+  }
+
+  /** Returns the directory for this process's results. */
+  private Optional<Path> directory() {
+    return out.or(
+        () -> shared.map(all -> all.resolve("shard-" + shard.index() + "-of-" + shard.count())));
   }
 
   private FuzzOutcome run() {
@@ -162,7 +196,8 @@ final class FuzzCommand extends CliCommand {
                 failures,
                 jobs == 0 ? Runtime.getRuntime().availableProcessors() : jobs,
                 shard,
-                out,
+                directory(),
+                shared,
                 resume,
                 sameScenarios),
             new ScenarioLoader(simulator.reader(), this::printError),

@@ -6,11 +6,16 @@ import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunSet;
+import dev.swarmsim.simulator.campaign.Shard;
+import dev.swarmsim.simulator.campaign.ShardCoverage;
+import dev.swarmsim.simulator.campaign.ShardPlan;
+import dev.swarmsim.simulator.campaign.ShardStatus;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Merges the results of several campaigns; duplicate runs count once. */
@@ -20,6 +25,7 @@ final class FuzzMerge {
   private final CampaignTotals tally = new CampaignTotals();
   private final StoredRuns stored = new StoredRuns();
   private final RunSet seen = new RunSet();
+  private final ShardCoverage coverage = new ShardCoverage();
   private Optional<LogHeader> merged = Optional.empty();
 
   /**
@@ -36,10 +42,12 @@ final class FuzzMerge {
    * @throws UserErrorException if one contains no results, or those of a different scenario
    */
   FuzzOutcome merge(List<Path> directories) {
-    for (Path directory : directories) {
-      Path file = Files.isDirectory(directory) ? directory.resolve(ResultLog.FILE) : directory;
+    for (Path file : ResultFiles.of(directories)) {
+      var lines = new Lines(file);
       try {
-        ResultLog.read(file, new Lines(file));
+        ResultLog.read(file, lines);
+        lines.plans.values().forEach(coverage::add);
+        ShardStatus.beside(file).ifPresent(status -> coverage.add(status, lines.runs));
       } catch (IOException unreadable) {
         throw new UserErrorException(
             ExitCode.USAGE,
@@ -57,6 +65,7 @@ final class FuzzMerge {
         new CampaignReport.Invocation(tally, tally.wallNanos(), Optional.empty()),
         header.scenarios(),
         stored,
+        coverage.gaps(seen),
         context);
   }
 
@@ -64,17 +73,24 @@ final class FuzzMerge {
   private final class Lines implements ResultLog.Lines {
     private final Path file;
 
+    /** The last plan of each shard; a resumed campaign may have other seeds. */
+    private final Map<Shard, ShardPlan> plans = new LinkedHashMap<>();
+
+    private long runs;
+
     Lines(Path file) {
       this.file = file;
     }
 
     @Override
     public void header(LogHeader header) throws IOException {
+      header.plan().ifPresent(plan -> plans.put(plan.shard(), plan));
       merged = Optional.of(merged.isEmpty() ? header : merged.get().and(header, sameScenarios));
     }
 
     @Override
     public void run(RunRecord run, Build build) {
+      runs++;
       if (seen.add(run.scenario(), run.seed())) {
         tally.add(run);
         stored.add(build, 1);

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
+import dev.swarmsim.simulator.campaign.ShardCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +31,14 @@ record FuzzOutcome(
    * @param session the runs of this invocation
    * @param sources the scenarios, by name
    * @param stored run counts by build, and damaged lines
+   * @param gaps missing and unfinished shards
    */
   static FuzzOutcome of(
       CampaignTotals tally,
       CampaignReport.Invocation session,
       Map<String, LogHeader.Source> sources,
       StoredRuns stored,
+      List<ShardCoverage.Gap> gaps,
       CliContext context) {
     var sometimes = new TreeSet<String>();
     sources.values().forEach(source -> sometimes.addAll(source.sometimes()));
@@ -49,8 +52,8 @@ record FuzzOutcome(
                     Seeds.format(run.seed()));
     return new FuzzOutcome(
         new CampaignReport(
-            tally, session, stored.builds(), stored.damagedLines(), sometimes, repeat, file),
-        exitCode(tally, stored),
+            tally, session, stored.builds(), stored.damagedLines(), gaps, sometimes, repeat, file),
+        exitCode(tally, stored.damagedLines() > 0 || !gaps.isEmpty()),
         stored.problems(),
         Optional.empty());
   }
@@ -60,7 +63,7 @@ record FuzzOutcome(
     return new FuzzOutcome(report, exitCode, problems, error);
   }
 
-  private static int exitCode(CampaignTotals tally, StoredRuns stored) {
+  private static int exitCode(CampaignTotals tally, boolean runsAreMissing) {
     if (tally.runs(Verdict.ERROR) > 0) {
       return ExitCode.OUR_ERROR;
     }
@@ -70,9 +73,7 @@ record FuzzOutcome(
     if (tally.runs(Verdict.BROKEN) > 0) {
       return ExitCode.CHECK_FAILED;
     }
-    // A damaged line may have recorded a failure.
-    return tally.runs(Verdict.UNKNOWN) > 0 || stored.damagedLines() > 0
-        ? ExitCode.UNDECIDED
-        : ExitCode.HELD;
+    // A missing run may be a failure.
+    return tally.runs(Verdict.UNKNOWN) > 0 || runsAreMissing ? ExitCode.UNDECIDED : ExitCode.HELD;
   }
 }

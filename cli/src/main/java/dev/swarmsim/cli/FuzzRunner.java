@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
+import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -51,6 +52,7 @@ final class FuzzRunner {
    * @param jobs number of parallel runs
    * @param shard this machine's share of the seeds
    * @param out directory for the results
+   * @param shared directory in which all shards count their failures
    * @param resume whether to continue from existing results
    * @param sameScenarios whether to assume that scenarios match if they cannot be compared
    */
@@ -61,6 +63,7 @@ final class FuzzRunner {
       int jobs,
       Shard shard,
       Optional<Path> out,
+      Optional<Path> shared,
       boolean resume,
       boolean sameScenarios) {}
 
@@ -95,8 +98,17 @@ final class FuzzRunner {
             new CampaignReport.Invocation(fresh, wallNanos, Optional.of(ending)),
             sources,
             stored,
+            stoppedByOtherShards(campaign, ending),
             context)
         .withWriteError(Optional.ofNullable(writeError.get()));
+  }
+
+  /** Returns this shard as unfinished if it has no failure of its own to explain the stop. */
+  private List<ShardCoverage.Gap> stoppedByOtherShards(
+      Campaign campaign, CampaignStopReason ending) {
+    return ending == CampaignStopReason.FAILURES && tally.failures() == 0
+        ? List.of(new ShardCoverage.Gap(campaign.plan(), tally.runs(), false))
+        : List.of();
   }
 
   /** Returns whether to stop: after Ctrl-C, or once results can no longer be saved. */
@@ -142,14 +154,28 @@ final class FuzzRunner {
               + "\" contains results of an earlier campaign; add --resume to continue it, or choose"
               + " another directory");
     }
-    var header = new LogHeader(Version.build(), sources);
+    var header = new LogHeader(Version.build(), sources, Optional.of(campaign.plan()));
     try {
       Files.createDirectories(directory);
       try (ResultLog log =
           continues
               ? ResultLog.resume(file, header, plan.sameScenarios(), new SavedRuns(campaign, file))
               : ResultLog.create(file, header)) {
-        return play(campaign, run -> add(log, run, file));
+        var publisher =
+            new ShardPublisher(campaign, directory, plan.shared(), progress.nanoClock());
+        publisher.started(tally);
+        CampaignStopReason ending =
+            play(
+                campaign,
+                run ->
+                    save(
+                        file,
+                        () -> {
+                          log.add(run);
+                          publisher.saved(run);
+                        }));
+        save(file, () -> publisher.ended(ending));
+        return ending;
       }
     } catch (IOException failed) {
       throw writeError(file, failed);
@@ -185,9 +211,14 @@ final class FuzzRunner {
     }
   }
 
-  private void add(ResultLog log, RunRecord run, Path file) {
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  /** Stores the first write error, which stops the campaign but keeps its report. */
+  private void save(Path file, Write write) {
     try {
-      log.add(run);
+      write.run();
     } catch (IOException full) {
       writeError.compareAndSet(null, writeError(file, full));
     }

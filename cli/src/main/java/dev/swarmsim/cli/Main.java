@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -33,6 +34,15 @@ public final class Main {
   private static int execute(CliContext context, String... arguments) {
     var output = new StandardOutput();
     LineFeedWriter err = writer(new FileOutputStream(FileDescriptor.err));
+    String checks = context.environment().getOrDefault(CheckClassPath.VARIABLE, "");
+    if (!checks.isEmpty()) {
+      try {
+        Thread.currentThread().setContextClassLoader(CheckClassPath.open(checks));
+      } catch (UserErrorException invalid) {
+        err.println(InertText.of("error: " + invalid.getMessage()));
+        return invalid.exitCode();
+      }
+    }
     int exitCode = new Swarmsim(simulator(), context).execute(writer(output), err, arguments);
     Optional<String> loss = output.loss();
     loss.ifPresent(why -> err.println("error: cannot write all of the output: " + why));

@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.ReportFormat;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -31,5 +32,13 @@ final class ReportOptions {
    */
   ReportSink open(CliCommand command) {
     return ReportSink.open(output, command);
+  }
+
+  /** Prints annotations if the command runs under GitHub Actions. */
+  void annotate(List<String> annotations, CliCommand command, CliContext context) {
+    if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
+      // GitHub reads both streams, and JSON or XML must be alone on standard output.
+      annotations.forEach(line -> command.printAnnotation(line, format() != ReportFormat.TEXT));
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.report.GitHubAnnotations;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.text.Seeds;
@@ -19,15 +20,15 @@ import picocli.CommandLine.Parameters;
           + " (nothing broke, but a check could not reach a result)."
     },
     footer = {
-      "  swarmsim run scenarios/quorum-loss.yaml                  print the log and the checks",
-      "  swarmsim run scenarios/quorum-loss.yaml --seed 7 -v      another seed, with the full log",
-      "  swarmsim run scenarios/                                  run all, one line each",
-      "  swarmsim run scenarios/ --format junit -o report.xml     write a report for CI",
-      "  swarmsim run scenarios/quorum-loss.yaml --record run1    record the run for replay",
-      "  swarmsim run scenarios/quorum-loss.yaml --columns        show each manager's role",
-      "  swarmsim run scenarios/quorum-loss.yaml --html run.html  write an HTML report",
-      "  swarmsim run scenarios/quorum-loss.yaml --check-determinism",
-      "  swarmsim run scenarios/stale-read-from-a-cut-off-leader.yaml --history seen.html"
+      "  swarmsim run quorum-loss                              print the log and the checks",
+      "  swarmsim run quorum-loss --seed 7 -v                  another seed, with the full log",
+      "  swarmsim run scenarios/                               run all, one line each",
+      "  swarmsim run scenarios/ --format junit -o report.xml  write a report for CI",
+      "  swarmsim run quorum-loss --record run1                record the run for replay",
+      "  swarmsim run quorum-loss --columns                    show each manager's role",
+      "  swarmsim run quorum-loss --html run.html              write an HTML report",
+      "  swarmsim run quorum-loss --check-determinism",
+      "  swarmsim run stale-read-from-a-cut-off-leader --history seen.html"
     })
 final class RunCommand extends CliCommand {
   @Parameters(
@@ -108,6 +109,7 @@ final class RunCommand extends CliCommand {
             case TEXT -> batch.printText(files, sink::line);
             case JSON, JUNIT -> batch.report(files, reporting.format(), sink::line);
           };
+      reporting.annotate(GitHubAnnotations.of(outcomes), this, context);
       return exitCode(outcomes);
     }
   }

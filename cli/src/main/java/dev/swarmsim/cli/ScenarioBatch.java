@@ -131,10 +131,12 @@ final class ScenarioBatch {
                   }
                 });
     RunOptions watched = views.on(options, scenario, paint, lines);
+    long beganNanos = System.nanoTime();
     RunResult result = simulator.run(scenario, watched, log);
+    long wallNanos = System.nanoTime() - beganNanos;
     listener.end();
     views.done(file, scenario, result);
-    return new Outcome.Ran(file.toString(), result, logLines, followUp(file, result));
+    return new Outcome.Ran(file.toString(), result, logLines, followUp(file, result), wallNanos);
   }
 
   private FollowUpCommands followUp(Path file, RunResult result) {

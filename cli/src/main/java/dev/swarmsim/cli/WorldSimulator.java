@@ -23,7 +23,7 @@ final class WorldSimulator implements Simulator {
 
   @Override
   public List<ScenarioCatalogue.Entry> checks() {
-    return Checks.ALL.stream()
+    return Checks.available().stream()
         .map(kind -> new ScenarioCatalogue.Entry(kind.name(), kind.about()))
         .toList();
   }

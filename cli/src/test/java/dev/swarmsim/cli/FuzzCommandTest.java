@@ -75,7 +75,7 @@ class FuzzCommandTest {
     var said = shell.type("fuzz", holds.toString(), "--seeds", "0..3", "--out", out, "--resume");
 
     List<String> lines = Files.readAllLines(Path.of(out, "results.jsonl"));
-    assertEquals(5, lines.size());
+    assertEquals(6, lines.size(), "four runs, and a header for each range of seeds");
     assertTrue(said.out().startsWith("2 runs in "), said.out());
     assertTrue(said.out().contains("\nincluding 2 earlier runs: held 4, "), said.out());
   }
@@ -212,7 +212,7 @@ class FuzzCommandTest {
     Path earlier = Files.writeString(folder.resolve("earlier.txt"), "earlier");
 
     var full = shell.type("run", holds.toString(), "--format", "junit", "-o", "/dev/full");
-    var wrong = shell.type("fuzz", holds.toString(), "-o", folder + "/none/report", "--jobs", "1");
+    var wrong = shell.type("fuzz", holds.toString(), "-o", earlier + "/report", "--jobs", "1");
     var refused =
         shell.type("report", holds.toString(), "-o", earlier.toString(), "--frame", "99h");
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /**
  * Expected outputs in files; {@code -Dgolden.rewrite=true} writes them anew. Reports name the
- * commit that was built, which is not compared.
+ * commit that was built and real times, which are not compared.
  */
 final class Golden {
   private static final Path FOLDER = Path.of("src/test/resources/dev/swarmsim/cli/golden");
@@ -17,7 +17,10 @@ final class Golden {
   private Golden() {}
 
   static void check(String name, String output) {
-    String actual = output.replaceAll("(\"commit\"(:| value=) ?)\"[^\"]*\"", "$1\"COMMIT\"");
+    String actual =
+        output
+            .replaceAll("(\"commit\"(:| value=) ?)\"[^\"]*\"", "$1\"COMMIT\"")
+            .replaceAll(" time=\"[0-9.]+\"", " time=\"SECONDS\"");
     Path file = FOLDER.resolve(name);
     try {
       if (Boolean.getBoolean("golden.rewrite")) {

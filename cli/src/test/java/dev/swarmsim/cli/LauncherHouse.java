@@ -36,7 +36,7 @@ final class LauncherHouse {
       Files.createDirectories(root.resolve("jdks"));
       Files.createDirectories(root.resolve("bin"));
       Files.copy(LAUNCHER, launcher());
-write(file("packaging/start.sh"), Files.readString(Path.of("../packaging/start.sh")));
+      write(file("packaging/start.sh"), Files.readString(Path.of("../packaging/start.sh")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

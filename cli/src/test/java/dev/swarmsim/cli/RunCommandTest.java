@@ -197,6 +197,19 @@ class RunCommandTest {
   }
 
   @Test
+  void failuresAreAnnotatedAtTheirLineUnderGitHubActions() {
+    var actions = new Shell(new WorldSimulator()).with("GITHUB_ACTIONS", "true");
+    String failing = "../docs/examples/slow-failover.yaml";
+
+    var said = actions.type("run", failing, Shell.MISTAKEN, "--format", "junit");
+
+    assertFalse(said.out().contains("::error"));
+    assertTrue(said.err().contains("\n::error file=" + failing + ",line="), said.err());
+    assertTrue(said.err().contains(",title=invalid scenario::"), said.err());
+    assertFalse(said.err().contains(",line=1,"), said.err());
+  }
+
+  @Test
   void aReportThatCannotBeWrittenIsRefusedBeforeAnythingRuns(@TempDir Path folder) {
     var world = FakeSimulator.held();
     String report = folder.toString();

@@ -1,17 +1,22 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioBuilder;
 import dev.swarmsim.simulator.scenario.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Builder for a {@link SimulatedSwarm}. Unspecified settings have Docker's defaults. */
 public final class SwarmBuilder {
   private Scenario scenario;
   private RunOptions options = RunOptions.DEFAULT;
+  private final List<Supplier<? extends CustomCheck>> checks = new ArrayList<>();
 
   SwarmBuilder(int managers, int workers) {
     if (managers < 1 || workers < 0) {
@@ -55,6 +60,12 @@ public final class SwarmBuilder {
     return this;
   }
 
+  /** Adds a check; the factory must return a new instance on each call. */
+  public SwarmBuilder checkedBy(Supplier<? extends CustomCheck> check) {
+    checks.add(check);
+    return this;
+  }
+
   /** Boots the machines and forms the swarm. */
   public SimulatedSwarm start() {
     return new SimulatedSwarm(this);
@@ -69,6 +80,10 @@ public final class SwarmBuilder {
   }
 
   RunOptions options() {
-    return options;
+    RunOptions checked = options;
+    for (Supplier<? extends CustomCheck> check : checks) {
+      checked = checked.checkedBy(check);
+    }
+    return checked;
   }
 }

@@ -1,12 +1,12 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
+import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.stored.Build;
@@ -29,6 +29,7 @@ import javax.xml.stream.XMLStreamException;
  * @param invocation the runs of this invocation
  * @param builds how many runs there are of each build
  * @param damagedLines how many lines of stored results cannot be read
+ * @param gaps missing and unfinished shards
  * @param sometimes the marks that at least one run should reach
  * @param repeat the command that repeats a run
  * @param file the file of a run's scenario
@@ -38,11 +39,13 @@ public record CampaignReport(
     Invocation invocation,
     Map<Build, Long> builds,
     long damagedLines,
+    List<ShardCoverage.Gap> gaps,
     Collection<String> sometimes,
     Function<RunRecord, String> repeat,
     Function<RunRecord, String> file) {
   private static final double NANOS = 1e9;
   private static final int LONGEST_TEXT_LINES = 4;
+  private static final int MAX_LISTED_GAPS = 10;
 
   /**
    * One invocation of a campaign, which may have been resumed several times.
@@ -64,6 +67,7 @@ public record CampaignReport(
     lines.add(speed());
     invocation.ending().flatMap(this::early).ifPresent(lines::add);
     lines.add(verdicts());
+    lines.addAll(gapLines());
     if (builds.keySet().stream().anyMatch(build::isOtherThan)) {
       lines.add(otherBuilds(build));
     }
@@ -90,6 +94,26 @@ public record CampaignReport(
     tally.reached().forEach((mark, runs) -> lines.add(format("  %,10d  %s", runs, mark)));
     for (String missed : tally.missed(sometimes)) {
       lines.add("  never       " + missed + " (try more seeds or other faults)");
+    }
+    return lines;
+  }
+
+  private List<String> gapLines() {
+    var lines = new ArrayList<String>();
+    for (ShardCoverage.Gap gap : gaps.subList(0, Math.min(gaps.size(), MAX_LISTED_GAPS))) {
+      lines.add(
+          format(
+              "incomplete: shard %s of seeds %s is %s (%,d of %,d runs); %s",
+              gap.plan().shard(),
+              gap.plan().ranges(),
+              gap.missing() ? "missing" : "unfinished",
+              gap.runs(),
+              gap.plan().runs(),
+              gap.missing() ? "run it, or name its directory" : "continue it with --resume"));
+    }
+    if (gaps.size() > MAX_LISTED_GAPS) {
+      lines.add(
+          format("incomplete: %,d more; --format json lists all", gaps.size() - MAX_LISTED_GAPS));
     }
     return lines;
   }
@@ -125,9 +149,11 @@ public record CampaignReport(
       case SEEDS -> Optional.empty();
       case FAILURES ->
           Optional.of(
-              format(
-                  "stopped early: %,d runs failed; raise --failures to continue",
-                  invocation.runs().failures()));
+              invocation.runs().failures() == 0
+                  ? "stopped early: the shards together reached the --failures limit"
+                  : format(
+                      "stopped early: %,d runs failed; raise --failures to continue",
+                      invocation.runs().failures()));
       case TIME -> Optional.of("stopped early: reached the --time limit");
       case INTERRUPTED -> Optional.of("stopped early: interrupted");
     };
@@ -158,24 +184,14 @@ public record CampaignReport(
     return tally.groups().stream()
         .map(
             group ->
-                "::error file="
-                    + property(file.apply(group.quickest()))
-                    + ",line=1,title="
-                    + property(group.signature())
-                    + "::"
-                    + data(
-                        group.quickest().failure().map(Failure::text).orElse("")
-                            + "\nrepeat with: "
-                            + repeat.apply(group.quickest())))
+                GitHubAnnotations.error(
+                    file.apply(group.quickest()),
+                    1,
+                    group.signature(),
+                    group.quickest().failure().map(Failure::text).orElse("")
+                        + "\nrepeat with: "
+                        + repeat.apply(group.quickest())))
         .toList();
-  }
-
-  private static String data(String text) {
-    return InertText.of(text).replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
-  }
-
-  private static String property(String text) {
-    return data(text).replace(":", "%3A").replace(",", "%2C");
   }
 
   /** Returns the report as JSON, without a trailing line feed. */
@@ -196,6 +212,7 @@ public record CampaignReport(
             .put("session", part.build())
             .put("builds", builds.entrySet().stream().map(CampaignReport::json).toList())
             .put("damagedLines", damagedLines)
+            .put("incompleteShards", gaps.stream().map(CampaignReport::json).toList())
             .put("failures", tally.groups().stream().map(this::json).toList())
             .put("reached", tally.reached())
             .put("missed", List.copyOf(tally.missed(sometimes))));
@@ -206,6 +223,16 @@ public record CampaignReport(
         .put("swarmsim", made.getKey().version())
         .put("commit", made.getKey().commit())
         .put("runs", made.getValue())
+        .build();
+  }
+
+  private static Map<String, Object> json(ShardCoverage.Gap gap) {
+    return new JsonObject()
+        .put("shard", gap.plan().shard().toString())
+        .put("seeds", gap.plan().ranges())
+        .put("missing", gap.missing())
+        .put("runs", gap.runs())
+        .put("plannedRuns", gap.plan().runs())
         .build();
   }
 
@@ -232,6 +259,7 @@ public record CampaignReport(
       out.declaration();
       out.open("testsuites", "name", "swarmsim " + build.version());
       List<CampaignTotals.Group> groups = tally.groups();
+      String seconds = format("%.3f", invocation.wallNanos() / NANOS);
       out.open(
           "testsuite",
           "name",
@@ -241,15 +269,25 @@ public record CampaignReport(
           "failures",
           Integer.toString(groups.size()),
           "errors",
-          "0",
+          gaps.isEmpty() ? "0" : "1",
           "skipped",
           "0",
           "time",
-          format("%.3f", invocation.wallNanos() / NANOS));
+          seconds);
       out.open("properties");
       out.empty("property", "name", "commit", "value", build.commit());
       out.close();
-      out.open("testcase", "name", format("%d runs", tally.runs()), "classname", "campaign");
+      out.open(
+          "testcase",
+          "name",
+          format("%d runs", tally.runs()),
+          "classname",
+          "campaign",
+          "time",
+          seconds);
+      if (!gaps.isEmpty()) {
+        out.text("error", "shards are missing or unfinished", String.join("\n", gapLines()));
+      }
       out.close();
       for (CampaignTotals.Group group : groups) {
         RunRecord run = group.quickest();
@@ -260,7 +298,9 @@ public record CampaignReport(
             "classname",
             run.scenario(),
             "file",
-            file.apply(run));
+            file.apply(run),
+            "time",
+            "0");
         out.text(
             "failure",
             format("%d runs", group.runs()),

@@ -6,15 +6,17 @@ import dev.swarmsim.simulator.stored.Build;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 
 /**
- * Formats verdicts as JUnit XML: one suite per file, one test case per check, times in virtual
- * seconds. A run that fails without a broken check gets an extra failing case, {@code verdict}.
+ * Formats verdicts as JUnit XML: one suite per file, one test case per check. Times are real
+ * seconds; all checks run together, so each gets an equal share. A run that fails without a broken
+ * check gets an extra failing case, {@code verdict}.
  */
 final class JUnitReport {
-  private static final int NANOS_DIGITS = 9;
+  private static final int MILLIS_DIGITS = 3;
 
   private JUnitReport() {}
 
@@ -53,17 +55,19 @@ final class JUnitReport {
           0,
           (int) ran.count(CheckResult.Outcome.UNDECIDED)
         },
-        seconds(ran.result().virtualNanos()));
+        seconds(ran.wallNanos()));
+    long caseNanos = ran.wallNanos() / Math.max(cases, 1);
     out.open("properties");
     out.empty("property", "name", "seed", "value", Seeds.format(ran.result().seed()));
     out.empty("property", "name", "traceHash", "value", ran.result().traceHash());
     out.empty("property", "name", "commit", "value", build.commit());
+    out.empty("property", "name", "virtualSeconds", "value", seconds(ran.result().virtualNanos()));
     out.close();
     for (CheckResult check : ran.result().checks()) {
-      check(out, ran, check, excused);
+      check(out, ran, check, excused, caseNanos);
     }
     if (verdictCase) {
-      openCase(out, "verdict", ran.result().scenario(), ran.file(), 0);
+      openCase(out, "verdict", ran.result().scenario(), ran.file(), 0, caseNanos);
       out.text(
           "failure",
           "the run did not end with the expected verdict",
@@ -73,9 +77,10 @@ final class JUnitReport {
     out.close();
   }
 
-  private static void check(IndentedXml out, Outcome.Ran ran, CheckResult check, boolean excused)
+  private static void check(
+      IndentedXml out, Outcome.Ran ran, CheckResult check, boolean excused, long nanos)
       throws XMLStreamException {
-    openCase(out, check.name(), ran.result().scenario(), ran.file(), check.line());
+    openCase(out, check.name(), ran.result().scenario(), ran.file(), check.line(), nanos);
     String message = check.detail().isEmpty() ? "broken" : check.detail();
     switch (check.outcome()) {
       case HELD -> {}
@@ -94,7 +99,7 @@ final class JUnitReport {
   private static void invalid(IndentedXml out, Outcome.Invalid invalid) throws XMLStreamException {
     open(out, invalid.file(), invalid.file(), new int[] {1, 0, 1, 0}, "0");
     openCase(
-        out, "is a scenario", invalid.file(), invalid.file(), invalid.problems().get(0).line());
+        out, "is a scenario", invalid.file(), invalid.file(), invalid.problems().get(0).line(), 0);
     var text = new StringBuilder();
     invalid.problems().forEach(problem -> text.append(problem.render()));
     out.text("error", invalid.problems().get(0).message(), text.toString());
@@ -123,7 +128,8 @@ final class JUnitReport {
         seconds);
   }
 
-  private static void openCase(IndentedXml out, String name, String suite, String file, int line)
+  private static void openCase(
+      IndentedXml out, String name, String suite, String file, int line, long nanos)
       throws XMLStreamException {
     if (line > 0) {
       out.open(
@@ -135,13 +141,17 @@ final class JUnitReport {
           "file",
           file,
           "line",
-          Integer.toString(line));
+          Integer.toString(line),
+          "time",
+          seconds(nanos));
     } else {
-      out.open("testcase", "name", name, "classname", suite, "file", file);
+      out.open("testcase", "name", name, "classname", suite, "file", file, "time", seconds(nanos));
     }
   }
 
   private static String seconds(long nanos) {
-    return BigDecimal.valueOf(nanos, NANOS_DIGITS).stripTrailingZeros().toPlainString();
+    return BigDecimal.valueOf(TimeUnit.NANOSECONDS.toMillis(nanos), MILLIS_DIGITS)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 }

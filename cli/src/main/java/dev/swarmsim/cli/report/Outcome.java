@@ -19,11 +19,18 @@ public sealed interface Outcome {
    *
    * @param log the log; empty unless {@code --verbose} was given
    * @param followUp suggested follow-up commands
+   * @param wallNanos how long it took, in real nanoseconds; 0 if not measured
    */
-  record Ran(String file, RunResult result, List<StoryLine> log, FollowUpCommands followUp)
+  record Ran(
+      String file, RunResult result, List<StoryLine> log, FollowUpCommands followUp, long wallNanos)
       implements Outcome {
     public Ran {
       log = List.copyOf(log);
+    }
+
+    /** Creates an outcome whose real time was not measured. */
+    public Ran(String file, RunResult result, List<StoryLine> log, FollowUpCommands followUp) {
+      this(file, result, log, followUp, 0);
     }
 
     @Override

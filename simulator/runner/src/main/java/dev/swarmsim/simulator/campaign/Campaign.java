@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.SeedRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -52,6 +54,18 @@ public final class Campaign {
    */
   public boolean skip(RunRecord run) {
     return done.add(run.scenario(), run.seed());
+  }
+
+  /** Returns the seeds and the shard. */
+  public ShardPlan plan() {
+    var seeds = new TreeMap<String, SeedRange>();
+    scenarios.forEach(one -> seeds.put(one.scenario().name(), one.seeds()));
+    return new ShardPlan(shard, seeds);
+  }
+
+  /** Raises the number of failures that the stop rules see to the total of all shards. */
+  public void failuresOfAllShards(long total) {
+    failures.accumulateAndGet(total, Math::max);
   }
 
   /** Returns the maximum number of runs, including skipped ones. */

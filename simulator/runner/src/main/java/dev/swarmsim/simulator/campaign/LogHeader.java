@@ -19,13 +19,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Header of a results file. It is the first line, and is repeated wherever another build resumes
- * the campaign.
+ * Header of a results file. It is the first line, and is repeated wherever the campaign is resumed
+ * by another build or with other seeds.
  *
  * @param build the build that produced the following results
  * @param scenarios the scenarios, by name
+ * @param plan the seeds and the shard; empty in files of older builds
  */
-public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
+public record LogHeader(
+    Build build, NavigableMap<String, Source> scenarios, Optional<ShardPlan> plan) {
   private static final long SCHEMA_VERSION = 2;
 
   /** Result of comparing two scenarios with the same name. */
@@ -110,6 +112,11 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
     scenarios = Collections.unmodifiableNavigableMap(new TreeMap<>(scenarios));
   }
 
+  /** Creates a header without a plan. */
+  public LogHeader(Build build, NavigableMap<String, Source> scenarios) {
+    this(build, scenarios, Optional.empty());
+  }
+
   /**
    * Checks that a campaign can resume from these results.
    *
@@ -174,15 +181,15 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
   String toJson() {
     var sources = new TreeMap<String, Object>();
     scenarios.forEach((name, source) -> sources.put(name, source.json()));
-    return Checksum.seal(
-        Json.compact(
-            new JsonObject()
-                .put("schemaVersion", SCHEMA_VERSION)
-                .put("swarmsim", build.version())
-                .put("commit", build.commit())
-                .put("java", build.java())
-                .put("scenarios", sources)
-                .build()));
+    var json =
+        new JsonObject()
+            .put("schemaVersion", SCHEMA_VERSION)
+            .put("swarmsim", build.version())
+            .put("commit", build.commit())
+            .put("java", build.java())
+            .put("scenarios", sources);
+    plan.ifPresent(known -> known.addTo(json));
+    return Checksum.seal(Json.compact(json.build()));
   }
 
   /** Parses a line; empty if it is not a header. */
@@ -197,7 +204,10 @@ public record LogHeader(Build build, NavigableMap<String, Source> scenarios) {
         sources.forEach(
             (name, source) -> scenarios.put((String) name, Source.ofJson((Map<?, ?>) source)));
         return Optional.of(
-            new LogHeader(new Build(swarmsim, text(map, "commit"), text(map, "java")), scenarios));
+            new LogHeader(
+                new Build(swarmsim, text(map, "commit"), text(map, "java")),
+                scenarios,
+                ShardPlan.ofJson(map)));
       }
       return Optional.empty();
     } catch (JsonException | ClassCastException | NullPointerException other) {

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * per run.
  *
  * <p>Each line is written before the next run starts, so a killed process loses no finished run. A
- * different build that resumes the campaign adds its own header.
+ * different build that resumes the campaign adds its own header, as does a change of seeds.
  */
 public final class ResultLog implements AutoCloseable {
   /** Name of the file in the output directory. */
@@ -37,7 +37,8 @@ public final class ResultLog implements AutoCloseable {
     void run(RunRecord run, Build build);
 
     /**
-     * Receives the header of the following runs: at the start, and whenever the build changes.
+     * Receives the header of the following runs: at the start, and whenever the build or the plan
+     * changes.
      *
      * @throws IOException to stop reading
      */
@@ -111,7 +112,12 @@ public final class ResultLog implements AutoCloseable {
     if (!endsWithLine(file)) {
       log.line("");
     }
-    if (reader.header.filter(known -> !known.build().isOtherThan(header.build())).isEmpty()) {
+    if (reader
+        .header
+        .filter(
+            known ->
+                !known.build().isOtherThan(header.build()) && known.plan().equals(header.plan()))
+        .isEmpty()) {
       log.line(header.toJson());
     }
     return log;

@@ -1,8 +1,13 @@
 package dev.swarmsim.simulator.campaign;
 
+import dev.swarmsim.simulator.scenario.SeedRange;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * Set of (scenario, seed) pairs. Needs about one bit per run, since a campaign's seeds are
@@ -11,7 +16,7 @@ import java.util.Map;
 public final class RunSet {
   private static final int BLOCK = 1024;
 
-  private final Map<String, Map<Long, BitSet>> blocks = new HashMap<>();
+  private final Map<String, NavigableMap<Long, BitSet>> blocks = new HashMap<>();
 
   /**
    * Adds a run.
@@ -21,7 +26,7 @@ public final class RunSet {
   public boolean add(String scenario, long seed) {
     BitSet block =
         blocks
-            .computeIfAbsent(scenario, name -> new HashMap<>())
+            .computeIfAbsent(scenario, name -> new TreeMap<>())
             .computeIfAbsent(Math.floorDiv(seed, BLOCK), number -> new BitSet());
     int place = Math.floorMod(seed, BLOCK);
     boolean added = !block.get(place);
@@ -29,9 +34,24 @@ public final class RunSet {
     return added;
   }
 
+  /** Returns the seeds of a scenario that are in a range. */
+  LongStream seeds(String scenario, SeedRange range) {
+    return blocksOf(scenario)
+        .subMap(Math.floorDiv(range.first(), BLOCK), true, Math.floorDiv(range.last(), BLOCK), true)
+        .entrySet()
+        .stream()
+        .flatMapToLong(
+            block -> block.getValue().stream().mapToLong(bit -> block.getKey() * BLOCK + bit))
+        .filter(seed -> seed >= range.first() && seed <= range.last());
+  }
+
+  private NavigableMap<Long, BitSet> blocksOf(String scenario) {
+    return blocks.getOrDefault(scenario, Collections.emptyNavigableMap());
+  }
+
   /** Returns whether the run is in the set. */
   boolean contains(String scenario, long seed) {
-    BitSet block = blocks.getOrDefault(scenario, Map.of()).get(Math.floorDiv(seed, BLOCK));
+    BitSet block = blocksOf(scenario).get(Math.floorDiv(seed, BLOCK));
     return block != null && block.get(Math.floorMod(seed, BLOCK));
   }
 }

@@ -17,12 +17,12 @@ import java.util.function.LongSupplier;
 /**
  * Runs one seed of a campaign.
  *
- * <p>Every twentieth seed is repeated over the other wire, which checks both determinism and that
- * the wires are equivalent. A different trace is a failure, reported with the first differing
- * event.
+ * <p>One seed in twenty is repeated over the other wire, which checks both determinism and that the
+ * wires are equivalent. A different trace is a failure, reported with the first differing event.
  */
 final class SeedRunner {
   private static final int REPEATED_ONE_IN = 20;
+  private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
   private static final String DETERMINISM = "determinism";
 
   private final RunOptions options;
@@ -37,7 +37,7 @@ final class SeedRunner {
     long began = nanoClock.getAsLong();
     try {
       RunResult result = once(scenario, options.withSeed(seed));
-      boolean repeated = Math.floorMod(seed, REPEATED_ONE_IN) == 0;
+      boolean repeated = isRepeated(seed);
       Optional<Failure> differs = repeated ? differs(scenario, seed, result) : Optional.empty();
       Verdict verdict = differs.isPresent() ? Verdict.NOT_DETERMINISTIC : verdict(result);
       return new RunRecord(
@@ -57,6 +57,15 @@ final class SeedRunner {
       // Includes OutOfMemoryError: the next seeds may need less memory.
       return failed(scenario, seed, failed, nanoClock.getAsLong() - began);
     }
+  }
+
+  /**
+   * Selects one seed of each block of twenty, at a hashed position. With a fixed position, two of
+   * eight shards would get all the repeated runs.
+   */
+  static boolean isRepeated(long seed) {
+    long hash = (Math.floorDiv(seed, REPEATED_ONE_IN) * GOLDEN_RATIO) >>> Integer.SIZE;
+    return Math.floorMod(seed, REPEATED_ONE_IN) == (hash * REPEATED_ONE_IN) >>> Integer.SIZE;
   }
 
   private static RunResult once(Scenario scenario, RunOptions options) {

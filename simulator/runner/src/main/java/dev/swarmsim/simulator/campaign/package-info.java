@@ -7,6 +7,10 @@
  * {@link dev.swarmsim.simulator.campaign.RunRecord} for each run, so a killed campaign can resume.
  * {@link dev.swarmsim.simulator.campaign.CampaignTotals} sums up the results.
  *
+ * <p>Many machines share only files. Each process runs a {@link ShardPlan}, publishes a {@link
+ * ShardStatus}, and stops on {@link SharedFailures}. {@link ShardCoverage} finds what a merge
+ * lacks.
+ *
  * <p>This package prints nothing, starts no threads and reads no clock. The caller supplies the
  * executor and the clock, so tests can control both.
  */

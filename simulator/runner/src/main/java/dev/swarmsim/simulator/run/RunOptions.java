@@ -2,6 +2,9 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.check.CustomCheck;
+import dev.swarmsim.simulator.check.CustomChecks;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.why.Chronicle;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Options for running a scenario.
@@ -93,6 +97,24 @@ public record RunOptions(
   /** Returns a copy with an additional observer of Raft members and transactions. */
   public RunOptions watchedBy(SwarmObserver observer) {
     return watchedBy(Observer.of(observer));
+  }
+
+  /**
+   * Returns a copy with an additional check, which runs whichever checks the scenario names.
+   *
+   * @param check returns a new instance on each call
+   */
+  public RunOptions checkedBy(Supplier<? extends CustomCheck> check) {
+    return watchedBy(new AddedCheck(CustomChecks.kind(check)));
+  }
+
+  /** Returns the checks from {@link #checkedBy} and from the class path. */
+  List<Checks.Kind> customChecks() {
+    return CustomChecks.installedAnd(
+        observers.stream()
+            .filter(AddedCheck.class::isInstance)
+            .map(AddedCheck.class::cast)
+            .map(AddedCheck::kind));
   }
 
   /** Returns a copy that stops early. Later checks remain undecided. */

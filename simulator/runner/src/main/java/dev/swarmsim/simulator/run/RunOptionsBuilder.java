@@ -86,10 +86,10 @@ public final class RunOptionsBuilder {
 
   /**
    * Removes the observers, trace consumer and chronicle, so that the options can be reused for
-   * another run.
+   * another run. Custom checks stay.
    */
   public RunOptionsBuilder unwatched() {
-    observers.clear();
+    observers.removeIf(observer -> !(observer instanceof AddedCheck));
     trace = Optional.empty();
     chronicle = Optional.empty();
     return this;

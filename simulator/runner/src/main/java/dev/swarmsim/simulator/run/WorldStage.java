@@ -55,7 +55,7 @@ public final class WorldStage implements Stage {
   private static WorldStage poweredOff(
       Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> log) {
     var breaches = new BreachDesk();
-    var checks = new Checks(Checks.names(), breaches::add);
+    var checks = Checks.allWith(options.customChecks(), breaches::add);
     return new WorldStage(scenario, nodes, options, log, true, checks, breaches);
   }
 
@@ -95,7 +95,9 @@ public final class WorldStage implements Stage {
     if (explains) {
       observers.add(chronicle);
     }
-    options.observers().forEach(observers::add);
+    options.observers().stream()
+        .filter(one -> !(one instanceof AddedCheck))
+        .forEach(observers::add);
     this.facts = new WorldFacts(world);
     this.files = scenario.files()::open;
     this.launcher = new DockerLauncher(world, files);

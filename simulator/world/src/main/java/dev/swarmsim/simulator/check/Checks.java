@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Registry of all checks, and dispatcher of events to those that a scenario enables.
@@ -23,7 +24,7 @@ public final class Checks {
    */
   public record Kind(String name, String about, Check.Factory factory) {}
 
-  /** All checks, in report order. Add a row here to register a new check. */
+  /** The built-in checks, in report order. Add a row here to register a new check. */
   public static final List<Kind> ALL =
       List.of(
           new Kind(
@@ -130,8 +131,13 @@ public final class Checks {
    * @param violations receives each violation of an enabled check
    */
   public Checks(Collection<String> names, Consumer<Violation> violations) {
+    this(names, CustomChecks.installed(), violations);
+  }
+
+  /** Creates the checks of a run, where {@code names} may also name the given custom checks. */
+  public Checks(Collection<String> names, List<Kind> custom, Consumer<Violation> violations) {
     this.kinds =
-        ALL.stream()
+        Stream.concat(ALL.stream(), custom.stream())
             .filter(
                 kind -> names.contains(kind.name()) || kind.name().equals("state-machine-safety"))
             // It records the committed history, so it must run first.
@@ -149,9 +155,20 @@ public final class Checks {
     return kind.name().equals("state-machine-safety");
   }
 
-  /** Returns the names of all checks. */
+  /** Returns the built-in checks and those on the class path. */
+  public static List<Kind> available() {
+    return Stream.concat(ALL.stream(), CustomChecks.installed().stream()).toList();
+  }
+
+  /** Creates all built-in checks and the given custom ones. */
+  public static Checks allWith(List<Kind> custom, Consumer<Violation> violations) {
+    return new Checks(
+        Stream.concat(ALL.stream(), custom.stream()).map(Kind::name).toList(), custom, violations);
+  }
+
+  /** Returns the names of all {@linkplain #available available} checks. */
   public static List<String> names() {
-    return ALL.stream().map(Kind::name).toList();
+    return available().stream().map(Kind::name).toList();
   }
 
   /** Dispatches the start of a member. */

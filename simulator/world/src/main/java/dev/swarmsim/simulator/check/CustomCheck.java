@@ -5,9 +5,9 @@ package dev.swarmsim.simulator.check;
  * library works. Any other exception also fails the check, and is reported with its location.
  *
  * <p>Pass it to {@code RunOptions.checkedBy}, or name its class in {@code
- * META-INF/services/dev.swarmsim.simulator.check.CustomCheck} to add it to every run. Each Raft group
- * of each run gets a new instance, which is called on one thread. It must not use the real clock or
- * unseeded randomness, or failures will not repeat.
+ * META-INF/services/dev.swarmsim.simulator.check.CustomCheck} to add it to every run. Each Raft
+ * group of each run gets a new instance, which is called on one thread. It must not use the real
+ * clock or unseeded randomness, or failures will not repeat.
  */
 public interface CustomCheck extends StepCheck {
   /** Returns a one-line description for {@code swarmsim list checks}. */

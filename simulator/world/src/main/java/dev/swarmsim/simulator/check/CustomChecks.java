@@ -1,16 +1,17 @@
 package dev.swarmsim.simulator.check;
 
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.ServiceLoader;
 
 /** Finds and validates {@link CustomCheck}s. */
 public final class CustomChecks {
   /** Loaded on first use. */
   private static final class Installed {
-    private static final List<Checks.Kind> KINDS = load(Thread.currentThread().getContextClassLoader());
+    private static final List<Checks.Kind> KINDS =
+        load(Thread.currentThread().getContextClassLoader());
   }
 
   private CustomChecks() {}
@@ -51,7 +52,10 @@ public final class CustomChecks {
     if (Checks.ALL.stream().anyMatch(builtIn -> builtIn.name().equals(name))) {
       throw new IllegalArgumentException(subject + ", like a built-in check; rename it");
     }
-    return new Checks.Kind(name, sample.about(), (shared, violations) -> new CustomCheckAdapter(factory.get(), violations));
+    return new Checks.Kind(
+        name,
+        sample.about(),
+        (shared, violations) -> new CustomCheckAdapter(factory.get(), violations));
   }
 
   /** Of two rows with the same name and description, the later one counts. */
@@ -60,8 +64,9 @@ public final class CustomChecks {
     for (Checks.Kind kind : kinds.toList()) {
       Checks.Kind earlier = byName.put(kind.name(), kind);
       if (earlier != null && !earlier.about().equals(kind.about())) {
-        throw new IllegalArgumentException("two checks are named \"%s\" (%s; %s); rename one"
-            .formatted(kind.name(), earlier.about(), kind.about()));
+        throw new IllegalArgumentException(
+            "two checks are named \"%s\" (%s; %s); rename one"
+                .formatted(kind.name(), earlier.about(), kind.about()));
       }
     }
     return List.copyOf(byName.values());

@@ -6,7 +6,7 @@
  * there. {@code swarmsim list checks}, {@code always:} in scenarios, spelling suggestions and
  * metrics follow from the row. Extend {@link StoreCheck} to check committed transactions (example:
  * {@link TasksHaveServices}), or implement {@link StepCheck} to check Raft steps (example: {@link
- * OneLeaderPerTerm}).
+ * OneLeaderPerTerm}). Checks outside this project implement {@link CustomCheck}.
  *
  * <p>Checks only observe, so enabling one does not change what the swarm does. They see each Raft
  * step before its effects are executed, and each committed transaction once. {@link SharedHistory}
