@@ -1,0 +1,76 @@
+package dev.swarmsim.server.classroom;
+
+import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.scenario.text.TextException;
+import java.util.List;
+import java.util.Optional;
+/** Limits that are checked before a request enters a seat's world. */
+final class SeatLimits {
+  static final int MAX_MACHINES = 50;
+  static final int MAX_SPEED = 100;
+  static final int MAX_REPLICAS = 200;
+  static final int MAX_SERVICES = 30;
+  static final int MAX_WORLDS = 3;
+  static final int MAX_RUNNING_COMMANDS = 16;
+  static final int MAX_BODY_BYTES = 64 << 10;
+  private static final int MAX_SKIP_SECONDS = 600;
+
+  private SeatLimits() {}
+
+  /** Rejects too high a speed and too long a skip. */
+  static void checkTime(HttpRequest request) {
+    try {
+      if (request.path().equals("/speed") && number(request, "to") > MAX_SPEED) {
+        throw new ClassroomException(400, "The speed of a seat is at most " + MAX_SPEED + ".");
+      }
+      if (request.path().equals("/skip") && skippedSeconds(request) > MAX_SKIP_SECONDS) {
+        throw new ClassroomException(400, "A seat skips at most " + MAX_SKIP_SECONDS + " s at a time.");
+      }
+    } catch (NumberFormatException | TextException malformed) {
+      // The route reads the same value and reports the error.
+    }
+  }
+
+  private static double skippedSeconds(HttpRequest request) throws TextException {
+    Optional<String> duration = request.parameter("for");
+    return duration.isPresent() ? Durations.parse(duration.get()) / 1e9 : number(request, "seconds");
+  }
+
+  private static double number(HttpRequest request, String name) {
+    return Double.parseDouble(request.parameter(name).orElse("0"));
+  }
+
+  /** Returns why a control request exceeds the limits for services and replicas, if it does. */
+  static Optional<String> rejection(ControlRequest request, StoreView store) {
+    if (!request.hasCreateService() && !request.hasUpdateService()) {
+      return Optional.empty();
+    }
+    List<Service> services = store.all(ObjectKind.SERVICE);
+    if (request.hasCreateService() && services.size() >= MAX_SERVICES) {
+      return Optional.of("a seat has at most " + MAX_SERVICES + " services; remove one first");
+    }
+    int nodes = store.all(ObjectKind.NODE).size();
+    long requested = replicas(request.hasCreateService() ? request.getCreateService().getSpec() : request.getUpdateService().getSpec(), nodes);
+    long elsewhere = services.stream().filter(service -> !service.getId().equals(request.getUpdateService().getId()))
+        .mapToLong(service -> replicas(service.getSpec(), nodes)).sum();
+    return requested > Math.max(0, MAX_REPLICAS - elsewhere)
+        ? Optional.of("a seat has at most %d replicas; this service requests %d and the other services have %d".formatted(MAX_REPLICAS, requested, elsewhere))
+        : Optional.empty();
+  }
+
+  private static long replicas(ServiceSpec spec, int nodes) {
+    return switch (spec.getModeCase()) {
+      case REPLICATED -> spec.getReplicated().getReplicas();
+      // Completed tasks of a job stay in the store.
+      case REPLICATED_JOB -> spec.getReplicatedJob().getTotalCompletions();
+      case GLOBAL, GLOBAL_JOB -> nodes;
+      case MODE_NOT_SET -> 1;
+    };
+  }
+}

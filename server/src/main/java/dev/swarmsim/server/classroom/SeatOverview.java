@@ -1,0 +1,62 @@
+package dev.swarmsim.server.classroom;
+
+import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.page.QuorumState;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.run.NodeView;
+import dev.swarmsim.simulator.run.WorldStage;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+/** Summarizes a seat's swarm for the teacher's page. */
+final class SeatOverview {
+  /** A busy world must not delay the summary of all seats. */
+  private static final long TIMEOUT_MILLIS = 1_000;
+
+  private SeatOverview() {}
+
+  static CompletableFuture<JsonObject> of(SeatSwarm swarm, String branch) {
+    Optional<LiveWorld> live = swarm.world(branch).map(SessionWorld::live);
+    if (live.isEmpty()) {
+      return CompletableFuture.completedFuture(swarm.stopReason().map(reason -> status("bad", "Stopped: " + reason)).orElseGet(() -> status("none", "Starting")));
+    }
+    return live.get().submit(stage -> summary(stage))
+        .exceptionally(failure -> status("bad", "Stopped"))
+        .completeOnTimeout(status("none", "Busy"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private static JsonObject summary(WorldStage stage) {
+    QuorumState quorum = QuorumState.of(stage);
+    List<NodeView> nodes = stage.nodes();
+    JsonObject json = status(quorum).put("tasks", nodes.stream().mapToInt(node -> node.running().size()).sum())
+        .put("nodes", nodes.stream().map(node -> new JsonObject().put("name", node.name()).put("state", state(node, quorum)).build()).toList());
+    return json;
+  }
+
+  private static String state(NodeView node, QuorumState quorum) {
+    if (!node.up()) {
+      return "down";
+    }
+    return quorum.writable() && node.name().equals(quorum.leader()) ? "leader" : "up";
+  }
+
+  private static JsonObject status(QuorumState quorum) {
+    String managers = "%d of %d managers".formatted(quorum.together().size(), quorum.voters().size());
+    if (quorum.voters().isEmpty()) {
+      return status("bad", "No manager is running");
+    }
+    if (!quorum.writable()) {
+      return status("bad", "No quorum: " + managers);
+    }
+    if (quorum.leader().isEmpty()) {
+      return status("tight", "No leader yet: " + managers);
+    }
+    return status(quorum.together().size() < quorum.voters().size() ? "tight" : "good", "Quorum: " + managers);
+  }
+
+  private static JsonObject status(String tone, String text) {
+    return new JsonObject().put("tone", tone).put("status", text);
+  }
+}
