@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.ParseResult;
+
 /** Runs {@code serve --seats} until Ctrl-C. */
 final class ClassroomRunner {
   private static final long POLL_MILLIS = 200;
@@ -43,7 +44,8 @@ final class ClassroomRunner {
     }
   }
 
-  int serve(int seats, WorldOptions world, ListenOptions listen) throws InterruptedException, ScenarioException {
+  int serve(int seats, WorldOptions world, ListenOptions listen)
+      throws InterruptedException, ScenarioException {
     try (var server = ClassroomServer.open(seats, startingPoints(world), reader, listen)) {
       printAccess(seats, server, listen);
       while (!context.interrupted().getAsBoolean()) {
@@ -62,7 +64,14 @@ final class ClassroomRunner {
     Session session = options.begin(reader);
     ClusterPlan cluster = session.scenario().cluster();
     var starts = new ArrayList<StartingPoint>();
-    starts.add(new StartingPoint("swarm", "No lesson (managers: %d, workers: %d)".formatted(cluster.managers().count(), cluster.workers().count()), session.header(), session.scenario(), world -> {}));
+    starts.add(
+        new StartingPoint(
+            "swarm",
+            "No lesson (managers: %d, workers: %d)"
+                .formatted(cluster.managers().count(), cluster.workers().count()),
+            session.header(),
+            session.scenario(),
+            world -> {}));
     return starts;
   }
 
@@ -79,7 +88,8 @@ final class ClassroomRunner {
     out.accept("join code: " + server.joinCode());
     out.accept("teacher:   " + server.teacherUrl());
     out.accept("           open to this machine only; this link controls all seats");
-    out.accept("seats:     " + seats + ", without Engine ports, recordings or access to your files");
+    out.accept(
+        "seats:     " + seats + ", without Engine ports, recordings or access to your files");
     out.accept("press Ctrl-C to stop");
   }
 

@@ -23,7 +23,9 @@ final class ListenerOptions {
 
   @Option(
       names = "--expose",
-      description = "Allow a --host that other machines can reach. Every client has full control.")
+      description =
+          "Allow a --host that other machines can reach. Every client has full control (with"
+              + " --seats: of one seat).")
   private boolean expose;
 
   @Option(
@@ -102,6 +104,16 @@ final class ListenerOptions {
               .formatted(host, tlsVerify ? "with a certificate" : "without any authentication"));
     }
     return new ListenOptions(address, port, controlPort, certificates, sockets, publish, command);
+  }
+
+  /** Returns the listener configuration of a class, which prints its own notes on access. */
+  ListenOptions classPlan(String command) {
+    if (!expose && !address().isLoopbackAddress()) {
+      throw error(
+          "--host %s lets other machines join the class; add --expose to allow this"
+              .formatted(host));
+    }
+    return plan(command, warning -> {});
   }
 
   private InetAddress address() {

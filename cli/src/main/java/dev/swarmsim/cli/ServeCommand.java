@@ -22,7 +22,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Runs a swarm in real time behind the Docker Engine API. */
 @picocli.CommandLine.Command(
@@ -36,6 +38,7 @@ import picocli.CommandLine.Option;
       "  swarmsim serve                            3 managers and 2 workers on ports 2375 to 2379",
       "  swarmsim serve --managers 5 --workers 20  a larger swarm",
       "  swarmsim serve --nodes 3                  3 standalone Engines, for docker swarm init",
+      "  swarmsim serve --seats 30                 a class: one swarm for each student",
       "  swarmsim serve --speed 10                 ten times faster than real time",
       "  swarmsim serve --sockets /tmp/swarm       also on unix:///tmp/swarm/m1.sock, ...",
       "  swarmsim serve --publish                  curl 127.0.1.1:8080 reaches the routing mesh",
@@ -67,6 +70,16 @@ final class ServeCommand extends CliCommand {
       description = "Exit with code 1 when a check breaks (default: report it and continue).")
   private boolean stopOnBreach;
 
+  @Option(
+      names = "--seats",
+      paramLabel = "N",
+      description =
+          "Serve a class: up to N students each get a swarm of their own in a browser. They join at"
+              + " --host and --port with a code; the teacher's page is at --control-port.")
+  private Optional<Integer> seats = Optional.empty();
+
+  @Spec private CommandSpec arguments;
+
   private final Simulator simulator;
   private final CliContext context;
 
@@ -77,6 +90,11 @@ final class ServeCommand extends CliCommand {
 
   @Override
   public Integer call() throws InterruptedException, ScenarioException {
+    if (seats.isPresent()) {
+      ClassroomRunner.check(seats.get(), arguments.commandLine().getParseResult());
+      return new ClassroomRunner(simulator.reader(), context, this::print)
+          .serve(seats.get(), fresh, listeners.classPlan(command()));
+    }
     ListenOptions plan = listeners.plan(command(), this::printError);
     Optional<Session> resumed = recording.resumed(simulator.reader());
     if (resumed.isPresent() && fresh.areGiven()) {

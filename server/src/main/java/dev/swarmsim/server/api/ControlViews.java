@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  *   <li>{@code GET /nodes}: the status of each node
  *   <li>{@code GET /explain?what=web.3}
  *   <li>{@code GET /metrics}: Prometheus metrics
+ *   <li>{@code GET /kubernetes}: what Kubernetes would have done so far
  * </ul>
  */
 final class ControlViews implements HttpHandler {
@@ -62,6 +63,8 @@ final class ControlViews implements HttpHandler {
         yield world.submit(stage -> explain(stage, what));
       }
       case "/metrics" -> world.submit(this::metrics);
+      case "/kubernetes" ->
+          world.submitAtCurrentTime(stage -> json(Json.compact(world.kubernetes().phasesJson())));
       case "/state" -> state();
       default ->
           CompletableFuture.completedFuture(

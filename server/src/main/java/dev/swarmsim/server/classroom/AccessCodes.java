@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Locale;
+
 /** Creates and compares join codes and tokens. They do not depend on the seed of any world. */
 final class AccessCodes {
   /** Without characters that look alike on a projector. Eight of them carry 37 bits. */
@@ -19,7 +20,9 @@ final class AccessCodes {
   /** Returns a code for people to type, such as {@code K7QM-3XWD}. */
   static String joinCode() {
     var code = new StringBuilder();
-    RANDOM.ints(2L * GROUP_LENGTH, 0, ALPHABET.length()).forEach(i -> code.append(ALPHABET.charAt(i)));
+    RANDOM
+        .ints(2L * GROUP_LENGTH, 0, ALPHABET.length())
+        .forEach(i -> code.append(ALPHABET.charAt(i)));
     return code.insert(GROUP_LENGTH, '-').toString();
   }
 
@@ -32,7 +35,8 @@ final class AccessCodes {
 
   /** Compares in constant time. */
   static boolean same(String secret, String given) {
-    return MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+    return MessageDigest.isEqual(
+        secret.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Compares join codes, ignoring case, spaces and punctuation. */

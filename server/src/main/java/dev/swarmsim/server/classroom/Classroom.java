@@ -1,7 +1,7 @@
 package dev.swarmsim.server.classroom;
 
-import java.util.ArrayList;
 import dev.swarmsim.simulator.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+
 /** The seats of a class, its join code, and what the teacher has set for all. Thread-safe. */
 final class Classroom implements AutoCloseable {
   /** Number of the teacher's own seat, which does not count towards the capacity. */
@@ -28,7 +29,8 @@ final class Classroom implements AutoCloseable {
   private String joinCode = AccessCodes.joinCode();
   private boolean paused;
 
-  Classroom(int capacity, List<StartingPoint> starts, Seat.SwarmFactory swarms, LongSupplier clock) {
+  Classroom(
+      int capacity, List<StartingPoint> starts, Seat.SwarmFactory swarms, LongSupplier clock) {
     this.capacity = capacity;
     this.starts = new ArrayList<>(starts);
     this.start = starts.getFirst();
@@ -40,10 +42,17 @@ final class Classroom implements AutoCloseable {
   /** Assigns the free seat with the lowest number. */
   synchronized Seat join(String code, String name) {
     if (!AccessCodes.sameCode(joinCode, code)) {
-      throw new ClassroomException(403, "Wrong join code. It has 8 letters and digits; ask your teacher.");
+      throw new ClassroomException(
+          403, "Wrong join code. It has 8 letters and digits; ask your teacher.");
     }
-    int number = IntStream.rangeClosed(1, capacity).filter(n -> !seats.containsKey(n)).findFirst()
-        .orElseThrow(() -> new ClassroomException(409, "All seats are taken. Ask your teacher to free one."));
+    int number =
+        IntStream.rangeClosed(1, capacity)
+            .filter(n -> !seats.containsKey(n))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new ClassroomException(
+                        409, "All seats are taken. Ask your teacher to free one."));
     var seat = new Seat(number, name, start, swarms, clock);
     seat.pause(paused);
     seats.put(number, seat);
@@ -86,18 +95,24 @@ final class Classroom implements AutoCloseable {
 
   /** Resets all seats to a starting point, which also applies to students who join later. */
   synchronized void startAll(String id) {
-    start = starts.stream().filter(known -> known.id().equals(id)).findFirst()
-        .orElseThrow(() -> new ClassroomException(404, "Unknown starting point \"" + id + "\"."));
+    start =
+        starts.stream()
+            .filter(known -> known.id().equals(id))
+            .findFirst()
+            .orElseThrow(
+                () -> new ClassroomException(404, "Unknown starting point \"" + id + "\"."));
     seats.values().forEach(seat -> seat.reset(start));
   }
 
   /** Adds a starting point or replaces the one with its id, and resets all students to it. */
-synchronized void startStudents(StartingPoint added) {
- starts.removeIf(known -> known.id().equals(added.id())); starts.add(added); start = added;
- seats.tailMap(TEACHER_SEAT + 1).values().forEach(seat -> seat.reset(added));
-}
+  synchronized void startStudents(StartingPoint added) {
+    starts.removeIf(known -> known.id().equals(added.id()));
+    starts.add(added);
+    start = added;
+    seats.tailMap(TEACHER_SEAT + 1).values().forEach(seat -> seat.reset(added));
+  }
 
-synchronized String joinCode() {
+  synchronized String joinCode() {
     return joinCode;
   }
 
@@ -107,8 +122,18 @@ synchronized String joinCode() {
   }
 
   synchronized JsonObject json() {
-    return new JsonObject().put("code", joinCode).put("capacity", capacity).put("paused", paused).put("start", start.id())
-        .put("starts", starts.stream().map(known -> new JsonObject().put("id", known.id()).put("title", known.title()).build()).toList());
+    return new JsonObject()
+        .put("code", joinCode)
+        .put("capacity", capacity)
+        .put("paused", paused)
+        .put("start", start.id())
+        .put(
+            "starts",
+            starts.stream()
+                .map(
+                    known ->
+                        new JsonObject().put("id", known.id()).put("title", known.title()).build())
+                .toList());
   }
 
   @Override

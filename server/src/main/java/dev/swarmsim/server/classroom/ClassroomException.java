@@ -1,6 +1,7 @@
 package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.http.HttpResponse;
+
 /** A rejected request, with its HTTP status and a message for the page. */
 final class ClassroomException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -3,6 +3,7 @@ package dev.swarmsim.server.classroom;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.page.PageFiles;
 import java.util.Map;
+
 /** Static files of the join page and the teacher's page. */
 final class ClassroomPages {
   private ClassroomPages() {}
@@ -13,7 +14,8 @@ final class ClassroomPages {
    * @param index the file for {@code /}
    */
   static HttpResponse at(String path, String index) {
-    return PageFiles.at(path, ClassroomPages.class, index).orElseThrow(() -> new ClassroomException(404, "page not found"));
+    return PageFiles.at(path, ClassroomPages.class, index)
+        .orElseThrow(() -> new ClassroomException(404, "page not found"));
   }
 
   /** Returns a redirect to a relative URL. */

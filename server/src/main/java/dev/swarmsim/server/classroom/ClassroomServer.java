@@ -6,6 +6,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpListener;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
+import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,19 +17,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
-import dev.swarmsim.server.http.Limits;
+
 /** Serves a class: one port for all students, and a loopback port for the teacher. */
 public final class ClassroomServer implements AutoCloseable {
   /** Maximum number of seats. Browsers open up to six of the port's 4,096 connections each. */
   public static final int MAX_SEATS = 500;
 
-  private static final Limits LIMITS = new Limits(SeatLimits.MAX_BODY_BYTES, Limits.DEFAULT.headerBytes(), Limits.DEFAULT.lineBytes(), Limits.DEFAULT.bufferBytes(), Limits.DEFAULT.timeout(), Limits.DEFAULT.connections());
-  private static final Map<String, String> HEADERS = Map.of("X-Content-Type-Options", "nosniff", "Cache-Control", "no-store");
+  private static final Limits LIMITS =
+      new Limits(
+          SeatLimits.MAX_BODY_BYTES,
+          Limits.DEFAULT.headerBytes(),
+          Limits.DEFAULT.lineBytes(),
+          Limits.DEFAULT.bufferBytes(),
+          Limits.DEFAULT.timeout(),
+          Limits.DEFAULT.connections());
+  private static final Map<String, String> HEADERS =
+      Map.of("X-Content-Type-Options", "nosniff", "Cache-Control", "no-store");
 
   private final HttpServer server = new HttpServer(LIMITS);
 
   /** Forms one swarm at a time, which leaves processor time for the running ones. */
-  private final ExecutorService builder = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("swarmsim-seats").factory());
+  private final ExecutorService builder =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("swarmsim-seats").factory());
 
   private final Classroom classroom;
   private final SeatWatchdog watchdog;
@@ -43,27 +54,50 @@ public final class ClassroomServer implements AutoCloseable {
    * @param options students connect to its host and first port, the teacher to its control port
    * @throws IOException if a port is in use
    */
-  public static ClassroomServer open(int seats, List<StartingPoint> starts, ScenarioReader reader, ListenOptions options) throws IOException {
-    return new ClassroomServer(seats, starts, reader, options, ResourceProbe.jvm(), System::nanoTime);
+  public static ClassroomServer open(
+      int seats, List<StartingPoint> starts, ScenarioReader reader, ListenOptions options)
+      throws IOException {
+    return new ClassroomServer(
+        seats, starts, reader, options, ResourceProbe.jvm(), System::nanoTime);
   }
 
-  ClassroomServer(int seats, List<StartingPoint> starts, ScenarioReader reader, ListenOptions options, ResourceProbe probe, LongSupplier clock) throws IOException {
+  ClassroomServer(
+      int seats,
+      List<StartingPoint> starts,
+      ScenarioReader reader,
+      ListenOptions options,
+      ResourceProbe probe,
+      LongSupplier clock)
+      throws IOException {
     this.watchdog = new SeatWatchdog(probe, clock);
-    this.classroom = new Classroom(seats, starts, start -> {
-      var swarm = new SeatSwarm(start);
-      // Not the launcher's path, which would show students the host's directories.
-      builder.execute(() -> swarm.build(reader, "swarmsim", clock));
-      return swarm;
-    }, clock);
+    this.classroom =
+        new Classroom(
+            seats,
+            starts,
+            start -> {
+              var swarm = new SeatSwarm(start);
+              // Not the launcher's path, which would show students the host's directories.
+              builder.execute(() -> swarm.build(reader, "swarmsim", clock));
+              return swarm;
+            },
+            clock);
     try {
       boolean tls = options.certificates().isPresent();
       var address = new InetSocketAddress(options.host(), options.firstPort());
       HttpHandler students = responding(new StudentRoutes(classroom, tls));
-      HttpListener listener = tls ? server.open(address, options.certificates().get(), students) : server.open(address, students);
-      this.joinUrls = JoinUrls.of(new InetSocketAddress(options.host(), listener.address().getPort()), tls);
+      HttpListener listener =
+          tls
+              ? server.open(address, options.certificates().get(), students)
+              : server.open(address, students);
+      this.joinUrls =
+          JoinUrls.of(new InetSocketAddress(options.host(), listener.address().getPort()), tls);
       var teacher = new TeacherRoutes(classroom, joinUrls);
-      HttpListener local = server.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()), responding(teacher));
-      this.teacherUrl = JoinUrls.of(local.address(), false).getFirst() + teacher.root().substring(1);
+      HttpListener local =
+          server.open(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()),
+              responding(teacher));
+      this.teacherUrl =
+          JoinUrls.of(local.address(), false).getFirst() + teacher.root().substring(1);
     } catch (IOException | IllegalArgumentException unusable) {
       close();
       throw unusable;
@@ -72,16 +106,26 @@ public final class ClassroomServer implements AutoCloseable {
 
   /** Turns rejections into responses, and adds the common headers. */
   private static HttpHandler responding(HttpHandler routes) {
-    return request -> CompletableFuture.completedFuture(request).thenCompose(routes::handle)
-        .exceptionally(failure -> switch (failure.getCause()) {
-          case ClassroomException rejected -> rejected.response();
-          case IllegalArgumentException invalid -> HttpResponse.text(400, invalid.getMessage() + "\n");
-          default -> HttpResponse.text(500, "internal error in swarmsim: " + failure.getCause() + "\n");
-        })
-        .thenApply(response -> ControlRoutes.forPage(request, response).with(HEADERS));
+    return request ->
+        CompletableFuture.completedFuture(request)
+            .thenCompose(routes::handle)
+            .exceptionally(
+                failure ->
+                    switch (failure.getCause()) {
+                      case ClassroomException rejected -> rejected.response();
+                      case IllegalArgumentException invalid ->
+                          HttpResponse.text(400, invalid.getMessage() + "\n");
+                      default ->
+                          HttpResponse.text(
+                              500, "internal error in swarmsim: " + failure.getCause() + "\n");
+                    })
+            .thenApply(response -> ControlRoutes.forPage(request, response).with(HEADERS));
   }
 
-  /** Enforces the limits on processor time and memory. Call it several times a second, on one thread. */
+  /**
+   * Enforces the limits on processor time and memory. Call it several times a second, on one
+   * thread.
+   */
   public void supervise() {
     watchdog.check(classroom.seats());
   }

@@ -1,6 +1,7 @@
 package dev.swarmsim.server.classroom;
 
 import java.lang.management.ManagementFactory;
+
 /** Measures what threads cost. Tests supply their own figures. */
 interface ResourceProbe {
   /** Returns the processor time that a thread has used; -1 after its end. */

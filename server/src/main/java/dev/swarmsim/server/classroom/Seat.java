@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+
 /**
  * One student's place in a class. Besides the routes of the control port, it serves {@code GET
  * /seat} for its status and {@code POST /reset}. Thread-safe.
@@ -28,7 +29,6 @@ final class Seat {
   private static final int NEW_WORLD_BURST = 6;
   private static final double NEW_WORLDS_PER_SECOND = 0.2;
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(30);
-  
 
   private final int number;
   private final String name;
@@ -78,7 +78,9 @@ final class Seat {
     if (isWrite(request) && paused) {
       throw new ClassroomException(423, "The teacher has paused the class.");
     }
-    if (request.method().equals("POST") && List.of("/reset", "/branches").contains(request.path()) && !newWorlds.take(1)) {
+    if (request.method().equals("POST")
+        && List.of("/reset", "/branches").contains(request.path())
+        && !newWorlds.take(1)) {
       throw new ClassroomException(429, "Too many resets and branches. Wait five seconds.");
     }
     return handle(request);
@@ -89,16 +91,17 @@ final class Seat {
     if (isWrite(request)) {
       branch = request.parameter("branch").orElse("");
     }
-    Optional<HttpResponse> own = switch (request.method() + " " + request.path()) {
-      case "GET " -> Optional.of(ClassroomPages.redirect(number + "/"));
-      case "GET /seat" -> Optional.of(status());
-      case "POST /reset" -> {
-        reset(swarm.start());
-        yield Optional.of(status());
-      }
-      // The page must also load while the swarm is stopped.
-      default -> isWrite(request) ? Optional.empty() : PageFiles.at(request.path());
-    };
+    Optional<HttpResponse> own =
+        switch (request.method() + " " + request.path()) {
+          case "GET " -> Optional.of(ClassroomPages.redirect(number + "/"));
+          case "GET /seat" -> Optional.of(status());
+          case "POST /reset" -> {
+            reset(swarm.start());
+            yield Optional.of(status());
+          }
+          // The page must also load while the swarm is stopped.
+          default -> isWrite(request) ? Optional.empty() : PageFiles.at(request.path());
+        };
     return own.map(CompletableFuture::completedFuture).orElseGet(() -> swarm.handle(request));
   }
 
@@ -125,21 +128,37 @@ final class Seat {
   /** Returns the present state of the branch that was changed last, as a paused starting point. */
   synchronized CompletableFuture<StartingPoint> copy(String id, String title) {
     StartingPoint origin = swarm.start();
-    SessionWorld world = swarm.world(branch).orElseThrow(() -> new ClassroomException(409, "This swarm is not running."));
-    return SessionCopy.of(world).thenApply(copy -> new StartingPoint(id, title, origin.header(), origin.scenario(), copy::replayInto));
+    SessionWorld world =
+        swarm
+            .world(branch)
+            .orElseThrow(() -> new ClassroomException(409, "This swarm is not running."));
+    return SessionCopy.of(world)
+        .thenApply(
+            copy ->
+                new StartingPoint(id, title, origin.header(), origin.scenario(), copy::replayInto));
   }
 
   /** Returns this seat's entry for the teacher's page. */
   synchronized CompletableFuture<Map<String, Object>> overview() {
-    Map<String, Object> own = json().put("away", clock.getAsLong() - seenNanos > AWAY_NANOS).build();
-    return SeatOverview.of(swarm, branch).thenApply(summary -> {
-      own.putAll(summary.build());
-      return own;
-    });
+    Map<String, Object> own =
+        json().put("away", clock.getAsLong() - seenNanos > AWAY_NANOS).build();
+    return SeatOverview.of(swarm, branch)
+        .thenApply(
+            summary -> {
+              own.putAll(summary.build());
+              return own;
+            });
   }
 
   private HttpResponse status() {
-    return HttpResponse.json(200, Json.compact(json().put("paused", paused).put("resets", resets).put("stopped", swarm.stopReason().orElse("")).build()));
+    return HttpResponse.json(
+        200,
+        Json.compact(
+            json()
+                .put("paused", paused)
+                .put("resets", resets)
+                .put("stopped", swarm.stopReason().orElse(""))
+                .build()));
   }
 
   private JsonObject json() {

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.scenario.text.TextException;
 import java.util.List;
 import java.util.Optional;
+
 /** Limits that are checked before a request enters a seat's world. */
 final class SeatLimits {
   static final int MAX_MACHINES = 50;
@@ -30,7 +31,8 @@ final class SeatLimits {
         throw new ClassroomException(400, "The speed of a seat is at most " + MAX_SPEED + ".");
       }
       if (request.path().equals("/skip") && skippedSeconds(request) > MAX_SKIP_SECONDS) {
-        throw new ClassroomException(400, "A seat skips at most " + MAX_SKIP_SECONDS + " s at a time.");
+        throw new ClassroomException(
+            400, "A seat skips at most " + MAX_SKIP_SECONDS + " s at a time.");
       }
     } catch (NumberFormatException | TextException malformed) {
       // The route reads the same value and reports the error.
@@ -39,7 +41,9 @@ final class SeatLimits {
 
   private static double skippedSeconds(HttpRequest request) throws TextException {
     Optional<String> duration = request.parameter("for");
-    return duration.isPresent() ? Durations.parse(duration.get()) / 1e9 : number(request, "seconds");
+    return duration.isPresent()
+        ? Durations.parse(duration.get()) / 1e9
+        : number(request, "seconds");
   }
 
   private static double number(HttpRequest request, String name) {
@@ -56,11 +60,21 @@ final class SeatLimits {
       return Optional.of("a seat has at most " + MAX_SERVICES + " services; remove one first");
     }
     int nodes = store.all(ObjectKind.NODE).size();
-    long requested = replicas(request.hasCreateService() ? request.getCreateService().getSpec() : request.getUpdateService().getSpec(), nodes);
-    long elsewhere = services.stream().filter(service -> !service.getId().equals(request.getUpdateService().getId()))
-        .mapToLong(service -> replicas(service.getSpec(), nodes)).sum();
+    long requested =
+        replicas(
+            request.hasCreateService()
+                ? request.getCreateService().getSpec()
+                : request.getUpdateService().getSpec(),
+            nodes);
+    long elsewhere =
+        services.stream()
+            .filter(service -> !service.getId().equals(request.getUpdateService().getId()))
+            .mapToLong(service -> replicas(service.getSpec(), nodes))
+            .sum();
     return requested > Math.max(0, MAX_REPLICAS - elsewhere)
-        ? Optional.of("a seat has at most %d replicas; this service requests %d and the other services have %d".formatted(MAX_REPLICAS, requested, elsewhere))
+        ? Optional.of(
+            "a seat has at most %d replicas; this service requests %d and the other services have %d"
+                .formatted(MAX_REPLICAS, requested, elsewhere))
         : Optional.empty();
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+
 /** Summarizes a seat's swarm for the teacher's page. */
 final class SeatOverview {
   /** A busy world must not delay the summary of all seats. */
@@ -20,9 +21,14 @@ final class SeatOverview {
   static CompletableFuture<JsonObject> of(SeatSwarm swarm, String branch) {
     Optional<LiveWorld> live = swarm.world(branch).map(SessionWorld::live);
     if (live.isEmpty()) {
-      return CompletableFuture.completedFuture(swarm.stopReason().map(reason -> status("bad", "Stopped: " + reason)).orElseGet(() -> status("none", "Starting")));
+      return CompletableFuture.completedFuture(
+          swarm
+              .stopReason()
+              .map(reason -> status("bad", "Stopped: " + reason))
+              .orElseGet(() -> status("none", "Starting")));
     }
-    return live.get().submit(stage -> summary(stage))
+    return live.get()
+        .submit(stage -> summary(stage))
         .exceptionally(failure -> status("bad", "Stopped"))
         .completeOnTimeout(status("none", "Busy"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -30,8 +36,19 @@ final class SeatOverview {
   private static JsonObject summary(WorldStage stage) {
     QuorumState quorum = QuorumState.of(stage);
     List<NodeView> nodes = stage.nodes();
-    JsonObject json = status(quorum).put("tasks", nodes.stream().mapToInt(node -> node.running().size()).sum())
-        .put("nodes", nodes.stream().map(node -> new JsonObject().put("name", node.name()).put("state", state(node, quorum)).build()).toList());
+    JsonObject json =
+        status(quorum)
+            .put("tasks", nodes.stream().mapToInt(node -> node.running().size()).sum())
+            .put(
+                "nodes",
+                nodes.stream()
+                    .map(
+                        node ->
+                            new JsonObject()
+                                .put("name", node.name())
+                                .put("state", state(node, quorum))
+                                .build())
+                    .toList());
     return json;
   }
 
@@ -43,7 +60,8 @@ final class SeatOverview {
   }
 
   private static JsonObject status(QuorumState quorum) {
-    String managers = "%d of %d managers".formatted(quorum.together().size(), quorum.voters().size());
+    String managers =
+        "%d of %d managers".formatted(quorum.together().size(), quorum.voters().size());
     if (quorum.voters().isEmpty()) {
       return status("bad", "No manager is running");
     }
@@ -53,7 +71,9 @@ final class SeatOverview {
     if (quorum.leader().isEmpty()) {
       return status("tight", "No leader yet: " + managers);
     }
-    return status(quorum.together().size() < quorum.voters().size() ? "tight" : "good", "Quorum: " + managers);
+    return status(
+        quorum.together().size() < quorum.voters().size() ? "tight" : "good",
+        "Quorum: " + managers);
   }
 
   private static JsonObject status(String tone, String text) {

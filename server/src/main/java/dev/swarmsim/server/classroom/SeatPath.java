@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * A URL path below {@code /seat/N}.
  *
@@ -15,10 +16,15 @@ record SeatPath(int number, String rest) {
 
   static Optional<SeatPath> parse(String path) {
     Matcher matcher = FORM.matcher(path);
-    return matcher.matches() ? Optional.of(new SeatPath(Integer.parseInt(matcher.group(1)), matcher.group(2))) : Optional.empty();
+    return matcher.matches()
+        ? Optional.of(new SeatPath(Integer.parseInt(matcher.group(1)), matcher.group(2)))
+        : Optional.empty();
   }
 
-  /** Returns the request as the seat gets it: without the prefix, and without headers such as cookies. */
+  /**
+   * Returns the request as the seat gets it: without the prefix, and without headers such as
+   * cookies.
+   */
   HttpRequest inner(HttpRequest request) {
     return new HttpRequest(request.method(), rest, request.query(), Map.of(), request.body());
   }

@@ -12,25 +12,29 @@ import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-/** The swarm of one seat with its branches, from its starting point until it is stopped. Thread-safe. */
+
+/**
+ * The swarm of one seat with its branches, from its starting point until it is stopped.
+ * Thread-safe.
+ */
 final class SeatSwarm {
   private record Running(SessionWorld world, HttpHandler routes) {}
+
+  private record Pending(String path, CompletableFuture<HttpResponse> response) {}
 
   private final StartingPoint start;
   private final CompletableFuture<Void> built = new CompletableFuture<>();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
-  /** Paths of the requests without a response. A closed world would never respond to them. */
-  private final Map<CompletableFuture<HttpResponse>, String> pending = new ConcurrentHashMap<>();
+  /** Requests without a response. A closed world would never respond to them. */
+  private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
 
   /** Worlds that were running when the teacher paused them. */
   private final Set<LiveWorld> held = ConcurrentHashMap.newKeySet();
@@ -59,11 +63,18 @@ final class SeatSwarm {
 
   private SessionWorld open(ScenarioReader reader) {
     var handlers = EngineServer.handlers(start.scenario().cluster(), reader);
-    SessionWorld world = SessionWorld.open(start.header(), start.scenario(), RunOptions.DEFAULT,
-        handlers.andThen(handler -> request -> {
-          registerThread();
-          return handler.handle(request);
-        }), Journal.NONE);
+    SessionWorld world =
+        SessionWorld.open(
+            start.header(),
+            start.scenario(),
+            RunOptions.DEFAULT,
+            handlers.andThen(
+                handler ->
+                    request -> {
+                      registerThread();
+                      return handler.handle(request);
+                    }),
+            Journal.NONE);
     confine(world);
     world.branches().limit(SeatLimits.MAX_WORLDS);
     world.branches().prepare(this::confine);
@@ -81,21 +92,25 @@ final class SeatSwarm {
 
   private void confine(SessionWorld world) {
     world.stage().limitRequests(SeatLimits::rejection);
-    world.stage().watchedBy(new Observer() {
-      @Override
-      public boolean onlyRecords() {
-        return true;
-      }
+    world
+        .stage()
+        .watchedBy(
+            new Observer() {
+              @Override
+              public boolean onlyRecords() {
+                return true;
+              }
 
-      @Override
-      public void recorded(long number, long timeNanos, String node, String what, long detail, long hash) {
-        if (stopReason.isPresent()) {
-          // Closing a world does not end a skip that is in progress.
-          throw new CancellationException(stopReason.get());
-        }
-        registerThread();
-      }
-    });
+              @Override
+              public void recorded(
+                  long number, long timeNanos, String node, String what, long detail, long hash) {
+                if (stopReason.isPresent()) {
+                  // Closing a world does not end a skip that is in progress.
+                  throw new CancellationException(stopReason.get());
+                }
+                registerThread();
+              }
+            });
   }
 
   /** Counts the current thread as this seat's, except for the builder, which all seats share. */
@@ -117,22 +132,36 @@ final class SeatSwarm {
 
   /** Returns the branch with an id, or else the main one; empty unless the swarm is running. */
   Optional<SessionWorld> world(String branchId) {
-    return running.map(now -> now.world().branches().all().stream().filter(branch -> Integer.toString(branch.id()).equals(branchId))
-        .findFirst().map(Branches.Branch::world).orElse(now.world()));
+    return running.map(
+        now ->
+            now.world().branches().all().stream()
+                .filter(branch -> Integer.toString(branch.id()).equals(branchId))
+                .findFirst()
+                .map(Branches.Branch::world)
+                .orElse(now.world()));
   }
 
   /** Serves a route of the control port. */
   CompletableFuture<HttpResponse> handle(HttpRequest request) {
     SeatLimits.checkTime(request);
-    if (request.path().equals("/docker") && Collections.frequency(pending.values(), "/docker") >= SeatLimits.MAX_RUNNING_COMMANDS) {
-      throw new ClassroomException(429, "Too many docker commands are running. Let time pass until they end.");
+    if (request.path().equals("/docker")
+        && pending.stream().filter(open -> open.path().equals("/docker")).count()
+            >= SeatLimits.MAX_RUNNING_COMMANDS) {
+      throw new ClassroomException(
+          429, "Too many docker commands are running. Let time pass until they end.");
     }
     var response = new CompletableFuture<HttpResponse>();
-    pending.put(response, request.path());
-    CompletableFuture<?> unused = built
-        .thenCompose(done -> running.map(now -> now.routes().handle(request)).orElseGet(() -> CompletableFuture.completedFuture(stopped())))
-        .thenAccept(response::complete);
-    return response.whenComplete((result, failure) -> pending.remove(response));
+    var entry = new Pending(request.path(), response);
+    pending.add(entry);
+    CompletableFuture<?> unused =
+        built
+            .thenCompose(
+                done ->
+                    running
+                        .map(now -> now.routes().handle(request))
+                        .orElseGet(() -> CompletableFuture.completedFuture(stopped())))
+            .thenAccept(response::complete);
+    return response.whenComplete((result, failure) -> pending.remove(entry));
   }
 
   /** Pauses all branches, or resumes those that were running. */
@@ -141,25 +170,32 @@ final class SeatSwarm {
     held.retainAll(worlds());
     for (LiveWorld live : worlds()) {
       // On the world's thread, so that it follows the student's earlier requests.
-      CompletableFuture<?> unused = live.submitAsync(stage -> {
-        if (pause && live.speed() > 0) {
-          held.add(live);
-          return live.pause();
-        }
-        return !pause && held.remove(live) ? live.resume() : CompletableFuture.completedFuture(null);
-      });
+      CompletableFuture<?> unused =
+          live.submitAsync(
+              stage -> {
+                if (pause && live.speed() > 0) {
+                  held.add(live);
+                  return live.pause();
+                }
+                return !pause && held.remove(live)
+                    ? live.resume()
+                    : CompletableFuture.completedFuture(null);
+              });
     }
   }
 
   /** Returns all branches that run faster than real time to real time. */
   void slowDown() {
     for (LiveWorld live : worlds()) {
-      CompletableFuture<?> unused = live.submitAsync(stage -> live.speed(Math.min(1, live.speed())));
+      CompletableFuture<?> unused =
+          live.submitAsync(stage -> live.speed(Math.min(1, live.speed())));
     }
   }
 
   void stopIfFailed() {
-    running.map(now -> now.world().live().failure()).ifPresent(failure -> stop("the simulation failed: " + failure.getMessage()));
+    running
+        .map(now -> now.world().live().failure())
+        .ifPresent(failure -> stop("the simulation failed: " + failure.getMessage()));
   }
 
   /** Ends all branches and releases their memory. */
@@ -170,7 +206,7 @@ final class SeatSwarm {
       running = Optional.empty();
       held.clear();
       threads.clear();
-      pending.keySet().forEach(response -> response.complete(stopped()));
+      pending.forEach(open -> open.response().complete(stopped()));
     }
   }
 
@@ -183,6 +219,9 @@ final class SeatSwarm {
   }
 
   private List<LiveWorld> worlds() {
-    return running.stream().flatMap(now -> now.world().branches().all().stream()).map(branch -> branch.world().live()).toList();
+    return running.stream()
+        .flatMap(now -> now.world().branches().all().stream())
+        .map(branch -> branch.world().live())
+        .toList();
   }
 }

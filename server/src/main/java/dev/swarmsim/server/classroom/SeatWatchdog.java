@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+
 /**
  * Slows down or stops swarms that cost too much, whatever the cause: all seats share the processors
  * and one heap. Confined to one thread.
@@ -49,7 +50,8 @@ final class SeatWatchdog {
 
   /** Checks all seats. Call it several times a second. */
   void check(List<Seat> seats) {
-    List<SeatSwarm> swarms = seats.stream().map(Seat::swarm).filter(swarm -> swarm.stopReason().isEmpty()).toList();
+    List<SeatSwarm> swarms =
+        seats.stream().map(Seat::swarm).filter(swarm -> swarm.stopReason().isEmpty()).toList();
     usages.keySet().retainAll(Set.copyOf(swarms));
     for (SeatSwarm swarm : swarms) {
       SwarmUsage usage = usages.computeIfAbsent(swarm, unknown -> new SwarmUsage());
@@ -63,8 +65,12 @@ final class SeatWatchdog {
     }
     if (probe.isHeapShort()) {
       // The JVM does not know which thread retains an object, only which one allocated it.
-      swarms.stream().max(Comparator.comparingLong(swarm -> swarm.threads().stream().mapToLong(probe::allocatedBytes).sum()))
-          .ifPresent(swarm -> swarm.stop("the class ran out of memory, and this seat had used the most"));
+      swarms.stream()
+          .max(
+              Comparator.comparingLong(
+                  swarm -> swarm.threads().stream().mapToLong(probe::allocatedBytes).sum()))
+          .ifPresent(
+              swarm -> swarm.stop("the class ran out of memory, and this seat had used the most"));
     }
   }
 }

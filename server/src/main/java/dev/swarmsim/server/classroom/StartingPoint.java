@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 /**
  * The state in which a seat's swarm starts.
  *
@@ -15,18 +16,28 @@ import java.util.function.Consumer;
  * @param scenario the cluster; only its inline files are kept, so that no seat can read the host's
  * @param setup sends further input to a new world before it is started
  */
-public record StartingPoint(String id, String title, SessionHeader header, Scenario scenario, Consumer<SessionWorld> setup) {
+public record StartingPoint(
+    String id,
+    String title,
+    SessionHeader header,
+    Scenario scenario,
+    Consumer<SessionWorld> setup) {
   /**
    * @throws IllegalArgumentException if the swarm is too large or too fast for a seat
    */
   public StartingPoint {
     int machines = scenario.cluster().names().size();
     if (machines > SeatLimits.MAX_MACHINES) {
-      throw new IllegalArgumentException("a seat has at most %d machines, not %d".formatted(SeatLimits.MAX_MACHINES, machines));
+      throw new IllegalArgumentException(
+          "a seat has at most %d machines, not %d".formatted(SeatLimits.MAX_MACHINES, machines));
     }
     if (header.speed() > SeatLimits.MAX_SPEED) {
       throw new IllegalArgumentException("the speed of a seat is at most " + SeatLimits.MAX_SPEED);
     }
-    scenario = scenario.but().files(new ScenarioFiles(scenario.files().inline(), Optional.empty())).build();
+    scenario =
+        scenario
+            .but()
+            .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))
+            .build();
   }
 }

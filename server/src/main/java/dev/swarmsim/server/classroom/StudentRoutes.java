@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+
 /**
  * Routes of the students' port: the join page, {@code POST /join}, and the student's own seat at
  * {@code /seat/N/}. A cookie holds the seat's token.
@@ -24,7 +25,8 @@ final class StudentRoutes implements HttpHandler {
 
   StudentRoutes(Classroom classroom, boolean tls) {
     this.classroom = classroom;
-    this.cookieAttributes = "; Path=/; Max-Age=86400; HttpOnly; SameSite=Lax" + (tls ? "; Secure" : "");
+    this.cookieAttributes =
+        "; Path=/; Max-Age=86400; HttpOnly; SameSite=Lax" + (tls ? "; Secure" : "");
   }
 
   @Override
@@ -38,17 +40,20 @@ final class StudentRoutes implements HttpHandler {
     if (own.isPresent() && own.get().number() == path.get().number()) {
       return own.get().handleStudent(path.get().inner(request));
     }
-    return CompletableFuture.completedFuture(switch (path.get().rest()) {
-      case "" -> ClassroomPages.redirect("../");
-      case "/" -> ClassroomPages.redirect("../../");
-      default -> throw new ClassroomException(403, "This is not your seat. Reload the page to join.");
-    });
+    return CompletableFuture.completedFuture(
+        switch (path.get().rest()) {
+          case "" -> ClassroomPages.redirect("../");
+          case "/" -> ClassroomPages.redirect("../../");
+          default ->
+              throw new ClassroomException(403, "This is not your seat. Reload the page to join.");
+        });
   }
 
   private HttpResponse outsideSeat(HttpRequest request, Optional<Seat> own) {
     if (request.method().equals("POST") && request.path().equals("/join")) {
       Seat seat = own.orElseGet(() -> join(request.body()));
-      return HttpResponse.json(200, Json.compact(Map.of("seat", seat.number()))).with(Map.of("Set-Cookie", cookiePrefix + seat.token() + cookieAttributes));
+      return HttpResponse.json(200, Json.compact(Map.of("seat", seat.number())))
+          .with(Map.of("Set-Cookie", cookiePrefix + seat.token() + cookieAttributes));
     }
     if (request.path().equals("/") && own.isPresent()) {
       return ClassroomPages.redirect("seat/" + own.get().number() + "/");
@@ -59,7 +64,8 @@ final class StudentRoutes implements HttpHandler {
   private Seat join(String body) {
     String expected = "The body must be JSON with \"code\" and optionally \"name\"";
     try {
-      if (Json.parse(body) instanceof Map<?, ?> fields && fields.get("code") instanceof String code) {
+      if (Json.parse(body) instanceof Map<?, ?> fields
+          && fields.get("code") instanceof String code) {
         return classroom.join(code, fields.get("name") instanceof String name ? cleaned(name) : "");
       }
     } catch (JsonException malformed) {
@@ -71,20 +77,26 @@ final class StudentRoutes implements HttpHandler {
   private static String cleaned(String name) {
     String line = name.replaceAll("[\\p{Cc}\\p{Z}]+", " ").strip();
     if (line.codePointCount(0, line.length()) > MAX_NAME_CHARACTERS) {
-      throw new ClassroomException(400, "A name has at most " + MAX_NAME_CHARACTERS + " characters.");
+      throw new ClassroomException(
+          400, "A name has at most " + MAX_NAME_CHARACTERS + " characters.");
     }
     return line;
   }
 
   private Optional<String> token(HttpRequest request) {
-    return Arrays.stream(request.header("cookie").orElse("").split(";", -1)).map(String::strip)
-        .filter(cookie -> cookie.startsWith(cookiePrefix)).map(cookie -> cookie.substring(cookiePrefix.length())).findFirst();
+    return Arrays.stream(request.header("cookie").orElse("").split(";", -1))
+        .map(String::strip)
+        .filter(cookie -> cookie.startsWith(cookiePrefix))
+        .map(cookie -> cookie.substring(cookiePrefix.length()))
+        .findFirst();
   }
 
   private static void requireSameOrigin(HttpRequest request) {
-    Optional<String> origin = request.header("origin").map(url -> url.replaceFirst("^https?://", ""));
+    Optional<String> origin =
+        request.header("origin").map(url -> url.replaceFirst("^https?://", ""));
     if (origin.isPresent() && !origin.equals(request.header("host"))) {
-      throw new ClassroomException(403, "Requests from other sites are not allowed. A proxy must pass on the Host header.");
+      throw new ClassroomException(
+          403, "Requests from other sites are not allowed. A proxy must pass on the Host header.");
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.server.classroom;
 
 import java.util.function.LongSupplier;
+
 /** Rate limit that allows bursts. Thread-safe. */
 final class TokenBucket {
   private static final double NANOS_PER_SECOND = 1e9;

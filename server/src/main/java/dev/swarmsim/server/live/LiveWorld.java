@@ -1,5 +1,7 @@
 package dev.swarmsim.server.live;
 
+import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
+import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
 import dev.swarmsim.simulator.picture.StageRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ public final class LiveWorld implements AutoCloseable {
   private final ViolationLog violations = new ViolationLog();
   private final LiveLog log;
   private final StageRecorder recorder;
+  private final KubernetesRecorder kubernetes;
   private final List<Waiter> waiters = new ArrayList<>();
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
   private volatile Thread owner = Thread.currentThread();
@@ -66,6 +69,7 @@ public final class LiveWorld implements AutoCloseable {
     stage.watchedBy(log);
     this.recorder = new StageRecorder(stage.beganNanos());
     stage.watchedBy(recorder);
+    this.kubernetes = KubernetesRecorder.attach(stage);
     stage.breaches().listen(violations::add);
   }
 
@@ -119,6 +123,11 @@ public final class LiveWorld implements AutoCloseable {
   /** Returns the recent log lines. Read them on the world's thread. */
   public LiveLog log() {
     return log;
+  }
+
+  /** Returns what Kubernetes would have done so far. Call it on the world's thread. */
+  public KubernetesComparison kubernetes() {
+    return kubernetes.comparison(stage.nowNanos());
   }
 
   /** Returns the recording that the page draws. Use it on the world's thread. */

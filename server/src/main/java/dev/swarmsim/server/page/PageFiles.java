@@ -27,15 +27,27 @@ public final class PageFiles {
 
   /** Returns the file for a URL path; empty if there is none. */
   public static Optional<HttpResponse> at(String path) {
+    return at(path, PageFiles.class, "live.html");
+  }
+
+  /**
+   * Returns a file of another page.
+   *
+   * @param owner a class in the package that holds the page's files
+   * @param index the file for {@code /}
+   */
+  public static Optional<HttpResponse> at(String path, Class<?> owner, String index) {
     if (path.equals("/")) {
-      return resource("live.html").map(text -> response("text/html", text));
+      return resource(owner, index).map(text -> response("text/html", text));
     }
     Matcher file = FILE.matcher(path);
     if (!file.matches()) {
       return Optional.empty();
     }
     String type = path.endsWith(".js") ? "text/javascript" : "text/css";
-    return (file.group(1) == null ? resource(file.group(2)) : StageAssets.file(file.group(2)))
+    return (file.group(1) == null
+            ? resource(owner, file.group(2))
+            : StageAssets.file(file.group(2)))
         .map(text -> response(type, text));
   }
 
@@ -43,8 +55,8 @@ public final class PageFiles {
     return new HttpResponse.Complete(200, type + "; charset=utf-8", POLICY, text);
   }
 
-  private static Optional<String> resource(String name) {
-    try (InputStream file = PageFiles.class.getResourceAsStream(name)) {
+  private static Optional<String> resource(Class<?> owner, String name) {
+    try (InputStream file = owner.getResourceAsStream(name)) {
       return file == null
           ? Optional.empty()
           : Optional.of(new String(file.readAllBytes(), StandardCharsets.UTF_8));

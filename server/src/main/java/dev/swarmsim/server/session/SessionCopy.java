@@ -1,6 +1,7 @@
 package dev.swarmsim.server.session;
 
 import java.util.concurrent.CompletableFuture;
+
 /** The input of a live world so far, from which any number of equal worlds can be made. */
 public final class SessionCopy {
   private final BranchReplay replay;
@@ -9,12 +10,21 @@ public final class SessionCopy {
     this.replay = replay;
   }
 
-  /** Copies the input; fails with {@link IllegalArgumentException} if the world has not kept all of it. */
+  /**
+   * Copies the input; fails with {@link IllegalArgumentException} if the world has not kept all of
+   * it.
+   */
   public static CompletableFuture<SessionCopy> of(SessionWorld world) {
-    return world.live().submit(stage -> new SessionCopy(new BranchReplay(world, stage.nowNanos() - stage.beganNanos())));
+    return world
+        .live()
+        .submit(
+            stage ->
+                new SessionCopy(new BranchReplay(world, stage.nowNanos() - stage.beganNanos())));
   }
 
-  /** Replays the input into a world with the same header that is not started, and leaves it paused. */
+  /**
+   * Replays the input into a world with the same header that is not started, and leaves it paused.
+   */
   public void replayInto(SessionWorld world) {
     replay.into(world);
   }

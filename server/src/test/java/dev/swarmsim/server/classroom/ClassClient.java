@@ -1,17 +1,20 @@
 package dev.swarmsim.server.classroom;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.swarmsim.simulator.json.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+
 /** A student's or the teacher's browser, without the page: a base URL and a cookie. */
 record ClassClient(URI base, String cookie) {
-  private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   static ClassClient at(String url) {
     return new ClassClient(URI.create(url), "other=1");
@@ -26,7 +29,9 @@ record ClassClient(URI base, String cookie) {
     HttpResponse<String> joined = tryJoin(code, name);
     assertEquals(200, joined.statusCode(), joined.body());
     String given = joined.headers().firstValue("Set-Cookie").orElseThrow();
-    return new ClassClient(base.resolve("seat/" + json(joined).get("seat") + "/"), cookie + "; " + given.substring(0, given.indexOf(';')));
+    return new ClassClient(
+        base.resolve("seat/" + json(joined).get("seat") + "/"),
+        cookie + "; " + given.substring(0, given.indexOf(';')));
   }
 
   HttpResponse<String> get(String path) {
@@ -42,7 +47,9 @@ record ClassClient(URI base, String cookie) {
   }
 
   HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(base.resolve(path)).header("Cookie", cookie).timeout(Duration.ofMinutes(2));
+    return HttpRequest.newBuilder(base.resolve(path))
+        .header("Cookie", cookie)
+        .timeout(Duration.ofMinutes(2));
   }
 
   static CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {

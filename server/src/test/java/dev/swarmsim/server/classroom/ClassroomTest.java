@@ -1,5 +1,9 @@
 package dev.swarmsim.server.classroom;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -7,6 +11,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,22 +21,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.net.http.HttpRequest;
+
 /** A class over HTTP. The real clock stands still, so time passes only by skipping. */
 class ClassroomTest {
   private static final String PRIVATE = "only-on-the-host";
 
   @TempDir Path directory;
 
-  
   private final Map<Thread, Long> costs = new ConcurrentHashMap<>();
   private final List<Thread> measured = new ArrayList<>();
   private boolean heapShort;
@@ -42,24 +42,32 @@ class ClassroomTest {
 
   @BeforeEach
   void open() throws IOException, ScenarioException {
-    var probe = new ResourceProbe() {
-      @Override
-      public long cpuNanos(Thread thread) {
-        measured.add(thread);
-        return costs.getOrDefault(thread, 0L);
-      }
+    var probe =
+        new ResourceProbe() {
+          @Override
+          public long cpuNanos(Thread thread) {
+            measured.add(thread);
+            return costs.getOrDefault(thread, 0L);
+          }
 
-      @Override
-      public long allocatedBytes(Thread thread) {
-        return costs.getOrDefault(thread, 0L);
-      }
+          @Override
+          public long allocatedBytes(Thread thread) {
+            return costs.getOrDefault(thread, 0L);
+          }
 
-      @Override
-      public boolean isHeapShort() {
-        return heapShort;
-      }
-    };
-    server = new ClassroomServer(2, List.of(start("three", 3), start("five", 5)), ScenarioRunner.reader(), ListenOptions.free(), probe, () -> 0);
+          @Override
+          public boolean isHeapShort() {
+            return heapShort;
+          }
+        };
+    server =
+        new ClassroomServer(
+            2,
+            List.of(start("three", 3), start("five", 5)),
+            ScenarioRunner.reader(),
+            ListenOptions.free(),
+            probe,
+            () -> 0);
     visitor = ClassClient.at(server.joinUrls().getFirst());
     teacher = ClassClient.at(server.teacherUrl());
     first = join();
@@ -89,7 +97,11 @@ class ClassroomTest {
     assertEquals(403, visitor.tryJoin("", "").statusCode());
     assertEquals(400, visitor.post("join", "code=" + old).statusCode());
     assertEquals(400, visitor.tryJoin(server.joinCode(), "x".repeat(31)).statusCode());
-    assertEquals(200, visitor.tryJoin(server.joinCode().toLowerCase(Locale.ROOT).replace('-', ' '), "").statusCode());
+    assertEquals(
+        200,
+        visitor
+            .tryJoin(server.joinCode().toLowerCase(Locale.ROOT).replace('-', ' '), "")
+            .statusCode());
     assertEquals(200, first.get("nodes").statusCode());
   }
 
@@ -125,22 +137,40 @@ class ClassroomTest {
 
   @Test
   void pageOfAnotherSiteCannotChangeASeat() {
-    var request = first.request("reset").header("Origin", "http://other.test").POST(HttpRequest.BodyPublishers.noBody());
+    var request =
+        first
+            .request("reset")
+            .header("Origin", "http://other.test")
+            .POST(HttpRequest.BodyPublishers.noBody());
 
     assertEquals(403, ClassClient.send(request).join().statusCode());
   }
 
   @Test
   void dockerReadsInlineFilesButNoneOfTheHost() throws IOException {
-    Path stack = Files.writeString(directory.resolve("host.yml"), "services: {web: {image: " + PRIVATE + "}}");
+    Path stack =
+        Files.writeString(
+            directory.resolve("host.yml"), "services: {web: {image: " + PRIVATE + "}}");
     Path variables = Files.writeString(directory.resolve("host.env"), "A=" + PRIVATE);
     Files.writeString(directory.resolve("Dockerfile"), "FROM alpine");
     docker(first, "run -d --name box nginx");
 
-    for (String line : List.of("stack config -c host.yml", "stack deploy -c " + stack + " s", "secret create s " + stack, "config create c host.yml",
-        "run --env-file " + variables + " alpine env", "service create -d --env-file host.env nginx", "build " + directory, "build .", "cp " + stack + " box:/tmp", "load -i " + stack)) {
+    for (String line :
+        List.of(
+            "stack config -c host.yml",
+            "stack deploy -c " + stack + " s",
+            "secret create s " + stack,
+            "config create c host.yml",
+            "run --env-file " + variables + " alpine env",
+            "service create -d --env-file host.env nginx",
+            "build " + directory,
+            "build .",
+            "cp " + stack + " box:/tmp",
+            "load -i " + stack)) {
       String result = docker(first, line);
-      assertTrue(result.matches("(?s)\\{\"exit\":[1-9].*") && !result.contains(PRIVATE), line + ": " + result);
+      assertTrue(
+          result.matches("(?s)\\{\"exit\":[1-9].*") && !result.contains(PRIVATE),
+          line + ": " + result);
     }
     assertContains("image: nginx:unset", docker(first, "stack config -c inline.yml"));
   }
@@ -150,7 +180,13 @@ class ClassroomTest {
     Path file = directory.resolve("written");
     assertContains("\"exit\":0", docker(first, "run -d --name box nginx"));
 
-    for (String line : List.of("save -o FILE nginx", "export -o FILE box", "cp box:/etc/hostname FILE", "create --cidfile FILE nginx", "run -v " + directory + ":/host alpine touch /host/written")) {
+    for (String line :
+        List.of(
+            "save -o FILE nginx",
+            "export -o FILE box",
+            "cp box:/etc/hostname FILE",
+            "create --cidfile FILE nginx",
+            "run -v " + directory + ":/host alpine touch /host/written")) {
       docker(first, line.replace("FILE", file.toString()));
       assertFalse(Files.exists(file), line);
     }
@@ -160,10 +196,12 @@ class ClassroomTest {
   void replicaLimitHoldsInEveryBranch() {
     assertContains("\"exit\":0", docker(first, "service create -d --name web --replicas 2 nginx"));
     assertContains("at most 200 replicas", docker(first, "service scale -d web=100000"));
-    assertContains("the other services have 2", docker(first, "service create -d --replicas 199 nginx"));
+    assertContains(
+        "the other services have 2", docker(first, "service create -d --replicas 199 nginx"));
     assertEquals(200, first.post("branches?at=1s", "").statusCode());
 
-    assertContains("at most 200 replicas", docker(first, "service create -d --replicas 201 nginx", 2));
+    assertContains(
+        "at most 200 replicas", docker(first, "service create -d --replicas 201 nginx", 2));
   }
 
   @Test
@@ -212,7 +250,9 @@ class ClassroomTest {
     teacher.post("copy", "");
 
     assertContains("down", first.get("nodes").body());
-    assertEquals(ClassClient.json(own.get("stage")).get("hash"), ClassClient.json(first.get("stage")).get("hash"));
+    assertEquals(
+        ClassClient.json(own.get("stage")).get("hash"),
+        ClassClient.json(first.get("stage")).get("hash"));
   }
 
   @Test
@@ -250,15 +290,23 @@ class ClassroomTest {
   }
 
   private StartingPoint start(String name, int managers) throws IOException, ScenarioException {
-    String text = """
+    String text =
+        """
         scenario: 1
         name: %s
         cluster: {managers: %d, workers: 1}
         files:
           inline.yml: 'services: {web: {image: "nginx:${PATH:-unset}"}}'
-        """.formatted(name, managers);
-    Scenario scenario = ScenarioRunner.reader().read(Files.writeString(directory.resolve(name + ".yaml"), text));
-    return new StartingPoint(name, name, new SessionHeader(scenario.seed(), 0, 1, false, new Build("test", "", ""), text), scenario, world -> {});
+        """
+            .formatted(name, managers);
+    Scenario scenario =
+        ScenarioRunner.reader().read(Files.writeString(directory.resolve(name + ".yaml"), text));
+    return new StartingPoint(
+        name,
+        name,
+        new SessionHeader(scenario.seed(), 0, 1, false, new Build("test", "", ""), text),
+        scenario,
+        world -> {});
   }
 
   private ClassClient join() {

@@ -23,6 +23,7 @@ import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
+import dev.swarmsim.simulator.world.node.ControlQuota;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -161,6 +162,11 @@ public final class WorldStage implements Stage {
     var stage = poweredOff(scenario, nodes, options, log);
     stage.world.boot();
     return stage;
+  }
+
+  /** Limits the control requests of all Engines. A replay needs the same limit. */
+  public void limitRequests(ControlQuota quota) {
+    world.limitRequests(quota);
   }
 
   /** Returns the fault injector. */

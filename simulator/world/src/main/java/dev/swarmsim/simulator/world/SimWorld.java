@@ -20,6 +20,7 @@ import dev.swarmsim.simulator.time.RandomStreams;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.daemon.Daemons;
 import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.ControlQuota;
 import dev.swarmsim.simulator.world.node.DaemonListener;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Gossip;
@@ -62,6 +63,7 @@ public class SimWorld implements Connectivity, Environment {
   private final Faults faults;
   private final Mesh mesh;
   private final List<String> names;
+  private ControlQuota quota = ControlQuota.NONE;
   private Throwable failure;
   private Optional<SwarmFile> imported = Optional.empty();
 
@@ -99,6 +101,16 @@ public class SimWorld implements Connectivity, Environment {
    */
   public static SimWorld create(WorldPlan plan, Checks checks) {
     return new SimWorld(plan, checks);
+  }
+
+  /** Sets the limit on control requests. */
+  public void limitRequests(ControlQuota limit) {
+    quota = limit;
+  }
+
+  @Override
+  public ControlQuota quota() {
+    return quota;
   }
 
   /** Replaces the observer. */

@@ -51,6 +51,18 @@ public final class ControlGateway {
 
   /** Submits a request; an error fails the future with an {@link EngineException}. */
   public CompletableFuture<ControlReply> submit(ControlRequest request) {
+    Optional<String> overQuota =
+        daemon
+            .manager()
+            .flatMap(manager -> daemon.world().quota().rejection(request, manager.store()));
+    if (overQuota.isPresent()) {
+      return CompletableFuture.failedFuture(
+          Refusals.control(
+              ControlError.newBuilder()
+                  .setCode(ControlError.Code.INVALID_ARGUMENT)
+                  .setMessage(overQuota.get())
+                  .build()));
+    }
     var call =
         new Call(
             daemon.world().imported().map(file -> file.withPlaceholders(request)).orElse(request));

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.node;
 import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.Optional;
+
 /** A limit on control requests that is not Docker's, for a world that shares its process. */
 @FunctionalInterface
 public interface ControlQuota {

@@ -49,6 +49,9 @@ public interface Environment extends VirtualClock {
   /** Returns the listener that passes a daemon's events to trace, checks and observers. */
   DaemonListener listener();
 
+  /** Returns the limit on control requests. */
+  ControlQuota quota();
+
   /** Notifies checks and observers that machines, links, roles or locks changed. */
   void changed();
 
