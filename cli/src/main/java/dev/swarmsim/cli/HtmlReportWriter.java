@@ -61,7 +61,14 @@ final class HtmlReportWriter {
    */
   void writeSession(
       Path directory, Scenario scenario, RunResult result, RunTimeline frames, Appendable out) {
-    write(scenario, result, frames, command("replay", directory), Optional.empty(), out);
+    Path name = SessionDirectory.of(directory).path().toAbsolutePath().normalize().getFileName();
+    write(
+        scenario.but().name("Session " + name).build(),
+        result,
+        frames,
+        command("replay", directory),
+        Optional.empty(),
+        out);
   }
 
   /** Returns the shell command that applies a subcommand to a file. */

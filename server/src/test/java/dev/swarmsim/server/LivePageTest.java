@@ -13,28 +13,12 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The page in front of a live swarm: what it is told, whom it lets act, and that it draws itself.
- */
+/** The routes behind the live page. The page itself is tested in the cli module, in Chromium. */
 class LivePageTest {
-  private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
-
-  /** Chromium's sandbox refuses to be started by root. */
-  private static final boolean AS_ROOT = System.getProperty("user.name").equals("root");
-
-  private static final long PATIENCE_SECONDS = 60;
-
-  @TempDir private Path folder;
-
   @Test
   void theStateTellsWhoCanDecideAlsoWhenNobodyCan() {
     try (Served swarm = Served.swarm(3, 1, 0, 0)) {
@@ -106,7 +90,7 @@ class LivePageTest {
       String policy = page.headers().firstValue("Content-Security-Policy").orElse("");
       assertTrue(policy.startsWith("default-src 'none'; script-src 'self';"), policy);
       assertTrue(policy.contains("frame-ancestors 'none'"), policy);
-      for (String part : List.of("/", "/live.css", "/live.js", "/live-acts.js")) {
+      for (String part : List.of("/", "/live.css", "/live.js", "/stage/player.js")) {
         HttpResponse<String> file = swarm.control("GET", part);
         assertEquals(200, file.statusCode(), part);
         assertFalse(file.body().contains("//cdn") || file.body().contains("https://"), part);
@@ -130,26 +114,6 @@ class LivePageTest {
       assertEquals(400, swarm.control("POST", "/skip?for=soon").statusCode());
       assertEquals(400, swarm.control("POST", "/skip?for=48h").statusCode());
       assertEquals(400, swarm.control("POST", "/docker?on=m7").statusCode());
-    }
-  }
-
-  @Test
-  void thePageDrawsItselfInABrowser() throws Exception {
-    Assumptions.assumeTrue(Files.isExecutable(CHROMIUM), "there is no Chromium here");
-    try (Served swarm = Served.swarm(3, 2, 0, 20)) {
-      swarm.type("m1", "service create -d --name web --replicas 3 nginx");
-      swarm.pass(10);
-      swarm.step("{crash: [m1, m2]}");
-      swarm.pass(20);
-
-      String seen = seen(swarm);
-
-      assertTrue(seen.contains("data-drawn=\"yes\""), "the script came to its end");
-      assertTrue(
-          seen.contains("The swarm takes no orders: 1 of 3 managers is up and connected"), seen);
-      assertTrue(seen.contains("no power"), "the crashed managers");
-      assertTrue(seen.contains("as last known to m3"), "whose word it is");
-      assertTrue(seen.contains("swarmsim fault heal"), "equal commands");
     }
   }
 
@@ -181,34 +145,5 @@ class LivePageTest {
       String answer = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       return Integer.parseInt(answer.split(" ", 3)[1]);
     }
-  }
-
-  private String seen(Served swarm) throws IOException, InterruptedException {
-    Path dom = folder.resolve("dom.html");
-    Process browser =
-        new ProcessBuilder(
-                List.of(
-                    CHROMIUM.toString(),
-                    "--headless",
-                    AS_ROOT ? "--no-sandbox" : "--incognito",
-                    "--disable-gpu",
-                    "--disable-quic",
-                    "--no-first-run",
-                    "--disable-background-networking",
-                    "--disable-component-update",
-                    "--disable-sync",
-                    "--virtual-time-budget=5000",
-                    "--user-data-dir=" + folder.resolve("profile"),
-                    "--dump-dom",
-                    "http://127.0.0.1:" + swarm.server().control().getPort() + "/"))
-            .redirectOutput(dom.toFile())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    boolean ended = browser.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    if (!ended) {
-      browser.destroyForcibly();
-    }
-    Assumptions.assumeTrue(ended, "Chromium does not end here");
-    return Files.readString(dom, StandardCharsets.UTF_8);
   }
 }

@@ -49,4 +49,9 @@ function taskItems(task, {step, why}) {
   ];
 }
 
+/** Converts a step of these menus, such as {delay: m1, to: m2}, to arguments of swarmsim fault. */
+export function faultArguments(step) {
+  return step.replace(/, ([a-z-]+): /g, " --$1 ").replace(": ", " ").replaceAll("], [", " ").replaceAll(", ", ",").replace(/[[\]{}]/g, "");
+}
+
 export const isolateStep = names => `{isolate: [${names.map(word).join(", ")}]}`;

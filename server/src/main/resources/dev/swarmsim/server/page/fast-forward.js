@@ -40,7 +40,7 @@ export class FastForward {
     const {feed, time, following, playing, automatic, lag, motion, stage} = this.#player;
     if (this.#action?.world !== feed.state.world || !following || !playing || !automatic || feed.speed !== 1) return false;
     const since = time - this.#action.t;
-    return since > WINDOW.from && since < WINDOW.to && lag < 1.5 * SECOND && !motion.slow && !isMenuOpen()
+    return since > WINDOW.from && since < WINDOW.to && lag < 2 * SECOND && !motion.slow && !isMenuOpen()
       && (this.#terminal.busy || isSettling(stage.frame));
   }
 

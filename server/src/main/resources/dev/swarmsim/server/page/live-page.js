@@ -4,7 +4,7 @@ import {clockText} from "./stage/format.js";
 import {openMenu} from "./stage/menu.js";
 import {titleOf} from "./stage/player.js";
 import {factsOf} from "./stage/sentence.js";
-import {itemsFor} from "./actions.js";
+import {faultArguments, itemsFor} from "./actions.js";
 import {FastForward} from "./fast-forward.js";
 import {Feed, request} from "./feed.js";
 import {LivePlayer} from "./live-player.js";
@@ -12,6 +12,7 @@ import {PartitionPicker} from "./partition-picker.js";
 import {Terminal} from "./terminal.js";
 
 const MAIN = 1;
+const DEFAULT_PORT = "2374";
 const NOTICE_MILLIS = 6000;
 const NOT_SENT = {ok: false, status: 0, text: ""};
 
@@ -78,9 +79,17 @@ export class LivePage {
   async step(text) {
     if (!await this.beginAction()) return NOT_SENT;
     const {feed} = this.player, reply = await feed.post("step", text);
-    this.terminal.print(this.branch === MAIN ? `$ ${feed.state.command} fault '${text}'` : `${feed.label}: ${text}`, "", reply.ok ? "" : reply.text);
+    this.terminal.print(this.#describe(text), "", reply.ok ? "" : reply.text);
     if (!reply.ok) this.notify(reply.text);
     return reply;
+  }
+
+  /** Returns the equivalent command. The command line reaches only the main branch at the root URL. */
+  #describe(step) {
+    const {label, state} = this.player.feed, words = faultArguments(step);
+    if (this.branch !== MAIN) return `${label}: ${words}`;
+    if (location.pathname !== "/") return words;
+    return `$ ${state.command} fault ${words}${location.port === DEFAULT_PORT ? "" : " --control " + location.host}`;
   }
 
   async docker(node, line) {

@@ -4,7 +4,7 @@ import {differs, html, setChildren, setText} from "./stage/dom.js";
 const MAX_ENTRIES = 60;
 /** Browsers open six connections to a server, and the feeds and time controls need three. */
 const MAX_RUNNING = 3;
-const PROGRESS = /^(overall progress: |\d+\/\d+: |verify: Waiting )/;
+const PROGRESS = /^(overall progress: |\d+\/\d+: |verify: )/;
 
 function suggestionsFor({quorum, services}) {
   if (!quorum) return ["swarm init"];

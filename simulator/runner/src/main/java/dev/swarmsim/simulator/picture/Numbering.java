@@ -82,7 +82,8 @@ final class Numbering {
   }
 
   static long micros(long nanos) {
-    return nanos / NANOS_PER_MICRO;
+    // Rounded up like the stage's rows, so that an event has one time in the whole page.
+    return Math.ceilDiv(nanos, NANOS_PER_MICRO);
   }
 
   static Long orNull(OptionalLong nanos) {

@@ -29,7 +29,7 @@ public final class ReportPage {
           "lanes.js",
           "clients.js",
           "tasks.js",
-          "ring.js",
+          "report-stage.js",
           "story.js",
           "page.js");
 
@@ -64,10 +64,12 @@ public final class ReportPage {
     var parts = new LinkedHashMap<String, String>();
     String verdict = verdict();
     parts.put("version", Html.text(report.version()));
-    parts.put("name", Html.text(report.result().scenario()));
+    parts.put("name", Html.text(report.scenario().name()));
     parts.put("verdict", verdict);
-    parts.put("style", Asset.text("page.css"));
-    parts.put("script", SCRIPTS.stream().map(Asset::text).collect(Collectors.joining("\n")));
+    parts.put("style", StageAssets.style() + Asset.text("page.css"));
+    parts.put(
+        "script",
+        StageAssets.script(SCRIPTS.stream().map(Asset::text).collect(Collectors.joining("\n"))));
     parts.put("about", about());
     parts.put("seed", Html.text(report.seed()));
     parts.put("hash", report.result().traceHash());
@@ -123,7 +125,7 @@ public final class ReportPage {
             Html.text(failure.check()),
             expected ? "broke, as the scenario says it must" : "is broken",
             VirtualTimes.clock(failure.timeNanos()),
-            expected ? "" : "; the cursor stands there",
+            expected ? "" : "; the report opens there",
             Html.text(failure.text()));
   }
 

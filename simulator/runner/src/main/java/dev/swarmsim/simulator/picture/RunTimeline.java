@@ -32,6 +32,7 @@ import java.util.OptionalLong;
  * @param services the history of each service
  * @param tasks the history of each task
  * @param logLines the run's log
+ * @param stage the {@link StageRecorder}'s JSON, without the messages
  */
 public record RunTimeline(
     long beganNanos,
@@ -49,7 +50,8 @@ public record RunTimeline(
     List<ClientOperation> operations,
     List<ServiceStrip> services,
     List<TaskStrip> tasks,
-    List<StoryLine> logLines) {
+    List<StoryLine> logLines,
+    String stage) {
   public RunTimeline {
     nodes = List.copyOf(nodes);
     changes = List.copyOf(changes);

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 
 /** Observer that records the {@link RunTimeline} of a single run. */
 public final class TimelineRecorder implements Observer {
+  private static final long MAX_STAGE_BYTES = 48L << 20;
+
+  private final StageRecorder stage;
   private final List<RunTimeline.Machine> machines;
   private final long beganNanos;
   private final Chronicle chronicle = new Chronicle();
@@ -47,6 +50,7 @@ public final class TimelineRecorder implements Observer {
    */
   public TimelineRecorder(Scenario scenario, long beganNanos) {
     this.beganNanos = beganNanos;
+    this.stage = new StageRecorder(beganNanos, MAX_STAGE_BYTES, false);
     this.machines = scenario.cluster().nodes().stream().map(TimelineRecorder::machine).toList();
   }
 
@@ -60,7 +64,7 @@ public final class TimelineRecorder implements Observer {
 
   /** Returns the options with this recorder attached. */
   public RunOptions on(RunOptions options) {
-    return options.withChronicle(chronicle).watchedBy(this);
+    return options.withChronicle(chronicle).watchedBy(this).watchedBy(stage);
   }
 
   /** Returns the timeline recorded so far. */
@@ -84,7 +88,8 @@ public final class TimelineRecorder implements Observer {
             .sorted(Comparator.comparingLong(strip -> strip.events().getFirst().timeNanos()))
             .toList(),
         tasks.strips(chronicle),
-        log);
+        log,
+        stage.json());
   }
 
   /**

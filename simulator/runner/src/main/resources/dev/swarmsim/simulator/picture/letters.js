@@ -61,12 +61,12 @@ function letterText(index) {
     APPEND_ACCEPTED: () => `has everything up to entry ${first}`,
     APPEND_REJECTED: () => `lacks entry ${first}; may agree at ${second}`,
     HEARTBEAT: () => `heartbeat of term ${term}, committed up to ${first}`,
-    HEARTBEAT_REPLY: () => `answers heartbeat ${first}`,
+    HEARTBEAT_REPLY: () => `replies to heartbeat ${first}`,
     SNAPSHOT_CHUNK: () => `sends a piece of the snapshot up to entry ${first}`,
     SNAPSHOT_REPLY: () => `wants byte ${second} of the snapshot up to entry ${first}`,
     READ_REQUEST: () => "asks up to where it must have applied",
     READ_REPLY: () => `a read must include entry ${second}`,
-    TIMEOUT_NOW: () => "hands its office over",
+    TIMEOUT_NOW: () => "transfers leadership",
   };
   const fate = arrived < 0 ? "never arrived" : `arrived after ${lasting(arrived - sent)}`;
   return `${nodes[from].name} → ${nodes[to].name}: ${words[KINDS[kind]]()}; ${fate}`;

@@ -110,39 +110,6 @@ function quorumAt(t) {
   return {voters, need, reach, best, leader: best && best.leads && reach.length >= need ? best : null, writable: reach.length >= need};
 }
 
-/** Returns the connected components of managers, over links that are open in both directions. */
-function groupsAt(t) {
-  const cuts = cutsAt(t);
-  const alive = managers.filter(node => lifeAt(node, t) === UP);
-  if (cuts.size === 0) return [alive];
-  const groups = [];
-  const seen = new Set();
-  for (const start of alive) {
-    if (seen.has(start)) continue;
-    const group = [start];
-    seen.add(start);
-    for (let i = 0; i < group.length; i++) {
-      for (const other of alive) {
-        if (!seen.has(other) && connected(cuts, group[i], other)) {
-          seen.add(other);
-          group.push(other);
-        }
-      }
-    }
-    groups.push(group);
-  }
-  return groups;
-}
-
-const connected = (cuts, a, b) => !cuts.has(a.index + ">" + b.index) && !cuts.has(b.index + ">" + a.index);
-
-/** Returns the index of the only group that a worker reaches; -1 if it reaches several, -2 if none. */
-function sideOf(worker, groups, t) {
-  const cuts = cutsAt(t);
-  const heard = groups.map((group, index) => group.some(node => connected(cuts, node, worker)) ? index : -1).filter(index => index >= 0);
-  return heard.length === 1 ? heard[0] : heard.length ? -1 : -2;
-}
-
 const services = film.services.map(([name, moments], index) => ({index, name, moments, tasks: []}));
 const tasks = film.tasks.map(([id, name, service, flat, gone, moments], index) => {
   const steps = [];
@@ -157,19 +124,6 @@ for (const task of tasks) {
   task.from = task.steps[0][0];
   task.to = Math.min(last ? last[0] : END, task.gone);
   task.ending = last ? last[1] : "";
-}
-
-/** The tasks that are on machines at t, by machine; each with its state. */
-function tasksAt(t) {
-  const placed = new Map();
-  for (const task of tasks) {
-    if (task.from > t || task.to <= t) continue;
-    const step = task.steps[before(task.steps, t)];
-    if (step[2] < 0) continue;
-    if (!placed.has(step[2])) placed.set(step[2], []);
-    placed.get(step[2]).push({task, state: step[1]});
-  }
-  return placed;
 }
 
 const letters = [];

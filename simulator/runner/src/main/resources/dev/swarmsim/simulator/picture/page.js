@@ -1,10 +1,12 @@
-// ---- Page controller: rendering, pointer, keyboard and playback.
+// ---- Page controller: rendering, pointer, and keyboard.
 
 const plot = document.getElementById("plot"), lanes = document.getElementById("lanes"), overview = document.getElementById("overview");
 const PATTERNS = `<defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6" fill="var(--bad-soft)"/><line x1="0" y1="0" x2="0" y2="6" stroke="var(--fault)" stroke-width="1.2" opacity=".35"/></pattern>`
   + `<pattern id="paused" width="7" height="7" patternUnits="userSpaceOnUse"><rect width="7" height="7" fill="var(--panel)" opacity=".35"/><line x1="2" y1="0" x2="2" y2="7" stroke="var(--soft)" stroke-width="2.2"/></pattern>`
   + `<pattern id="lost" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6" fill="var(--panel)" opacity=".72"/><line x1="0" y1="0" x2="0" y2="6" stroke="var(--off)" stroke-width="1.6"/></pattern></defs>`;
-let scheduled = false, playing = null;
+/** While playing, the lanes and the log follow the stage at this interval. */
+const FOLLOW_MILLIS = 120;
+let scheduled = false, followedMillis = 0;
 
 function redraw() {
   if (scheduled) return;
@@ -59,23 +61,26 @@ function drawCursor() {
   mark.hidden = at < SVG_LEFT - 1 || at > view.width - SVG_RIGHT + 1;
   mark.firstElementChild.textContent = clock(cursor);
   mark.firstElementChild.style.transform = `translateX(${at > view.width - 50 ? "-100%" : "-50%"})`;
-  document.getElementById("clock").textContent = clock(cursor);
   lanes.setAttribute("aria-valuenow", Math.round(cursor / 1000));
   const quorum = quorumAt(cursor);
   lanes.setAttribute("aria-valuetext", clock(cursor) + (quorum ? `, ${quorum.reach.length} of ${quorum.voters.length} reachable, ${quorum.leader ? quorum.leader.node.name + " leads term " + quorum.leader.term : "no leader"}` : ""));
-  drawRing();
   drawStory();
   drawPicked();
 }
 
-/** Moves the cursor; the view follows if it would leave it. */
-function moveTo(t, follow = true) {
-  cursor = within(Math.round(t));
+const moveTo = t => player.scrub(t);
+
+/** Moves the cursor to the player's time; the view follows if the cursor would leave it. */
+function followPlayer() {
+  if (player.playing && performance.now() - followedMillis < FOLLOW_MILLIS) return;
+  followedMillis = performance.now();
+  cursor = within(Math.floor(player.time));
   const span = view.to - view.from;
-  if (follow && (cursor < view.from || cursor > view.to)) show(cursor - span / 2, cursor + span / 2);
+  if (cursor < view.from || cursor > view.to) show(cursor - span / 2, cursor + span / 2);
   else if (shown.letters) redraw();
   else { drawCursor(); drawOverview(); }
-  try { history.replaceState(null, "", "#t=" + (cursor / 1e6).toFixed(3)); } catch { /* some viewers forbid it */ }
+  if (player.playing) return;
+  try { history.replaceState(null, "", "#t=" + cursor / 1e6); } catch { /* some viewers forbid it */ }
 }
 
 function stepTo(direction) {
@@ -104,30 +109,9 @@ function pick(id) {
   redraw();
 }
 
-function play() {
-  if (playing) { cancelAnimationFrame(playing.frame); playing = null; playLook(); return; }
-  if (cursor >= END) cursor = 0;
-  playing = {last: performance.now(), frame: 0};
-  const frame = now => {
-    if (!playing) return;
-    const passed = Math.min(200, now - playing.last) * 1000 * Number(document.getElementById("speed").value);
-    playing.last = now;
-    moveTo(cursor + Math.max(1, passed));
-    if (cursor >= END) { playing = null; playLook(); return; }
-    playing.frame = requestAnimationFrame(frame);
-  };
-  playing.frame = requestAnimationFrame(frame);
-  playLook();
-}
-
-function playLook() {
-  const button = document.getElementById("play");
-  button.querySelector("path").setAttribute("d", playing ? "M5 3v10M11 3v10" : "M4 2.5L13 8L4 13.5z");
-  button.setAttribute("aria-label", playing ? "Pause" : "Play");
-}
-
 const does = {
-  first: () => moveTo(0), last: () => moveTo(END), previous: () => stepTo(-1), next: () => stepTo(1), play,
+  first: () => moveTo(0), last: () => moveTo(END), previous: () => stepTo(-1), next: () => stepTo(1),
+  play: () => player.toggle(), back: () => player.back(), nextLine: () => player.next(), second: () => player.forward(),
   violation: () => {
     if (film.failure === null) return;
     moveTo(film.failure);
@@ -137,19 +121,16 @@ const does = {
   in: () => zoom(.5, cursor >= view.from && cursor <= view.to ? cursor : (view.from + view.to) / 2),
   out: () => zoom(2, cursor >= view.from && cursor <= view.to ? cursor : (view.from + view.to) / 2),
   fit: () => show(0, END), unpick: () => pick(null), help: () => document.getElementById("help").showModal(),
-  theme: () => {
-    const dark = document.documentElement.dataset.theme ? document.documentElement.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
-    document.documentElement.dataset.theme = dark ? "light" : "dark";
-  },
+  theme: toggleTheme,
   letters: () => { const box = document.getElementById("letters"); box.checked = !box.checked; box.dispatchEvent(new Event("change")); },
   beats: () => { const box = document.getElementById("beats"); box.checked = !box.checked; box.dispatchEvent(new Event("change")); },
 };
 
-const keys = {ArrowLeft: "previous", ArrowRight: "next", " ": "play", Home: "first", End: "last", v: "violation", "+": "in", "=": "in", "-": "out", "0": "fit", m: "letters", h: "beats", c: "causes", "?": "help", Escape: "unpick"};
+const keys = {ArrowLeft: "previous", ArrowRight: "next", " ": "play", p: "play", ",": "back", ".": "nextLine", s: "second", Home: "first", End: "last", v: "violation", "+": "in", "=": "in", "-": "out", "0": "fit", m: "letters", h: "beats", c: "causes", "?": "help", Escape: "unpick"};
 
 document.addEventListener("keydown", event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches("input[type=search], select, dialog *")) return;
-  if (event.target.matches("button, input") && event.key === " ") return;
+  if (event.target.matches("button, input, summary") && event.key === " ") return;
   const action = keys[event.key];
   if (!action) return;
   event.preventDefault();
@@ -167,8 +148,6 @@ document.addEventListener("click", event => {
     moveTo(Number(cause.dataset.t));
     if (cause.dataset.pick) pick(cause.dataset.pick);
   }
-  const mark = event.target.closest("#ring [data-i]");
-  if (mark) pick(mark.dataset.i);
 });
 
 /** Dragging in the lanes pans the view; a click sets the cursor and selects the item under it. */
@@ -194,7 +173,7 @@ lanes.addEventListener("pointerup", event => {
   drag = null;
   if (moved) return;
   const at = event.clientX - lanes.getBoundingClientRect().left;
-  if (at >= SVG_LEFT) moveTo(timeAt(at), false);
+  if (at >= SVG_LEFT) moveTo(Math.min(view.to, timeAt(at)));
   if (target) pick(target.dataset.i); else pick(null);
 });
 lanes.addEventListener("wheel", event => {
@@ -241,7 +220,7 @@ function readHash() {
   if (values.has("pick")) picked = values.get("pick");
   if (values.has("theme")) document.documentElement.dataset.theme = values.get("theme");
   const t = Number(values.get("t"));
-  if (values.has("t") && Number.isFinite(t)) cursor = within(t * 1e6);
+  if (values.has("t") && Number.isFinite(t)) moveTo(t * 1e6);
 }
 
 const copy = document.getElementById("copy");
@@ -249,12 +228,11 @@ if (navigator.clipboard) {
   copy.hidden = false;
   copy.addEventListener("click", () => navigator.clipboard.writeText(document.getElementById("repeat").textContent).then(() => { copy.textContent = "copied"; }, () => { copy.hidden = true; }));
 }
-const speeds = [60, 20, 10, 5, 1, .1, .01, .001];
-const usualSpeed = speeds.find(speed => END / 1e6 / speed >= 25) || 1;
-document.getElementById("speed").innerHTML = speeds.map(speed => `<option value="${speed}"${speed === usualSpeed ? " selected" : ""}>${speed >= 1 ? speed + "×" : "1/" + Math.round(1 / speed)}</option>`).join("");
-document.getElementById("violation").hidden = film.failure === null;
 lanes.setAttribute("aria-valuemax", Math.round(END / 1000));
 document.getElementById("app").hidden = false;
+player.seek(openingTime());
 readHash();
+cursor = within(player.time);
+player.onFrame(followPlayer);
 drawAll();
 document.documentElement.dataset.drawn = "yes";

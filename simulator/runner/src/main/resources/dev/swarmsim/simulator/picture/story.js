@@ -60,9 +60,9 @@ function triples(flat) {
 
 function electionText(election) {
   const [t, candidate, term, pre, cause, need, votes, silent, outcome] = election;
-  const rows = [[t, `${nodes[candidate].name} ${pre ? "asks whether it could win" : "stands for"} term ${term}`, cause]];
+  const rows = [[t, `${nodes[candidate].name} ${pre ? "asks whether it could win" : "starts an election for"} term ${term}`, cause]];
   for (const [at, voter, granted, reason] of votes) rows.push([at, `${nodes[voter].name} votes ${granted ? "yes" : "no"}`, reason]);
-  for (const voter of silent) rows.push([t, `${nodes[voter].name} is not heard`, ""]);
+  for (const voter of silent) rows.push([t, `${nodes[voter].name} does not reply`, ""]);
   if (outcome) rows.push([outcome[0], outcome[1] ? `won with ${1 + votes.filter(vote => vote[2]).length} of ${need} votes needed` : "lost", outcome[2]]);
   return momentList(rows);
 }
@@ -80,7 +80,7 @@ function describe(kind, key) {
     case "event": return eventWords(...key.split("@").map(Number));
     case "failure": return `<h3>${escaped(film.failureText.split("\n")[0])}</h3><p><em>at ${clock(film.failure)}</em></p>`;
     case "node": return memberWords(nodes[key]);
-    case "quorum": return `<h3>quorum</h3><p>${sentence(quorumAt(cursor))}</p>`;
+    case "quorum": return `<h3>quorum</h3><p>${escaped(sentenceOf(player.stage.frame).headline)}</p>`;
     default: return "";
   }
 }

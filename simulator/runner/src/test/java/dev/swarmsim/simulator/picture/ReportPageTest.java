@@ -109,7 +109,8 @@ class ReportPageTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            new StageRecorder(0).json());
 
     String page = new Filmed(filmed.scenario(), filmed.result(), empty).page();
 

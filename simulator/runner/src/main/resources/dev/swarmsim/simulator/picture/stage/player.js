@@ -183,7 +183,7 @@ export class Player {
 
   drawBar(running = this.playing, note = "") {
     const {slow, speed} = this.motion, automatic = this.playing && SLOWED[this.pace];
-    const paceNote = automatic && (slow ? "slow motion" : speed > 2.5 && "fast forward");
+    const paceNote = automatic && (slow ? "slow motion" : speed > 1.9 && "fast forward");
     this.bar.draw(clockText(this.time, running && !slow && !(this.pace < 1) ? 0 : 3), running, this.pace, paceNote || note);
   }
 

@@ -52,9 +52,9 @@ function serviceTrouble(frame) {
 }
 
 function nodeTrouble({nodes, quorum}) {
-  const away = nodes.filter(node => quorum.voters.includes(node.name)
-    ? !quorum.reach.includes(node.name) : node.status && (unreachable(node) || node.status === "down"));
-  const state = away.every(node => node.machine === "off") ? "down" : "unreachable";
+  const away = nodes.filter(node => node.status && (unreachable(node) || node.status === "down")
+    || quorum.voters.includes(node.name) && !quorum.reach.includes(node.name));
+  const state = away.every(node => node.machine === "off") ? "down" : "not available";
   return away.length ? `The swarm works, but ${nodeList(away)} ${isAre(away.length)} ${state}.` : "";
 }
 

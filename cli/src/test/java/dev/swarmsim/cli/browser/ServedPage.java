@@ -1,0 +1,98 @@
+package dev.swarmsim.cli.browser;
+
+import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.ListenOptions;
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.Branches;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.stored.Build;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A served swarm with its page open. It starts paused, so that tests move virtual time. */
+final class ServedPage implements AutoCloseable {
+  final SessionWorld world;
+  final EngineServer server;
+  final Browser browser;
+  private boolean stopped;
+
+  /**
+   * @param cluster the keys of a scenario's {@code cluster}
+   */
+  ServedPage(String cluster, long seed, Browser.Screen screen)
+      throws IOException, ScenarioException {
+    Chromium.shared(); // Skips the test before anything is opened.
+    ScenarioReader reader = ScenarioRunner.reader();
+    String text = "scenario: 1\nname: page\nnetwork: {wire: direct}\ncluster: {" + cluster + "}\n";
+    Scenario scenario = reader.read("page", text);
+    var header = new SessionHeader(seed, 0, 0, false, new Build("test", "1a2b3c4", "test"), text);
+    world =
+        SessionWorld.open(
+            header,
+            scenario,
+            RunOptions.DEFAULT,
+            EngineServer.handlers(scenario.cluster(), reader),
+            Journal.NONE);
+    server = EngineServer.open(world, scenario.cluster().names(), ListenOptions.free());
+    world.live().start(System::nanoTime);
+    browser = Browser.open("http://127.0.0.1:" + server.control().getPort() + "/", screen);
+    browser.await("document.documentElement.dataset.drawn");
+    browser.eval("import('./live.js').then(module => { window.page = module.page; })");
+  }
+
+  SessionWorld branch(int id) {
+    return world.branches().all().stream()
+        .filter(branch -> branch.id() == id)
+        .findFirst()
+        .orElseThrow()
+        .world();
+  }
+
+  /** Sends a request to the control port, without waiting for the response. */
+  void post(String path, String body) {
+    CompletableFuture<?> unused =
+        world.endpoint("control").handle(new HttpRequest("POST", path, Map.of(), Map.of(), body));
+  }
+
+  void createService(int replicas) {
+    post("/docker", "service create -d --name web --replicas " + replicas + " nginx");
+    pass(Branches.MAIN, 10);
+  }
+
+  /** Advances a branch, and waits until the page shows that time. */
+  void pass(int id, long seconds) {
+    LiveWorld live = branch(id).live();
+    live.skip(TimeUnit.SECONDS.toNanos(seconds)).join();
+    browser.await("page.player.time >= " + live.nowNanos() / 1_000);
+  }
+
+  /** Chooses an item from a node's menu. */
+  void choose(String node, String item) {
+    browser.click("[data-node=" + node + "]");
+    browser.clickText(item);
+  }
+
+  void stopServer() {
+    if (!stopped) {
+      stopped = true;
+      server.close();
+      world.live().close();
+    }
+  }
+
+  @Override
+  public void close() {
+    browser.close();
+    stopServer();
+  }
+}
