@@ -155,6 +155,8 @@ class LiveStageTest {
       browser.awaitText("#output", "Time is paused");
       browser.await("page.post('skip?for=1s').then(() => !page.terminal.busy)");
       browser.awaitText("[data-node=w1]", "drain");
+      page.choose("m3", "Time out now");
+      browser.awaitText("[data-node=m3]", "candidate");
       browser.eval("page.step('{heal: all}')");
       browser.awaitText("#notice", "no effect");
       browser.eval("page.docker('m1', '\"<img src=x>\"')");

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.world;
 
+import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.time.LocalClock;
 import java.util.ArrayList;
@@ -59,6 +61,25 @@ public final class ClockFaults {
                       name, byNanos > 0 ? "forward" : "back", Durations.format(Math.abs(byNanos))));
     }
     return () -> DiskFaults.together(effects);
+  }
+
+  /**
+   * Advances the Raft clocks of managers to their election deadlines.
+   *
+   * @return a description of the effect; empty for none
+   */
+  public String timeOut(List<String> names) {
+    int expired = 0;
+    for (String name : names) {
+      if (world.engine(name).isPresent() && world.member(name).filter(raft -> raft.role() != Effect.Role.LEADER).isPresent()) {
+        world.faults().log("the election timeout of " + name + " expires early");
+        world.daemon(name).flatMap(Daemon::manager).orElseThrow().expireTimer();
+        expired++;
+      } else {
+        world.faults().miss(name + " has no election timeout: it is not a running follower or candidate");
+      }
+    }
+    return expired == 0 ? "" : EffectText.count(expired, "election timeout") + " expired";
   }
 
   /** Removes the drift; the accumulated offset stays. */

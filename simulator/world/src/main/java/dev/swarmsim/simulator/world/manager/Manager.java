@@ -106,6 +106,9 @@ public final class Manager implements RaftHost.Application, MemberList {
     return host.raft();
   }
 
+  /** Advances the Raft member's clock to its next deadline. */
+  public void expireTimer() { host.expireTimer(); }
+
   /** Returns how far dropped ticks have put the Raft member's clock behind the machine's. */
   public long droppedNanos() {
     return daemon.nowNanos() - host.nowNanos();

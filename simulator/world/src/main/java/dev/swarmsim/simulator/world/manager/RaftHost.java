@@ -82,6 +82,12 @@ final class RaftHost implements EffectPump.Hands {
     pump.input(input);
   }
 
+  /** Advances the member's clock to its next deadline. */
+  void expireTimer() {
+    clock.advanceTo(raft().deadlineNanos());
+    wakeAt(raft().deadlineNanos());
+  }
+
   /** Stops the member permanently and ignores the results of writes in progress. */
   void stop() {
     stopped = true;

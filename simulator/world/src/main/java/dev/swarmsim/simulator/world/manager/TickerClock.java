@@ -23,6 +23,13 @@ final class TickerClock {
     return Math.min(monotonic.getAsLong() - droppedNanos, limitNanos);
   }
 
+  /** Jumps forward, as if the ticks up to that time had arrived together. */
+  void advanceTo(long nanos) {
+    long jump = Math.max(0, nanos - nowNanos());
+    droppedNanos -= jump;
+    if (blockers > 0) { limitNanos += jump; }
+  }
+
   /** Marks the loop as blocked until the matching {@link #unblock}. Calls may overlap. */
   void block() {
     if (blockers++ == 0) {
