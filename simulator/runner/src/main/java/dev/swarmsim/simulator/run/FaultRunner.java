@@ -104,7 +104,8 @@ final class FaultRunner {
         List<String> names = target.names();
         yield begun(faults.slow(names, factor), hold(fault, names, factor, 1.0, faults::slow));
       }
-case NodeFault.TimeOut(var target) -> done(faults.clocks().timeOut(target.names()), FaultRunner::nothing);
+      case NodeFault.TimeOut(var target) ->
+          done(faults.clocks().timeOut(target.names()), FaultRunner::nothing);
       case NodeFault.Shrink shrink -> shrink(shrink);
       case NodeFault.Restart(var target) -> {
         faults.restart(target.names());

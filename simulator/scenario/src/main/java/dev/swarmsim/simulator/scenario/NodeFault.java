@@ -89,8 +89,9 @@ public sealed interface NodeFault extends Fault {
             .help(
                 "the machine gets another IP address, which makes a manager unreachable",
                 "{readdress: w1, ip: 192.168.7.20}"),
-FaultKind.of("time-out", TimeOut.class, v -> new TimeOut(v.get(TARGET))).key(TARGET, TimeOut::target)
-.help("the manager's election timeout expires now", "{time-out: m2}"),
+        FaultKind.of("time-out", TimeOut.class, v -> new TimeOut(v.get(TARGET)))
+            .key(TARGET, TimeOut::target)
+            .help("the manager's election timeout expires now", "{time-out: m2}"),
         FaultKind.of("restart", Restart.class, v -> new Restart(v.get(TARGET)))
             .key(TARGET, Restart::target)
             .traits(RECOVERY)
@@ -231,7 +232,9 @@ FaultKind.of("time-out", TimeOut.class, v -> new TimeOut(v.get(TARGET))).key(TAR
   /** The election timeout of a follower or candidate expires immediately. */
   record TimeOut(Target target) implements NodeFault {
     @Override
-    public String toString() { return "time out " + target; }
+    public String toString() {
+      return "time out " + target;
+    }
   }
 
   /** The machine is replaced by a new one of the same name with an empty disk. */

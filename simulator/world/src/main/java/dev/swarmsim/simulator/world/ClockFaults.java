@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.time.LocalClock;
+import dev.swarmsim.simulator.world.daemon.Daemon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -71,12 +71,15 @@ public final class ClockFaults {
   public String timeOut(List<String> names) {
     int expired = 0;
     for (String name : names) {
-      if (world.engine(name).isPresent() && world.member(name).filter(raft -> raft.role() != Effect.Role.LEADER).isPresent()) {
+      if (world.engine(name).isPresent()
+          && world.member(name).filter(raft -> raft.role() != Effect.Role.LEADER).isPresent()) {
         world.faults().log("the election timeout of " + name + " expires early");
         world.daemon(name).flatMap(Daemon::manager).orElseThrow().expireTimer();
         expired++;
       } else {
-        world.faults().miss(name + " has no election timeout: it is not a running follower or candidate");
+        world
+            .faults()
+            .miss(name + " has no election timeout: it is not a running follower or candidate");
       }
     }
     return expired == 0 ? "" : EffectText.count(expired, "election timeout") + " expired";

@@ -107,7 +107,9 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   /** Advances the Raft member's clock to its next deadline. */
-  public void expireTimer() { host.expireTimer(); }
+  public void expireTimer() {
+    host.expireTimer();
+  }
 
   /** Returns how far dropped ticks have put the Raft member's clock behind the machine's. */
   public long droppedNanos() {

@@ -27,7 +27,9 @@ final class TickerClock {
   void advanceTo(long nanos) {
     long jump = Math.max(0, nanos - nowNanos());
     droppedNanos -= jump;
-    if (blockers > 0) { limitNanos += jump; }
+    if (blockers > 0) {
+      limitNanos += jump;
+    }
   }
 
   /** Marks the loop as blocked until the matching {@link #unblock}. Calls may overlap. */
