@@ -113,7 +113,7 @@ public final class RaftNode {
 
   /** Returns the current role. */
   public Effect.Role role() {
-    return role.role();
+    return published.role();
   }
 
   /** Returns the current term. */
@@ -128,7 +128,7 @@ public final class RaftNode {
 
   /** Returns the leader of the current term, if known. */
   public Optional<MemberId> leader() {
-    return role.leader();
+    return published.leader();
   }
 
   /** Returns the highest index known to be committed. */

@@ -62,6 +62,9 @@ interface LogStore extends AutoCloseable {
 
   /** Writes and syncs on a separate thread, so that the event loop is not blocked. */
   final class OnDisk implements LogStore {
+    /** Segments of 64 MiB, as in etcd: starting one takes about ten syncs that change metadata. */
+    private static final WriteAheadLog.Options REAL_FILES = new WriteAheadLog.Options(64L << 20);
+
     private final Disk disk;
     private final WriteAheadLog log;
     private final DurableState found;
@@ -80,7 +83,11 @@ interface LogStore extends AutoCloseable {
       Configuration founders = settings.founders();
       try {
         OwnerMark.claim(disk, settings.cluster(), settings.id());
-        var opened = WriteAheadLog.open(disk, DIRECTORY, WriteAheadLog.Options.DEFAULT);
+        var opened =
+            WriteAheadLog.open(
+                disk,
+                DIRECTORY,
+                disk instanceof FileDisk ? REAL_FILES : WriteAheadLog.Options.DEFAULT);
         DurableState found = opened.state();
         if (found.equals(DurableState.EMPTY) && !founders.voters().isEmpty()) {
           found = initialState(founders);

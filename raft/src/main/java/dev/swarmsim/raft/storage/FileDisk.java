@@ -30,6 +30,8 @@ public final class FileDisk implements Disk {
    */
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
+  private static final long LARGE_BYTES = 1 << 20;
+
   private final Path root;
   private final Path realRoot;
   private final ReadingDisk reading;
@@ -109,9 +111,27 @@ public final class FileDisk implements Disk {
         "delete",
         path,
         () -> {
-          Files.delete(root.resolve(path));
+          unlink(root.resolve(path));
           return path;
         });
+  }
+
+  /**
+   * Removes a file's name now and frees a large file's blocks in the background. Freeing takes
+   * milliseconds, during which no entry could be synced; the kernel does it when the last handle
+   * closes.
+   */
+  private static void unlink(Path file) throws IOException {
+    if (Files.size(file) < LARGE_BYTES) {
+      Files.delete(file);
+      return;
+    }
+    FileChannel handle = FileChannel.open(file, READ);
+    try {
+      Files.delete(file);
+    } finally {
+      Thread.ofPlatform().daemon().name("raft-free").start(() -> closeQuietly(handle));
+    }
   }
 
   @Override
@@ -222,6 +242,7 @@ public final class FileDisk implements Disk {
           path,
           () -> {
             // fdatasync: syncs a changed length, but not the modification time.
+            // Tried without gain: O_DIRECT, with and without O_DSYNC.
             channel.force(false);
             return path;
           });

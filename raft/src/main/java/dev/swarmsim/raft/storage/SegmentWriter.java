@@ -17,6 +17,7 @@ import java.util.Arrays;
  */
 final class SegmentWriter {
   private static final int PAGE_BYTES = 4096;
+  private static final int FIRST_RESERVE_DIVISOR = 1024;
   private static final long MAX_RESERVE_BYTES = 1 << 20;
   private static final int KEPT_BUFFER_BYTES = 4 << 20;
 
@@ -151,7 +152,9 @@ final class SegmentWriter {
   }
 
   private long reservedFor(long end) {
-    long ahead = Math.min(MAX_RESERVE_BYTES, Math.max(PAGE_BYTES, end));
+    // Tried without gain: writing the zeros in small pieces.
+    long least = Math.max(PAGE_BYTES, segmentBytes / FIRST_RESERVE_DIVISOR);
+    long ahead = Math.min(MAX_RESERVE_BYTES, Math.max(least, end));
     return Math.max(end, Math.min(pages(end + ahead), pages(segmentBytes)));
   }
 

@@ -27,6 +27,7 @@ record AppendBody(Message.AppendRequest request) implements WireBody {
   private static final int TERM = WireEntry.TERM_FIELD_NUMBER;
   private static final int COMMAND = WireEntry.COMMAND_FIELD_NUMBER;
   private static final int MEMBERSHIP = WireEntry.MEMBERSHIP_FIELD_NUMBER;
+  private static final Entry.Payload NOOP = new Entry.Noop();
 
   @Override
   public int field() {
@@ -90,7 +91,7 @@ record AppendBody(Message.AppendRequest request) implements WireBody {
   private static Optional<Entry> readEntry(CodedInputStream in) throws IOException {
     long index = 0;
     long term = 0;
-    Entry.Payload payload = new Entry.Noop();
+    Entry.Payload payload = NOOP;
     int outer = in.pushLimit(in.readRawVarint32());
     while (!in.isAtEnd()) {
       int tag = in.readTag();

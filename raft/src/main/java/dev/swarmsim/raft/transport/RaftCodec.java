@@ -3,19 +3,30 @@ package dev.swarmsim.raft.transport;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.wire.WireMessage;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Raft's messages as protobuf: {@code WireMessage} in {@code raft.proto}. */
 public final class RaftCodec implements WireCodec<RaftEnvelope> {
+  private volatile EncodedAppend lastBatch;
+
   @Override
   public void encode(RaftEnvelope envelope, ByteBuf out) {
+    if (envelope.message() instanceof Message.AppendRequest append && append.entries().size() > 1) {
+      EncodedAppend batch = lastBatch;
+      if (batch == null || !batch.encodes(append)) {
+        batch = new EncodedAppend(append);
+        lastBatch = batch;
+      }
+      encode(envelope, batch, out);
+      return;
+    }
     Optional<WireBody> frequent = WireBody.of(envelope.message());
     if (frequent.isPresent()) {
       encode(envelope, frequent.get(), out);
@@ -44,9 +55,13 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
 
   private static void write(int length, Writing writing, ByteBuf out) {
     out.ensureWritable(length);
-    ByteBuffer room = out.nioBuffer(out.writerIndex(), length);
+
     try {
-      CodedOutputStream stream = CodedOutputStream.newInstance(room);
+      CodedOutputStream stream =
+          out.hasArray()
+              ? CodedOutputStream.newInstance(
+                  out.array(), out.arrayOffset() + out.writerIndex(), length)
+              : CodedOutputStream.newInstance(out.nioBuffer(out.writerIndex(), length));
       writing.to(stream);
       stream.flush();
       stream.checkNoSpaceLeft();
@@ -60,8 +75,9 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
   public RaftEnvelope decode(ByteBuf in) {
     try {
       // Copy the frame once; its commands are views of the copy.
-      ByteString bytes = ByteString.copyFrom(in.nioBuffer());
-      in.skipBytes(in.readableBytes());
+      byte[] copy = new byte[in.readableBytes()];
+      in.readBytes(copy);
+      ByteString bytes = UnsafeByteOperations.unsafeWrap(copy);
       CodedInputStream stream = bytes.newCodedInput();
       stream.enableAliasing(true);
       Optional<RaftEnvelope> frequent = EnvelopeBytes.read(stream);

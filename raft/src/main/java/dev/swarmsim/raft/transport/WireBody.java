@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Body of a frequent message, encoded as its {@code WireMessage} field without protobuf objects.
  */
-sealed interface WireBody permits AppendBody, NumbersBody {
+sealed interface WireBody permits AppendBody, EncodedAppend, NumbersBody {
   /** Returns the field number in {@code WireMessage}. */
   int field();
 

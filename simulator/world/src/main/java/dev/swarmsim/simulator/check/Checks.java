@@ -112,6 +112,7 @@ public final class Checks {
     private final SharedHistory history = new SharedHistory();
     private final List<Check> checks = new ArrayList<>();
     private final List<StepCheck> ofSteps = new ArrayList<>();
+    private final List<StepCheck> ofIdleSteps = new ArrayList<>();
   }
 
   /** In order of creation. */
@@ -183,7 +184,7 @@ public final class Checks {
   public void stepped(MemberStep step) {
     Group group = groups.get(step.group());
     group.history.stepped(step);
-    for (StepCheck check : group.ofSteps) {
+    for (StepCheck check : group.history.stepIsIdle() ? group.ofIdleSteps : group.ofSteps) {
       check.stepped(step);
     }
   }
@@ -276,6 +277,9 @@ public final class Checks {
       group.checks.add(check);
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);
+        if (steps.readsIdleSteps()) {
+          group.ofIdleSteps.add(steps);
+        }
       }
     }
     return group;
