@@ -16,6 +16,7 @@ final class CommandTable {
           group(
               "Learn",
               new Row("demo", DemoCommand::new),
+              new Row("lesson", LessonCommand::new),
               new Row("explain", ExplainCommand::new),
               new Row("compare", CompareCommand::new),
               new Row("quorum", QuorumCommand::new)),

@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.ListenOptions;
+import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Spec;
       "  swarmsim serve --managers 5 --workers 20  a larger swarm",
       "  swarmsim serve --nodes 3                  3 standalone Engines, for docker swarm init",
       "  swarmsim serve --seats 30                 a class: one swarm for each student",
+      "  swarmsim serve --lesson quorum-loss       with a lesson in the page",
       "  swarmsim serve --speed 10                 ten times faster than real time",
       "  swarmsim serve --sockets /tmp/swarm       also on unix:///tmp/swarm/m1.sock, ...",
       "  swarmsim serve --publish                  curl 127.0.1.1:8080 reaches the routing mesh",
@@ -113,6 +115,7 @@ final class ServeCommand extends CliCommand {
               simulator.reader(),
               context.interrupted(),
               notes::add);
+      fresh.lesson(simulator.reader()).ifPresent(lesson -> LessonSessions.begin(world, lesson));
       long sinceNanos = resumed.isPresent() ? System.nanoTime() : begunNanos;
       return serve(world, session, sinceNanos, plan, recorder, notes);
     } finally {

@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -64,9 +65,27 @@ final class WorldOptions {
       description = "Also run the scenario's steps at their scheduled times.")
   private boolean steps;
 
+  @Option(
+      names = "--lesson",
+      paramLabel = "LESSON",
+      description = "Start with a lesson in the page: its name, or a lesson file.")
+  private Optional<String> lesson = Optional.empty();
+
+  /** Reads the lesson of {@code --lesson}, if there is one. */
+  Optional<Lesson> lesson(ScenarioReader reader) throws ScenarioException {
+    return lesson.isPresent()
+        ? Optional.of(LessonLoader.load(lesson.get(), reader))
+        : Optional.empty();
+  }
+
   /** Returns whether any of these options was given. */
   boolean areGiven() {
-    return file.isPresent() || isSized() || speed.isPresent() || seed.isPresent() || steps;
+    return file.isPresent()
+        || isSized()
+        || speed.isPresent()
+        || seed.isPresent()
+        || steps
+        || lesson.isPresent();
   }
 
   private boolean isSized() {
@@ -97,6 +116,14 @@ final class WorldOptions {
   }
 
   private Scenario scenario(ScenarioReader reader) throws ScenarioException {
+    if (lesson.isPresent()) {
+      if (file.isPresent() || isSized() || steps) {
+        throw error(
+            "the lesson defines its swarm; omit the scenario file, --steps and the numbers of"
+                + " nodes");
+      }
+      return lesson(reader).orElseThrow().scenario();
+    }
     if (steps && file.isEmpty()) {
       throw error("--steps needs a scenario file");
     }

@@ -4,169 +4,159 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.cli.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DemoCommandTest {
-  private static final int STEPS = 7;
-  private static final String INVITATION = "Enter goes on";
+  private static final String PROMPT = "(?m)^-- .* --\n";
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
   @Test
-  void withoutATerminalTheLessonRunsToItsEndAndNeverWaits() {
-    int exitCode = run(CliContext.none(), "demo", "quorum-loss");
+  void withoutATerminalTheLessonNeverWaits() {
+    assertEquals(ExitCode.HELD, run(CliContext.none(), "demo", "quorum-loss"), err.toString());
 
-    assertEquals(ExitCode.HELD, exitCode, err.toString());
-    assertTrue(out.toString().contains("== 7/7  What to remember"));
-    assertTrue(out.toString().contains("swarmsim quorum 4"));
-    assertFalse(out.toString().contains(INVITATION));
+    assertEquals(1, screens().size());
+    assertShows(
+        "The swarm does not have a leader. It's possible that too few managers are online. Make"
+            + " sure more than half of the managers are online.");
+    assertShows("1 < 2: no leader can be elected, nothing can be committed.");
+    assertShows("Result: 10 The failed command happened after all.");
+    assertShows("swarmsim quorum 4");
   }
 
-  @Test
-  void dockersWholeRefusalIsShown() {
-    run(CliContext.none(), "demo", "quorum-loss");
-
-    String words = out.toString().replaceAll("\\s+", " ");
-    assertTrue(
-        words.contains(
-            "The swarm does not have a leader. It's possible that too few managers are online."
-                + " Make sure more than half of the managers are online."));
-    assertTrue(words.contains("1 < 2: no leader can be elected, nothing can be committed."));
-  }
-
-  static List<String> lessons() {
-    return Lesson.ALL.stream().map(Lesson::name).toList();
+  /** Leaves out the slowest experiment; more-managers prints the same table. */
+  static Stream<String> lessons() {
+    return LessonLibrary.names().stream().filter(name -> !name.equals("random-timeouts"));
   }
 
   @ParameterizedTest
   @MethodSource("lessons")
-  void aLessonComesToItsEndWithAnyDiceInNarrowLines(String lesson) {
-    for (String seed : List.of("7", "8", "9")) {
-      int exitCode = run(CliContext.none(), "demo", lesson, "--seed", seed);
+  void everyScreenFits80By24(String lesson) {
+    assertEquals(
+        ExitCode.HELD,
+        run(typing("\n".repeat(200)), "demo", lesson, "--seed", "7"),
+        err.toString());
 
-      assertEquals(ExitCode.HELD, exitCode, err.toString());
-    }
+    assertEquals(
+        List.of(), screens().stream().filter(screen -> screen.lines().count() > 22).toList());
     // A token cannot be broken.
-    List<String> wide =
+    assertEquals(
+        List.of(),
         out.toString()
             .lines()
             .filter(line -> line.length() > 80 && !line.contains("SWMTKN-"))
-            .toList();
-    assertEquals(List.of(), wide);
+            .toList());
+    assertFalse(out.toString().contains("This swarm differs"), out.toString());
   }
 
   @Test
-  void withoutANameTheLessonsAreListed() {
+  void learnerGuessesAndTypesCommands() {
+    run(
+        typing("9\n1\ncrahs m2\nw1 docker info --format '{{.Name}}!'\n?\nshutdown m2\n"),
+        "demo",
+        "quorum-loss");
+
+    assertFalse(screens().getFirst().contains("majority"));
+    assertShows("did you mean: crash");
+    assertShows("w1! Not done yet.");
+    assertShows("One solution: {crash: m2}");
+    assertShows("You guessed right: Yes");
+    assertShows("Right guesses: 1 of 1.");
+    assertFalse(out.toString().contains("> crash m2"));
+  }
+
+  @Test
+  void choiceChangesTheOutcome() {
+    run(typing("6\n1\n"), "demo", "crash-any-managers");
+
+    assertShows("Not what you guessed: There is no leader");
+  }
+
+  @Test
+  void listKeepsTheReleasedNames() {
     run(CliContext.none(), "demo");
 
-    assertEquals(
-        lessons(), out.toString().lines().map(line -> line.replaceFirst(" .*", "")).toList());
-  }
-
-  @Test
-  void aLeaderThatThawsStandsBesideItsSuccessorForAMoment() {
-    run(CliContext.none(), "demo", "leader-election");
-
-    List<Long> leaders =
+    assertTrue(
         out.toString()
             .lines()
-            .filter(line -> line.startsWith("managers"))
-            .map(line -> line.chars().filter(sign -> sign == '*').count())
-            .toList();
-    assertEquals(List.of(1L, 1L, 1L, 2L, 1L), leaders);
+            .map(line -> line.replaceFirst(" .*", ""))
+            .toList()
+            .containsAll(
+                List.of("quorum-loss", "leader-election", "lost-worker", "force-new-cluster")));
   }
 
   @Test
-  void aWorkerThatReturnsGetsNoTaskUntilTheServiceIsUpdated() {
-    run(CliContext.none(), "demo", "lost-worker");
-
-    String[] steps = out.toString().split("\n== ", -1);
-    assertTrue(steps[3].contains("| no task "), steps[3]);
-    assertFalse(steps[4].contains("| no task "), steps[4]);
-  }
-
-  @Test
-  void aSwarmThatWasForcedHasThreeManagersAgain() {
-    run(CliContext.none(), "demo", "force-new-cluster");
-
-    String[] steps = out.toString().split("\n== ", -1);
-    assertTrue(steps[2].contains("\n1 manager: majority 1/2 rounded down, + 1 = 1. Alive: 1.\n"));
-    assertTrue(steps[3].contains("\n3 managers: majority 3/2 rounded down, + 1 = 2. Alive: 3.\n"));
-    assertTrue(steps[4].contains("This node joined a swarm as a worker."), steps[4]);
-  }
-
-  @Test
-  void equalSeedsTellEqualStories() {
-    run(CliContext.none(), "demo", "quorum-loss", "--seed", "0x5");
+  void equalSeedsPrintTheSame() {
+    run(CliContext.none(), "demo", "lost-worker", "--seed", "0x5");
     String first = out.toString();
     out.getBuffer().setLength(0);
 
-    run(CliContext.none(), "demo", "quorum-loss", "--seed", "5");
+    run(CliContext.none(), "demo", "lost-worker", "--seed", "5");
 
     assertEquals(first, out.toString());
   }
 
   @Test
-  void onATerminalEveryStepButTheLastWaitsForEnter() {
-    int exitCode = run(terminal(true, "\n".repeat(STEPS), () -> false), "demo", "quorum-loss");
+  void redirectedOutputAndNoPauseNeverWait() {
+    run(terminal(false, "", false), "demo", "one-commit");
+    run(typing(""), "demo", "one-commit", "--no-pause");
 
-    assertEquals(ExitCode.HELD, exitCode);
-    assertEquals(STEPS - 1, out.toString().lines().filter(l -> l.contains(INVITATION)).count());
+    assertEquals(1, screens().size());
   }
 
   @Test
-  void aTerminalIsNotWaitedForIfTheOutputGoesElsewhereOrNobodyWantsTo() {
-    run(terminal(false, "", () -> false), "demo", "quorum-loss");
-    run(terminal(true, "", () -> false), "demo", "quorum-loss", "--no-pause");
+  void controlCEndsTheLessonAtTheNextPrompt() {
+    assertEquals(ExitCode.INTERRUPTED, run(terminal(true, "", true), "demo", "quorum-loss"));
 
-    assertFalse(out.toString().contains(INVITATION));
+    assertShows("== 1/5");
+    assertFalse(out.toString().contains("== 2/5"));
   }
 
   @Test
-  void controlCEndsTheLessonAfterTheStepThatRuns() {
-    int exitCode = run(terminal(true, "", () -> true), "demo", "quorum-loss");
+  void unknownNameGetsASuggestion() {
+    assertEquals(ExitCode.USAGE, run(CliContext.none(), "demo", "quorum-los"));
 
-    assertEquals(ExitCode.INTERRUPTED, exitCode);
-    assertTrue(out.toString().contains("== 1/7"));
-    assertFalse(out.toString().contains("== 2/7"));
-  }
-
-  @Test
-  void anUnknownDemoIsRefusedWithASuggestion() {
-    int exitCode = run(CliContext.none(), "demo", "quorum-los");
-
-    assertEquals(ExitCode.USAGE, exitCode);
     assertEquals(
-        List.of("error: unknown demo \"quorum-los\"", "  did you mean: quorum-loss"),
+        List.of("error: unknown lesson \"quorum-los\"", "  did you mean: quorum-loss"),
         err.toString().lines().toList());
   }
 
-  @Test
-  void helpBeginsWithExamples() {
-    run(CliContext.none(), "demo", "--help");
-
-    assertTrue(out.toString().contains("swarmsim demo quorum-loss --no-pause"));
+  private void assertShows(String words) {
+    assertTrue(out.toString().replaceAll("\\s+", " ").contains(words), words + " in\n" + out);
   }
 
-  private int run(CliContext surroundings, String... arguments) {
-    return new Swarmsim(new WorldSimulator(), surroundings)
+  private List<String> screens() {
+    return List.of(out.toString().split(PROMPT, -1));
+  }
+
+  private int run(CliContext context, String... arguments) {
+    return new Swarmsim(new WorldSimulator(), context)
         .execute(new PrintWriter(out), new PrintWriter(err), arguments);
   }
 
-  private static CliContext terminal(boolean output, String typed, BooleanSupplier interrupted) {
-    var environment = new TreeMap<String, String>();
-    environment.put("NO_COLOR", "1");
+  private static CliContext typing(String typed) {
+    return terminal(true, typed, false);
+  }
+
+  private static CliContext terminal(boolean output, String typed, boolean interrupted) {
     return new CliContext(
-        environment, output, output, true, new StringReader(typed), interrupted, "swarmsim");
+        new TreeMap<>(Map.of("NO_COLOR", "1")),
+        output,
+        output,
+        true,
+        new StringReader(typed),
+        () -> interrupted,
+        "swarmsim");
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.lesson.LessonLibrary;
 import org.junit.jupiter.api.Test;
 
 class UsageErrorHandlerTest {
@@ -15,10 +16,9 @@ class UsageErrorHandlerTest {
   @Test
   void unknownDemoListsTheLessons() {
     assertEquals(
-        """
-        error: unknown demo "x"
-          available: quorum-loss, leader-election, lost-worker, force-new-cluster
-        """,
+        "error: unknown lesson \"x\"\n  available: "
+            + String.join(", ", LessonLibrary.names())
+            + "\n",
         new Shell(FakeSimulator.held()).type("demo", "x").err());
   }
 

@@ -1,104 +1,82 @@
 package dev.swarmsim.cli.lesson;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.Stage.Printed;
+import dev.swarmsim.simulator.lesson.play.Evidence;
 import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Lays a lesson out in lines of 80 characters. */
-public final class Screen {
-  static final int WIDTH = 80;
-
+/** Formats the parts of a lesson in lines of 80 characters. */
+final class Screen {
+  private static final int WIDTH = 80;
   private static final int COMMAND_HANG = 4;
 
-  /** Column at which the text of an explanation starts, after its time. */
-  private static final int ACCOUNT_HANG = 12;
+  /** Column at which the text of a listing starts, after its time. */
+  private static final int LISTING_HANG = 12;
 
   private final Paint paint;
-  private final Consumer<String> lines;
 
-  /**
-   * @param lines receives the formatted lines
-   */
-  public Screen(Paint paint, Consumer<String> lines) {
+  Screen(Paint paint) {
     this.paint = paint;
-    this.lines = lines;
   }
 
-  /** Prints the heading of a step. */
-  void heading(String number, String title, long timeNanos) {
-    String left = "== " + number + "  " + title + " ";
+  List<String> heading(String title, long timeNanos) {
+    String left = "== " + title + " ";
     String right = " " + VirtualTimes.clock(timeNanos) + " ==";
-    int gap = Math.max(2, WIDTH - left.length() - right.length());
-    lines.accept(paint.strong(left + "=".repeat(gap) + right));
+    return prose(
+        left + "=".repeat(Math.max(2, WIDTH - left.length() - right.length())) + right,
+        paint::strong);
   }
 
-  void prose(String text) {
-    block(WordWrap.wrap(text, WIDTH, 0));
+  List<String> prose(String text) {
+    return wrapped(text.lines().toList(), 0);
   }
 
-  /** Prints a list item. */
-  void point(String text) {
-    WordWrap.wrap(text, WIDTH, 3).forEach(lines);
+  List<String> prose(String text, UnaryOperator<String> ink) {
+    return prose(text).stream().map(ink).toList();
   }
 
-  void arithmetic(QuorumArithmetic arithmetic) {
-    lines.accept("");
-    lines.accept(paint.strong(arithmetic.sum()));
-    lines.accept(paint.strong(arithmetic.consequence()));
+  List<String> numbered(List<String> items) {
+    return wrapped(
+        IntStream.range(0, items.size())
+            .mapToObj(i -> "  " + (i + 1) + ") " + items.get(i).replace('\n', ' '))
+            .toList(),
+        5);
   }
 
-  void block(List<String> text) {
-    if (!text.isEmpty()) {
-      lines.accept("");
-      text.forEach(lines);
-    }
+  /** Formats a command, with shell continuation lines if it is long. */
+  List<String> command(String node, String command) {
+    return wrapped(
+            WordWrap.wrapCommand(
+                (node.isEmpty() ? "> " : node + " $ ") + command, WIDTH, COMMAND_HANG),
+            COMMAND_HANG)
+        .stream()
+        .map(paint::typed)
+        .toList();
   }
 
-  /** Prints an explanation in the form of {@code swarmsim explain}. */
-  void account(List<String> why) {
-    block(why.stream().flatMap(line -> WordWrap.wrap(line, WIDTH, ACCOUNT_HANG).stream()).toList());
+  List<String> evidence(Evidence evidence) {
+    return switch (evidence) {
+      case Evidence.Command command ->
+          joined(
+              command(command.node(), command.command()), Printout.lines(command.lines(), WIDTH));
+      case Evidence.Listing(var title, var lines) ->
+          joined(prose(title + ":", paint::strong), wrapped(lines, LISTING_HANG));
+      case Evidence.Picture(var nodes, var lines) ->
+          joined(
+              new SwarmPicture(paint).draw(nodes), prose(String.join("\n", lines), paint::strong));
+      case Evidence.Chart chart ->
+          joined(prose(chart.result().title() + ":", paint::strong), chart.lines());
+    };
   }
 
-  void picture(List<NodeView> nodes) {
-    block(new SwarmPicture(paint).draw(nodes));
+  static List<String> joined(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  /** Prints a docker command, with shell continuation lines if it is long. */
-  void typed(long timeNanos, String node, String command) {
-    String prompt = VirtualTimes.clock(timeNanos) + "  " + node + "  $ docker ";
-    lines.accept("");
-    WordWrap.wrapCommand(prompt + command, WIDTH, COMMAND_HANG)
-        .forEach(line -> lines.accept(paint.typed(line)));
-  }
-
-  void printed(Printed printed) {
-    Printout.lines(printed, WIDTH).forEach(lines);
-  }
-
-  void blank() {
-    lines.accept("");
-  }
-
-  /** Prints the introduction of a lesson. */
-  public void introduction(Lesson lesson, String seed) {
-    lines.accept(paint.strong(lesson.name()) + ": " + lesson.about());
-    prose(
-        "All that follows is what a simulated swarm does while it is told, with seed "
-            + seed
-            + ". Times are virtual. Of docker's tables, columns beyond the 80th character are left"
-            + " out.");
-    blank();
-  }
-
-  /** Prints the suggested follow-up commands. */
-  public void tryNext(String program, List<Lesson.Next> commands) {
-    lines.accept("Try next:");
-    for (Lesson.Next next : commands) {
-      lines.accept("  " + paint.typed(program + " " + next.arguments()));
-      lines.accept("      " + next.about());
-    }
+  private static List<String> wrapped(List<String> lines, int hang) {
+    return lines.stream().flatMap(line -> WordWrap.wrap(line, WIDTH, hang).stream()).toList();
   }
 }

@@ -1,8 +1,6 @@
 /**
- * The terminal lessons of {@code swarmsim demo}. No output is canned: every table and error comes
- * from a docker command that runs on a simulated swarm during the lesson.
- *
- * <p>Start at {@link dev.swarmsim.cli.lesson.Lesson}. {@link dev.swarmsim.cli.lesson.QuorumLoss} is
- * a typical script, and {@link dev.swarmsim.cli.lesson.Scene} has the operations that scripts use.
+ * Lessons in a terminal of 80 by 24 characters. {@link dev.swarmsim.cli.lesson.TerminalLesson}
+ * turns typed lines into moves, {@code Screen} formats what is shown, and {@link
+ * dev.swarmsim.cli.lesson.Pager} waits before anything scrolls away.
  */
 package dev.swarmsim.cli.lesson;

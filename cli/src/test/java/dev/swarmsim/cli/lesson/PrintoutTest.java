@@ -2,7 +2,6 @@ package dev.swarmsim.cli.lesson;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.run.Stage.Printed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,23 +12,13 @@ class PrintoutTest {
 
     assertEquals(
         List.of("ID      MANAGER STATUS", "abc *   Leader"),
-        Printout.lines(new Printed(0, table, ""), 30));
-  }
-
-  @Test
-  void ofProgressTheLastStateStands() {
-    String progress =
-        "id\noverall progress: 0 out of 1 tasks\n1/1:  \noverall progress: 1 out of 1 tasks\n";
-
-    assertEquals(
-        List.of("id", "overall progress: 1 out of 1 tasks"),
-        Printout.lines(new Printed(0, progress, ""), 80));
+        Printout.lines(table.lines().toList(), 30));
   }
 
   @Test
   void aLongRefusalIsBrokenBetweenWords() {
     assertEquals(
         List.of("Error: nobody", "  leads here"),
-        Printout.lines(new Printed(1, "", "Error: nobody leads here\n"), 14));
+        Printout.lines(List.of("Error: nobody leads here"), 14));
   }
 }

@@ -20,12 +20,14 @@ public final class ControlPortHandler implements HttpHandler {
       Map.of("X-Content-Type-Options", "nosniff", "Cache-Control", "no-store");
 
   private final HttpHandler routes;
+  private final HttpHandler lessons;
 
   /**
    * @param command the command that starts swarmsim on this machine
    */
   public ControlPortHandler(SessionWorld world, String command) {
     this.routes = new ControlRoutes(world, command);
+    this.lessons = new LessonPickerRoutes(world.branches());
   }
 
   @Override
@@ -35,7 +37,9 @@ public final class ControlPortHandler implements HttpHandler {
       return CompletableFuture.completedFuture(
           HttpResponse.text(FORBIDDEN, rejection.get() + "\n").with(SECURITY_HEADERS));
     }
-    return routes.handle(request).thenApply(response -> response.with(SECURITY_HEADERS));
+    return (request.path().equals(LessonPickerRoutes.PATH) ? lessons : routes)
+        .handle(request)
+        .thenApply(response -> response.with(SECURITY_HEADERS));
   }
 
   static boolean isRead(HttpRequest request) {

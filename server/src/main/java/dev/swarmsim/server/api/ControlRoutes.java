@@ -3,6 +3,7 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.StageFeed;
 import dev.swarmsim.server.session.Branches;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <ul>
  *   <li>{@code GET /stage}: see {@link StageFeed}
  *   <li>{@code GET /branches}, {@code POST /branches?at=45s}, {@code DELETE /branches?branch=2}
+ *   <li>{@code /lesson}: see {@link LessonSessions}
  *   <li>other reads: see {@link ControlViews}; other writes: see {@link SimulationControlApi}
  * </ul>
  */
@@ -53,6 +55,9 @@ public final class ControlRoutes implements HttpHandler {
           HttpResponse.text(404, "no such branch; GET /branches lists them\n"));
     }
     Branches.Branch branch = found.get();
+    if (LessonSessions.handles(request)) {
+      return LessonSessions.respond(branch.world(), request);
+    }
     return switch (request.method() + " " + request.path()) {
       case "GET /stage" -> feed.respond(branch.world(), request);
       case "GET /branches" ->

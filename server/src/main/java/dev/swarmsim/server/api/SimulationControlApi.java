@@ -3,6 +3,8 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.lesson.LessonMoves;
+import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
@@ -61,6 +63,9 @@ public final class SimulationControlApi implements HttpHandler {
   }
 
   private CompletableFuture<HttpResponse> act(HttpRequest request) {
+    if (LessonSessions.handles(request)) {
+      return new LessonMoves(world, reader).handle(request);
+    }
     return switch (request.method() + " " + request.path()) {
       case "POST /step" -> step(request.body());
       case "POST /docker" -> docker(request);

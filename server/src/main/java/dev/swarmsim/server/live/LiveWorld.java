@@ -2,10 +2,12 @@ package dev.swarmsim.server.live;
 
 import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
 import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
+import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.picture.StageRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +54,7 @@ public final class LiveWorld implements AutoCloseable {
   private volatile LongSupplier realClock = () -> 0;
   private volatile Pace pace;
   private volatile double speedBeforePause;
+  private Optional<LessonPlay> lesson = Optional.empty();
   private volatile boolean closed;
   private volatile Throwable failure;
   private volatile Consumer<WorldStage> watcher = stage -> {};
@@ -138,6 +141,16 @@ public final class LiveWorld implements AutoCloseable {
   /** Returns the value of the real clock in nanoseconds. */
   public long realNanos() {
     return realClock.getAsLong();
+  }
+
+  /** Returns the lesson that is played on this world. Use it on the world's thread. */
+  public Optional<LessonPlay> lesson() {
+    return lesson;
+  }
+
+  /** Sets the lesson that is played on this world. */
+  public void attach(LessonPlay play) {
+    lesson = Optional.of(play);
   }
 
   /** Returns the check violations so far. */

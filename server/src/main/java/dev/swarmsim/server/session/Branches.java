@@ -1,7 +1,11 @@
 package dev.swarmsim.server.session;
 
+import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +34,10 @@ public final class Branches {
    * @param atNanos virtual time of the branch point, since the start of the session
    */
   public record Branch(int id, String label, int parent, long atNanos, SessionWorld world) {}
+
+  private interface WorldFactory {
+    SessionWorld open(RunOptions options, Journal journal);
+  }
 
   private final SessionWorld main;
   private final Map<Integer, Branch> open = new TreeMap<>();
@@ -74,13 +83,30 @@ public final class Branches {
   }
 
   /**
-   * Adds a started world that shares no past with the other branches.
+   * Starts a world of another scenario, at the served world's speed. It shares no past with the
+   * other branches.
    *
+   * @param setup runs before the world's thread starts
    * @throws IllegalArgumentException if the limit is reached
    */
-  public synchronized Branch add(String label, SessionWorld world) {
-    requireRoom();
-    return register(new Branch(++lastId, label, 0, 0, world));
+  public Branch open(
+      String label,
+      Scenario scenario,
+      BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
+      Consumer<SessionWorld> setup) {
+    var header =
+        new SessionHeader(
+            scenario.seed(),
+            main.header().beginsNanos(),
+            main.live().speed(),
+            false,
+            main.header().build(),
+            ScenarioWriter.write(scenario));
+    return build(
+        header,
+        (options, journal) -> SessionWorld.open(header, scenario, options, handlerFactory, journal),
+        setup,
+        (id, world) -> new Branch(id, label, 0, 0, world));
   }
 
   /**
@@ -95,23 +121,32 @@ public final class Branches {
         .live()
         .submit(stage -> new BranchReplay(parent.world(), atNanos))
         .thenApplyAsync(
-            replay -> build(parent, atNanos, replay),
+            replay ->
+                build(
+                    parent.world().header(),
+                    parent.world()::reopen,
+                    replay::into,
+                    (id, world) -> new Branch(id, "Branch " + id, parent.id(), atNanos, world)),
             task -> Thread.ofPlatform().daemon().name("swarmsim-branch").start(task));
   }
 
-  private Branch build(Branch parent, long atNanos, BranchReplay replay) {
+  private Branch build(
+      SessionHeader header,
+      WorldFactory factory,
+      Consumer<SessionWorld> setup,
+      BiFunction<Integer, SessionWorld, Branch> naming) {
     int id = reserve();
     try {
-      SessionWorld world = reopen(parent.world(), id);
+      SessionWorld world = recorded(header, factory, id);
       try {
         preparations.forEach(preparation -> preparation.accept(world));
-        replay.into(world);
+        setup.accept(world);
       } catch (RuntimeException failure) {
         world.live().close();
         throw failure;
       }
       world.live().start(main.live()::realNanos);
-      return register(new Branch(id, "Branch " + id, parent.id(), atNanos, world));
+      return register(naming.apply(id, world));
     } catch (IOException unwritable) {
       throw new IllegalArgumentException(
           "cannot record the branch: " + unwritable.getMessage(), unwritable);
@@ -122,12 +157,13 @@ public final class Branches {
     }
   }
 
-  private SessionWorld reopen(SessionWorld parent, int id) throws IOException {
-    Optional<SessionJournal> journal = main.journal().beginBranch(id, parent.header());
+  private SessionWorld recorded(SessionHeader header, WorldFactory factory, int id)
+      throws IOException {
+    Optional<SessionJournal> journal = main.journal().beginBranch(id, header);
     if (journal.isEmpty()) {
-      return parent.reopen(RunOptions.DEFAULT, Journal.NONE);
+      return factory.open(RunOptions.DEFAULT, Journal.NONE);
     }
-    SessionWorld world = parent.reopen(RunOptions.DEFAULT.watchedBy(journal.get()), journal.get());
+    SessionWorld world = factory.open(RunOptions.DEFAULT.watchedBy(journal.get()), journal.get());
     world
         .live()
         .onClose(

@@ -34,16 +34,31 @@ public final class ExpressionParser {
    * @throws ExpressionException if it is not a boolean expression or uses an unknown name
    */
   public static Condition parse(String text, Vocabulary vocabulary) throws ExpressionException {
+    ExpressionParser parser = open(text, vocabulary);
+    return new Condition(text, parser.atEnd(parser.requireBoolean(parser.anyOf())));
+  }
+
+  /** Like {@link #parse}, for an expression of any type, such as {@code leader}. */
+  public static Expression parseValue(String text, Vocabulary vocabulary)
+      throws ExpressionException {
+    ExpressionParser parser = open(text, vocabulary);
+    return parser.atEnd(parser.anyOf());
+  }
+
+  private static ExpressionParser open(String text, Vocabulary vocabulary)
+      throws ExpressionException {
     if (text.length() > MAX_LENGTH) {
       throw new ExpressionException(0, 1, "a condition may have at most 2000 characters", "");
     }
-    var parser = new ExpressionParser(new TokenStream(ConditionToken.all(text)), vocabulary);
-    Expression whole = parser.requireBoolean(parser.anyOf());
-    ConditionToken rest = parser.tokens.peek();
+    return new ExpressionParser(new TokenStream(ConditionToken.all(text)), vocabulary);
+  }
+
+  private Expression atEnd(Expression whole) throws ExpressionException {
+    ConditionToken rest = tokens.peek();
     if (rest.kind() != ConditionToken.Kind.END) {
-      throw parser.surplus(rest);
+      throw surplus(rest);
     }
-    return new Condition(text, whole);
+    return whole;
   }
 
   private Expression anyOf() throws ExpressionException {

@@ -1,3 +1,0 @@
-scenario: 1
-name: leader-election
-cluster: {managers: 3}

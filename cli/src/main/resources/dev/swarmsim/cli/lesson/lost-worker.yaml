@@ -1,3 +1,0 @@
-scenario: 1
-name: lost-worker
-cluster: {managers: 1, workers: 4}

@@ -1,0 +1,87 @@
+package dev.swarmsim.server.lesson;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonAction;
+import dev.swarmsim.simulator.lesson.page.LessonJson;
+import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Starts a lesson in a session, and serves its routes on the control port.
+ *
+ * <ul>
+ *   <li>{@code GET /lesson}: its state as JSON; an empty object without a lesson
+ *   <li>{@code POST /lesson/choose?n=0}, {@code /lesson/guess?n=0}, {@code /lesson/do}, {@code
+ *       /lesson/next}
+ *   <li>{@code POST /lesson/skip}: advances time until the lesson waits for the learner
+ * </ul>
+ */
+public final class LessonSessions {
+  /** The request that puts a lesson's file into the journal. Clients cannot send it. */
+  static final String BEGIN = "/lesson/begin";
+
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private LessonSessions() {}
+
+  /**
+   * Starts a lesson and runs its setup.
+   *
+   * @param world a new session of the lesson's scenario, started or not
+   */
+  public static void begin(SessionWorld world, Lesson lesson) {
+    world
+        .endpoint("control")
+        .handle(new HttpRequest("POST", BEGIN, Map.of(), Map.of(), lesson.source()))
+        .join();
+    advanceWhile(world.live(), play -> play.stepNumber() == 0).join();
+  }
+
+  /** Returns whether a request is for the lesson. */
+  public static boolean handles(HttpRequest request) {
+    return request.path().equals("/lesson") || request.path().startsWith("/lesson/");
+  }
+
+  /** Responds to a client's request for the lesson. */
+  public static CompletableFuture<HttpResponse> respond(SessionWorld world, HttpRequest request) {
+    LiveWorld live = world.live();
+    return switch (request.method() + " " + request.path()) {
+      case "GET /lesson" ->
+          live.submit(
+              stage ->
+                  HttpResponse.json(
+                      200,
+                      Json.compact(
+                          live.lesson()
+                              .map(play -> LessonJson.of(play).build())
+                              .orElse(Map.of()))));
+      case "POST /lesson/skip" ->
+          advanceWhile(live, play -> play.phase() == LessonPlay.Phase.RUNNING)
+              .thenApply(done -> HttpResponse.text(200, "ok\n"));
+      case "POST /lesson/choose", "POST /lesson/guess", "POST /lesson/do", "POST /lesson/next" ->
+          world.endpoint("control").handle(request);
+      default -> CompletableFuture.completedFuture(HttpResponse.text(404, "page not found\n"));
+    };
+  }
+
+  /** Advances time while a test holds, but for no longer than one action may take. */
+  private static CompletableFuture<Void> advanceWhile(LiveWorld live, Predicate<LessonPlay> test) {
+    return live.submit(
+        stage -> {
+          for (long nanos = 0;
+              nanos < LessonAction.MAX_NANOS && live.lesson().filter(test).isPresent();
+              nanos += SLICE_NANOS) {
+            live.skip(SLICE_NANOS).join();
+          }
+          return null;
+        });
+  }
+}

@@ -1,0 +1,41 @@
+package dev.swarmsim.simulator.lesson;
+
+import dev.swarmsim.simulator.lesson.experiment.Experiment;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.expression.Condition;
+import java.util.concurrent.TimeUnit;
+
+/** Something that a lesson does or shows. Each action starts when the one before it has ended. */
+public sealed interface LessonAction {
+  /** The longest virtual time that one action may take. */
+  long MAX_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  /** Runs a command or a fault. */
+  record Run(Step step) implements LessonAction {}
+
+  /** Lets virtual time pass. */
+  record Wait(long nanos) implements LessonAction {}
+
+  /** Waits until a condition holds, which is expected to take a time within the given limits. */
+  record Until(int line, Condition condition, long minNanos, long maxNanos)
+      implements LessonAction {
+    /** Waits for as long as an action may take. */
+    public Until(int line, Condition condition) {
+      this(line, condition, 0, MAX_NANOS);
+    }
+  }
+
+  /** Shows one of the lesson's inline files. */
+  record PrintFile(int line, String path) implements LessonAction {}
+
+  /** Runs an experiment apart from the lesson's swarm, and shows its result. */
+  record Measure(Experiment experiment) implements LessonAction {}
+
+  /** Shows the swarm now, or what has happened in this step. */
+  enum Show implements LessonAction {
+    SWARM,
+    LOG,
+    ELECTIONS,
+    MESSAGES
+  }
+}

@@ -1,0 +1,28 @@
+package dev.swarmsim.simulator.lesson.experiment;
+
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import java.util.LinkedHashMap;
+
+/**
+ * Keeps the latest results, so that many plays of a lesson run each experiment once. Thread-safe.
+ */
+public final class ExperimentCache {
+  private static final int MAX_RESULTS = 16;
+
+  private record Key(Experiment experiment, String scenario, long seed) {}
+
+  private final LinkedHashMap<Key, ExperimentResult> results = new LinkedHashMap<>();
+
+  /** Returns the result, and runs the experiment if necessary. */
+  public synchronized ExperimentResult result(Experiment experiment, Scenario scenario, long seed) {
+    ExperimentResult result =
+        results.computeIfAbsent(
+            new Key(experiment, ScenarioWriter.write(scenario), seed),
+            key -> experiment.run(scenario, seed));
+    if (results.size() > MAX_RESULTS) {
+      results.pollFirstEntry();
+    }
+    return result;
+  }
+}

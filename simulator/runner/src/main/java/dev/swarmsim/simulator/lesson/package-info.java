@@ -1,0 +1,9 @@
+/**
+ * Lesson files: a swarm, and steps in which a learner guesses, acts and reads why.
+ *
+ * <p>{@link dev.swarmsim.simulator.lesson.LessonReader} turns a file into a {@link
+ * dev.swarmsim.simulator.lesson.Lesson}, and {@link dev.swarmsim.simulator.lesson.LessonLibrary}
+ * has the shipped ones. Nothing here runs a swarm: {@code play} does that, {@code experiment}
+ * measures over many seeds, and {@code page} serves browsers.
+ */
+package dev.swarmsim.simulator.lesson;

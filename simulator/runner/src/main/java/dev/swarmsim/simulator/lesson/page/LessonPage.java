@@ -1,0 +1,109 @@
+package dev.swarmsim.simulator.lesson.page;
+
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import dev.swarmsim.simulator.lesson.play.Rehearsal;
+import dev.swarmsim.simulator.picture.StageAssets;
+import dev.swarmsim.simulator.picture.StageRecorder;
+import dev.swarmsim.simulator.run.WorldStage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Builds a self-contained page with a recorded run for every combination of a lesson's choices. */
+public final class LessonPage {
+
+  private LessonPage() {}
+
+  /** Returns the page of the lesson that a rehearsal plays. */
+  public static String html(Rehearsal rehearsal) {
+    Lesson lesson = rehearsal.lesson();
+    var paths = new ArrayList<Object>();
+    for (List<Integer> choices : rehearsal.paths()) {
+      var steps = new ArrayList<Object>();
+      rehearsal.play(choices, 0, stage -> new StepRecorder(stage, steps));
+      paths.add(steps);
+    }
+    String data =
+        Json.escaped(
+            new JsonObject().put("remember", lesson.remember()).put("paths", paths).build());
+    return page(
+        lesson.title(),
+        """
+        <main><div id="stage" class="card"></div><section id="panel" class="card"></section></main>
+        <noscript>This lesson needs JavaScript.</noscript>
+        <script id="lesson" type="application/json">%s</script>
+        <script type="module">%s</script>
+        """
+            .formatted(
+                data, StageAssets.script(StageAssets.file("lesson-offline.js").orElseThrow())));
+  }
+
+  /** Returns a page that links to {@code NAME.html} for each lesson. */
+  public static String index(List<Lesson> lessons) {
+    return page(
+        "Docker Swarm and Raft: lessons",
+        lessons.stream()
+            .map(
+                lesson ->
+                    "<li class=\"card\"><a href=\"%s.html\">%s</a><p>%s</p></li>"
+                        .formatted(lesson.name(), escaped(lesson.title()), escaped(lesson.about())))
+            .collect(Collectors.joining("\n", "<nav><ol class=\"lesson-index\">", "</ol></nav>")));
+  }
+
+  private static String page(String title, String body) {
+    return """
+    <!doctype html>
+    <html lang="en">
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:">
+    <link rel="icon" href="data:,">
+    <title>%1$s</title>
+    <style>%2$s</style>
+    <body class="lesson-page">
+    <h1>%1$s</h1>
+    %3$s
+    </html>
+    """
+        .formatted(
+            escaped(title),
+            StageAssets.style() + StageAssets.file("lesson.css").orElseThrow(),
+            body);
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;");
+  }
+
+  /** Records each step on its own, so that the page's timeline cannot give later steps away. */
+  private static final class StepRecorder implements Rehearsal.Listener {
+    private final WorldStage stage;
+    private final List<Object> steps;
+    private StageRecorder recorder;
+    private String before = "";
+
+    StepRecorder(WorldStage stage, List<Object> steps) {
+      this.stage = stage;
+      this.steps = steps;
+    }
+
+    @Override
+    public void entered(LessonPlay play) {
+      recorder = new StageRecorder(stage.beganNanos());
+      stage.watchedBy(recorder);
+      before = recorder.json();
+    }
+
+    @Override
+    public void decided(LessonPlay play) {
+      steps.add(
+          LessonJson.of(play)
+              .put("before", new Json.Written(before))
+              .put("recording", new Json.Written(recorder.json()))
+              .build());
+    }
+  }
+}

@@ -1,0 +1,6 @@
+/**
+ * Lessons for browsers. {@link dev.swarmsim.simulator.lesson.page.LessonJson} is the state that
+ * {@code lesson-panel.js} draws; a served swarm delivers it live, and {@link
+ * dev.swarmsim.simulator.lesson.page.LessonPage} computes it beforehand for every choice.
+ */
+package dev.swarmsim.simulator.lesson.page;

@@ -1,0 +1,58 @@
+package dev.swarmsim.simulator.run;
+
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.world.SimWorld;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs scenario steps one after another on a stage whose time is advanced elsewhere. Unlike {@link
+ * WorldStage#act}, its methods may be called from inside an event, and saved outputs carry over.
+ */
+public final class StepSequence {
+  private final SimWorld world;
+  private final Ledger ledger = new Ledger();
+  private final StepRunner runner;
+  private int started;
+
+  /**
+   * @param files the files that docker commands can read
+   */
+  public StepSequence(WorldStage stage, ScenarioFiles files) {
+    world = stage.world();
+    runner = new StepRunner(world, stage.observers(), ledger, stage.accounts(), files::open);
+  }
+
+  /** Schedules a step for the current time. */
+  public void start(Step step) {
+    started++;
+    Optional<String> id = step.id().or(() -> Optional.of("action-" + started));
+    runner.schedule(
+        List.of(
+            new Step(
+                id,
+                world.nowNanos(),
+                step.action(),
+                step.forNanos(),
+                step.line(),
+                step.mayFail())));
+  }
+
+  /** Returns whether the latest step has ended. */
+  public boolean ended() {
+    return !ledger.open(started - 1);
+  }
+
+  /** Returns why the latest step failed, if it did. */
+  public Optional<String> error() {
+    return Optional.of(ledger.results().getLast())
+        .filter(result -> result.outcome() == CheckResult.Outcome.BROKEN)
+        .map(CheckResult::detail);
+  }
+
+  /** Runs a callback as an event after a virtual delay. */
+  public void after(long delayNanos, Runnable callback) {
+    world.queue().after(delayNanos, callback);
+  }
+}
