@@ -1,0 +1,60 @@
+package dev.swarmsim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+class LessonCommandTest {
+  private final Shell shell = new Shell(new WorldSimulator());
+  @TempDir private Path directory;
+
+  @Test
+  void printedSourceBecomesAPage() throws IOException {
+    Path page = directory.resolve("mine.html");
+
+    Shell.Said said = shell.type("lesson", file(source()), "-o", page.toString());
+
+    assertEquals(ExitCode.HELD, said.exitCode(), said.err());
+    assertTrue(Files.readString(page).contains("m1 COMMITS entry"));
+  }
+
+  @Test
+  void contradictedLessonGetsNoPage() throws IOException {
+    Path page = directory.resolve("mine.html");
+
+    Shell.Said said = shell.type("lesson", file(source().replace("delay: 5ms", "delay: 6ms")), "-o", page.toString());
+
+    assertEquals(ExitCode.CHECK_FAILED, said.exitCode());
+    assertTrue(said.err().contains("mine.yaml:12: no option came true"), said.err());
+    assertFalse(Files.exists(page));
+  }
+
+  @Test
+  void pageNeverReplacesItsSource() throws IOException {
+    String file = file(source());
+
+    assertEquals(ExitCode.USAGE, shell.type("lesson", file, "-o", file).exitCode());
+    assertEquals(source(), Files.readString(Path.of(file)));
+  }
+
+  @Test
+  void exampleInTheManualIsConfirmed() throws IOException {
+    String example = Files.readString(Path.of("../docs/lessons.md")).split("```(yaml)?\n", -1)[1];
+
+    Shell.Said said = shell.type("lesson", file(example));
+
+    assertEquals(ExitCode.HELD, said.exitCode(), said.err());
+  }
+
+  private String source() {
+    return shell.type("lesson", "one-commit", "--source").out();
+  }
+
+  private String file(String text) throws IOException {
+    return Files.writeString(directory.resolve("mine.yaml"), text).toString();
+  }
+}

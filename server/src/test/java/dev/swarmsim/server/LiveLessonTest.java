@@ -1,0 +1,49 @@
+package dev.swarmsim.server;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+class LiveLessonTest {
+  @Test
+  void branchRestoresTheProgressOfItsTime() {
+    try (Served served = withLesson()) {
+      for (String move : List.of("guess?n=1&", "do?", "skip?")) {
+        assertEquals(200, served.control("POST", "/lesson/" + move + "branch=2").statusCode());
+      }
+      String result = state(served, 2);
+      assertTrue(result.contains("\"rightGuesses\":1"), result);
+
+      served.control("POST", "/branches?branch=2&at=12s");
+
+      assertTrue(state(served, 3).contains("\"phase\":\"running\""), state(served, 3));
+      served.control("POST", "/lesson/skip?branch=3");
+      assertEquals(result, state(served, 3));
+      assertEquals("{}", state(served, 1).strip());
+    }
+  }
+
+  @Test
+  void wrongRequestsChangeAndRevealNothing() {
+    try (Served served = withLesson()) {
+      String before = state(served, 2);
+
+      assertEquals(List.of(400, 400, 409, 409, 404, 404),
+          Stream.of("/lesson/guess?branch=2&n=3", "/lesson/guess?branch=2", "/lesson/next?branch=2", "/lesson/do", "/lesson/begin?branch=2", "/lessons?name=mine.yaml").map(path -> served.control("POST", path).statusCode()).toList());
+      assertEquals(before, state(served, 2));
+      assertFalse(before.contains("\"why\"") || before.contains("\"right\""), before);
+    }
+  }
+
+  private static Served withLesson() {
+    Served served = Served.swarm(1, 0, 0, 0);
+    served.control("POST", "/lessons?name=leader-election");
+    return served;
+  }
+
+  private static String state(Served served, int branch) {
+    return served.control("GET", "/lesson?branch=" + branch).body();
+  }
+}
