@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.play.LessonProblem;
-import dev.swarmsim.simulator.lesson.play.Rehearsal;
+import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ final class LessonCommand extends CliCommand {
   private int build(String file, Lesson lesson, Optional<Path> page) {
     page.ifPresent(ReportSink::requireWritable);
     var rehearsal =
-        new Rehearsal(lesson, seed.orElse(lesson.scenario().seed()), context.interrupted());
+        new LessonRehearsal(lesson, seed.orElse(lesson.scenario().seed()), context.interrupted());
     try {
       List<LessonProblem> problems = rehearsal.check();
       problems.forEach(

@@ -1,13 +1,15 @@
 package dev.swarmsim.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.nio.file.Files;
+
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class LessonCommandTest {
   private final Shell shell = new Shell(new WorldSimulator());
   @TempDir private Path directory;
@@ -26,7 +28,9 @@ class LessonCommandTest {
   void contradictedLessonGetsNoPage() throws IOException {
     Path page = directory.resolve("mine.html");
 
-    Shell.Said said = shell.type("lesson", file(source().replace("delay: 5ms", "delay: 6ms")), "-o", page.toString());
+    Shell.Said said =
+        shell.type(
+            "lesson", file(source().replace("delay: 5ms", "delay: 6ms")), "-o", page.toString());
 
     assertEquals(ExitCode.CHECK_FAILED, said.exitCode());
     assertTrue(said.err().contains("mine.yaml:12: no option came true"), said.err());

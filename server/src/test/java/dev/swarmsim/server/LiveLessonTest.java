@@ -1,11 +1,13 @@
 package dev.swarmsim.server;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+
 class LiveLessonTest {
   @Test
   void branchRestoresTheProgressOfItsTime() {
@@ -30,8 +32,17 @@ class LiveLessonTest {
     try (Served served = withLesson()) {
       String before = state(served, 2);
 
-      assertEquals(List.of(400, 400, 409, 409, 404, 404),
-          Stream.of("/lesson/guess?branch=2&n=3", "/lesson/guess?branch=2", "/lesson/next?branch=2", "/lesson/do", "/lesson/begin?branch=2", "/lessons?name=mine.yaml").map(path -> served.control("POST", path).statusCode()).toList());
+      assertEquals(
+          List.of(400, 400, 409, 409, 404, 404),
+          Stream.of(
+                  "/lesson/guess?branch=2&n=3",
+                  "/lesson/guess?branch=2",
+                  "/lesson/next?branch=2",
+                  "/lesson/do",
+                  "/lesson/begin?branch=2",
+                  "/lessons?name=mine.yaml")
+              .map(path -> served.control("POST", path).statusCode())
+              .toList());
       assertEquals(before, state(served, 2));
       assertFalse(before.contains("\"why\"") || before.contains("\"right\""), before);
     }

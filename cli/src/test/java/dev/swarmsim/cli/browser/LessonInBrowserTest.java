@@ -1,19 +1,21 @@
 package dev.swarmsim.cli.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.nio.file.Files;
-import java.io.IOException;
+
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.lesson.page.LessonPage;
+import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 /** The served swarm is paused and playback is skipped, so the real clock decides nothing. */
 class LessonInBrowserTest {
   private static final int LESSON_BRANCH = 2;
@@ -46,7 +48,9 @@ class LessonInBrowserTest {
       browser.click("[data-move=next]");
 
       browser.awaitText(".lesson", "Right guesses: 4 of 5");
-      assertEquals(10, page.branch(LESSON_BRANCH).live().submit(stage -> stage.facts().replicas("web")).join());
+      assertEquals(
+          10,
+          page.branch(LESSON_BRANCH).live().submit(stage -> stage.facts().replicas("web")).join());
       assertEquals(List.of(), browser.problems());
     }
   }
@@ -54,7 +58,8 @@ class LessonInBrowserTest {
   @ParameterizedTest
   @ValueSource(longs = 42)
   void offlinePageFollowsTheChoice(long seed, @TempDir Path directory) throws IOException {
-    Lesson lesson = LessonLibrary.named("crash-any-managers", ScenarioRunner.reader()).orElseThrow();
+    Lesson lesson =
+        LessonLibrary.named("crash-any-managers", ScenarioRunner.reader()).orElseThrow();
     try (Browser browser = open(lesson, seed, directory)) {
       browser.clickText("m2 and m3");
       guess(browser, 1, "Still m1");
@@ -80,8 +85,11 @@ class LessonInBrowserTest {
   @ValueSource(longs = 42)
   void markupInALessonStaysText(long seed, @TempDir Path directory) throws Exception {
     String markup = "</title></script><!-- <b>%s &amp;";
-    String text = "{lesson: 1, name: x, title: '%1$s', cluster: {managers: 1}, steps: {title: A, why: '%1$s'}}".formatted(markup);
-    try (Browser browser = open(LessonReader.read("x", text, ScenarioRunner.reader()), seed, directory)) {
+    String text =
+        "{lesson: 1, name: x, title: '%1$s', cluster: {managers: 1}, steps: {title: A, why: '%1$s'}}"
+            .formatted(markup);
+    try (Browser browser =
+        open(LessonReader.read("x", text, ScenarioRunner.reader()), seed, directory)) {
       awaitRecordedResult(browser, markup);
 
       assertEquals(markup, browser.text("h1"));
@@ -90,13 +98,21 @@ class LessonInBrowserTest {
   }
 
   private static Browser open(Lesson lesson, long seed, Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("lesson.html"), LessonPage.html(new Rehearsal(lesson, seed, () -> false)));
+    Path file =
+        Files.writeString(
+            directory.resolve("lesson.html"),
+            LessonPage.html(new LessonRehearsal(lesson, seed, () -> false)));
     return Browser.open(file.toUri().toString(), Browser.PHONE);
   }
 
   private static void guess(Browser browser, int step, String option) {
     browser.awaitText(".lesson[data-step='" + step + "'] .lesson-guess", option);
-    Object index = browser.eval("[...document.querySelector('.lesson-guess').children].findIndex(e => e.textContent === '" + option + "') + 1");
+    Object index =
+        browser.eval(
+            "[...document.querySelector('.lesson-guess').children].findIndex(e => e.textContent ==="
+                + " '"
+                + option
+                + "') + 1");
     browser.click(".lesson-guess :nth-child(" + index + ")");
     browser.awaitText(".lesson", "Your guess: " + option);
   }
@@ -104,7 +120,7 @@ class LessonInBrowserTest {
   private static void crashByMouse(ServedPage page, String node) {
     page.browser.awaitText(".lesson-task", "Crash " + node);
     page.choose(node, "Crash");
-    page.browser.awaitText("#output", "{crash: " + node);
+    page.browser.awaitText("#log", node + " loses power");
     page.pass(LESSON_BRANCH, 1);
   }
 

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.lesson;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.lesson.play.Rehearsal;
+import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,9 @@ class LessonLibraryTest {
 
     assertEquals(name, lesson.name());
     assertEquals(
-        List.of(), new Rehearsal(lesson, seed, () -> false).check(), name + " with seed " + seed);
+        List.of(),
+        new LessonRehearsal(lesson, seed, () -> false).check(),
+        name + " with seed " + seed);
   }
 
   @Test

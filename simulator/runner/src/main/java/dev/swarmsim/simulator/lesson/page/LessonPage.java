@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.Rehearsal;
+import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.picture.StageAssets;
 import dev.swarmsim.simulator.picture.StageRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -18,7 +18,7 @@ public final class LessonPage {
   private LessonPage() {}
 
   /** Returns the page of the lesson that a rehearsal plays. */
-  public static String html(Rehearsal rehearsal) {
+  public static String html(LessonRehearsal rehearsal) {
     Lesson lesson = rehearsal.lesson();
     var paths = new ArrayList<Object>();
     for (List<Integer> choices : rehearsal.paths()) {
@@ -79,7 +79,7 @@ public final class LessonPage {
   }
 
   /** Records each step on its own, so that the page's timeline cannot give later steps away. */
-  private static final class StepRecorder implements Rehearsal.Listener {
+  private static final class StepRecorder implements LessonRehearsal.Listener {
     private final WorldStage stage;
     private final List<Object> steps;
     private StageRecorder recorder;

@@ -60,7 +60,7 @@ class LessonPlayTest {
           42 | choose: [{text: a}, {text: b, do: {crash: all}}], then: {crash: leader}  | after the choice "b"
           """)
   void rehearsalFindsAWrongClaim(long seed, String step, String problem) throws ScenarioException {
-    String found = new Rehearsal(lesson(step), seed, () -> false).check().toString();
+    String found = new LessonRehearsal(lesson(step), seed, () -> false).check().toString();
 
     assertTrue(found.contains(problem), found);
   }

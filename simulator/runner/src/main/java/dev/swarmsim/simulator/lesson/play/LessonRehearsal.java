@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Plays a lesson without a learner, once for each combination of choices, and collects where the
  * file and the simulation disagree. A world cannot be copied, so each combination starts again.
  */
-public final class Rehearsal {
+public final class LessonRehearsal {
   /** Observes the play of one combination. */
   public interface Listener {
     /** Called when a step waits for its first move, or runs by itself. */
@@ -39,7 +39,7 @@ public final class Rehearsal {
    * @param interrupted polled before each step; true ends the work with a {@link
    *     CancellationException}
    */
-  public Rehearsal(Lesson lesson, long seed, BooleanSupplier interrupted) {
+  public LessonRehearsal(Lesson lesson, long seed, BooleanSupplier interrupted) {
     this.interrupted = interrupted;
     this.lesson = lesson;
     this.seed = seed;
