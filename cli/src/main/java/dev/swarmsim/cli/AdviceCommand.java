@@ -12,6 +12,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
@@ -23,6 +24,7 @@ import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -149,7 +151,18 @@ abstract class AdviceCommand extends CliCommand {
     }
     protect(file);
     Scenario scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
+    SwarmFile.of(scenario).ifPresent(this::noteOrigin);
     return scenario.but().seed(seed.orElse(scenario.seed())).build();
+  }
+
+  private void noteOrigin(SwarmFile file) {
+    notes.add(
+        "Simulated on the swarm as imported at "
+            + file.capturedAt().truncatedTo(ChronoUnit.SECONDS)
+            + ".");
+    file.notes().stream()
+        .filter(note -> !note.startsWith("left out:") || !file.hidden().canCompare())
+        .forEach(note -> notes.add("Import: " + note));
   }
 
   /** Opens a rehearsal that Ctrl-C cancels. */
@@ -158,6 +171,9 @@ abstract class AdviceCommand extends CliCommand {
     require(
         !rehearsal.state().nodes().isEmpty(),
         "\"" + file + "\" has no swarm with a manager that is up");
+    rehearsal
+        .failedSetup()
+        .ifPresent(error -> notes.add("A step of " + file + " failed, in " + error));
     return rehearsal;
   }
 

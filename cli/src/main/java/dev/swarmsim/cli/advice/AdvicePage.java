@@ -3,14 +3,22 @@ package dev.swarmsim.cli.advice;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.picture.StageAssets;
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /** Renders advice as a self-contained HTML page. */
 public final class AdvicePage {
+  /** Beyond this, the player is too crowded to be worth a second run. */
+  private static final int MAX_PLAYER_NODES = 200;
+
   private AdvicePage() {}
 
   /**
@@ -30,17 +38,36 @@ public final class AdvicePage {
     <main>
     <div class="advice"><h1>%1$s</h1><p class="summary %3$s">%4$s</p>
     %5$s</div>
+    %7$s
     <footer class="advice">%6$s</footer>
     </main>
     </html>\
     """
         .formatted(
             Markup.text(advice.title()),
-            resource("advice.css"),
+            StageAssets.style() + resource("advice.css"),
             Markup.style(advice.tone()),
             Markup.text(advice.verdict()),
             Markup.each(advice.blocks(), AdvicePage::block),
-            Markup.each(footer, AdvicePage::block));
+            Markup.each(footer, AdvicePage::block),
+            advice.run().map(AdvicePage::player).orElse(""));
+  }
+
+  private static String player(Scenario run) {
+    OptionalLong startNanos = Rehearsal.firstStepNanos(run);
+    if (startNanos.isEmpty() || run.cluster().names().size() > MAX_PLAYER_NODES) {
+      return "";
+    }
+    return """
+    <div class="advice"><h2>The run behind this</h2></div>
+    <div id="run" data-start="%s"></div>
+    <script type="application/json" id="recording">%s</script>
+    <script type="module">%s</script>
+    """
+        .formatted(
+            TimeUnit.NANOSECONDS.toMicros(startNanos.getAsLong()),
+            RedactedStage.record(run),
+            StageAssets.script(resource("advice.js")));
   }
 
   private static String block(Block block) {

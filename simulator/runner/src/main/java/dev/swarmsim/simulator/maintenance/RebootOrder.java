@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.survive.LossModel;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ public final class RebootOrder {
   }
 
   private static Node next(SwarmState state, List<Node> waiting) {
+    var model = new LossModel(state);
     List<Node> ranked =
         waiting.stream()
             .sorted(
@@ -107,10 +109,7 @@ public final class RebootOrder {
                     .thenComparingInt(node -> state.usage(node).activeTasks()))
             .toList();
     return ranked.stream()
-        .filter(
-            node ->
-                !state.leads(node)
-                    && !LossModel.outcomes(state, List.of(node)).getFirst().isHarmful())
+        .filter(node -> !state.leads(node) && !model.outcomes(List.of(node)).getFirst().isHarmful())
         .findFirst()
         .orElse(ranked.getFirst());
   }
@@ -132,12 +131,45 @@ public final class RebootOrder {
           "needs an extra task for a short time: "
               + Prose.list(bridged.stream().map(ObjectKind.SERVICE::name).toList()));
     }
+    List<Service> pinned =
+        state.services().stream().filter(service -> needsPin(state, service, node)).toList();
+    pinned.forEach(
+        service -> constrain(procedure, service, "add", node, "keeps it with its volume"));
     procedure.availability(node, "drain", "wait until its tasks run elsewhere");
     if (!bridged.isEmpty()) {
       scale(procedure, bridged, 0, "");
     }
     procedure.reboot(node, downNanos);
-    procedure.availability(node, Prose.word(availability), "");
+    procedure.availability(
+        node, Prose.word(availability), pinned.isEmpty() ? "" : "wait until its tasks run again");
+    pinned.forEach(service -> constrain(procedure, service, "rm", node, ""));
+  }
+
+  private static boolean runsOnlyOn(SwarmState state, Service service, Node node) {
+    List<Task> running = state.running(service);
+    return service.getSpec().hasReplicated()
+        && state.isSteady(service)
+        && !running.isEmpty()
+        && running.stream().allMatch(task -> task.getNodeId().equals(node.getId()));
+  }
+
+  /** A gap does less harm than a start on an empty volume. */
+  private static boolean needsPin(SwarmState state, Service service, Node node) {
+    return runsOnlyOn(state, service, node)
+        && !SwarmState.localVolumes(service).isEmpty()
+        && Shortfalls.confinement(state, service, List.of(state.name(node))).isEmpty();
+  }
+
+  /** A constraint that the node meets restarts no task. */
+  private static void constrain(
+      Procedure procedure, Service service, String edit, Node node, String comment) {
+    procedure.docker(
+        comment,
+        "service",
+        "update",
+        "--constraint-" + edit,
+        "node.id==" + node.getId(),
+        ObjectKind.SERVICE.name(service));
   }
 
   /** A drain stops tasks before it starts their replacements, whatever the update order. */
@@ -151,11 +183,7 @@ public final class RebootOrder {
                     mount.getReadOnly()
                         || mount.getType() == Mount.Type.TMPFS
                         || mount.getSource().endsWith("/docker.sock"));
-    if (!service.getSpec().hasReplicated()
-        || !state.isSteady(service)
-        || !stateless
-        || running.isEmpty()
-        || running.stream().anyMatch(task -> !task.getNodeId().equals(node.getId()))) {
+    if (!stateless || !runsOnlyOn(state, service, node)) {
       return false;
     }
     List<NodeUsage> elsewhere =

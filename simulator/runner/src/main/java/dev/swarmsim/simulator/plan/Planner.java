@@ -113,7 +113,7 @@ public final class Planner {
 
   private DeploymentPlan result(PlannedCommand command) {
     var changes = new ArrayList<ObjectChange>();
-    changes.addAll(changes(ObjectKind.CLUSTER, Cluster::getSpec));
+    changes.addAll(changes(ObjectKind.CLUSTER, Planner::settings));
     changes.addAll(changes(ObjectKind.NODE, Node::getSpec));
     changes.addAll(changes(ObjectKind.NETWORK, Network::getSpec));
     changes.addAll(changes(ObjectKind.SECRET, Secret::getSpec));
@@ -156,6 +156,15 @@ public final class Planner {
         before,
         after,
         rehearsal.scenario());
+  }
+
+  /** Rotating a token or key changes a cluster, but not its spec. */
+  private static Cluster settings(Cluster cluster) {
+    return Cluster.newBuilder()
+        .setSpec(cluster.getSpec())
+        .setJoinTokens(cluster.getJoinTokens())
+        .setUnlockKey(cluster.getUnlockKey())
+        .build();
   }
 
   private List<String> orphans(Set<String> sent) {

@@ -16,6 +16,7 @@ import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.advice.Prose;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.text.ByteSizes;
 import dev.swarmsim.simulator.scenario.text.Durations;
@@ -37,7 +38,7 @@ import java.util.stream.Collectors;
 final class SpecDiff {
   /** Levels of a spec that add nothing to the name of a setting. */
   private static final Set<String> UNNAMED =
-      Set.of("annotations", "task", "container", "replicated");
+      Set.of("spec", "annotations", "task", "container", "replicated");
 
   private static final Set<String> PRIVATE =
       Set.of("env", "command", "args", "test", "labels", "options", "driver_options");
@@ -54,7 +55,8 @@ final class SpecDiff {
           "heartbeat_period",
           "node_certificate_expiry");
   private static final Set<String> COMMAND_LINES = Set.of("command", "args", "test");
-  private static final Set<String> REDUNDANT = Set.of("secret_id", "config_id", "ca_certificate");
+  private static final Set<String> REDUNDANT =
+      Set.of("membership_pending", "secret_id", "config_id", "ca_certificate");
   private static final Map<String, String> RENAMED =
       Map.of("nano_cpus", "cpus", "memory_bytes", "memory", "desired_role", "role");
   private static final String HIDDEN = "(hidden)";
@@ -219,12 +221,13 @@ final class SpecDiff {
   }
 
   private static Leaf text(String value, boolean shown) {
-    return new Leaf(value, shown && !value.startsWith("hidden:") ? value : HIDDEN);
+    return new Leaf(value, shown && !HiddenValues.isHidden(value) ? value : HIDDEN);
   }
 
   private String scalar(String key, Object value) {
     return switch (value) {
       case ByteString data -> HIDDEN;
+      case String token when token.startsWith("SWMTKN") || token.startsWith("SWMKEY") -> HIDDEN;
       case EnumValueDescriptor constant -> Prose.word(constant.getName());
       case Long nanos when DURATIONS.contains(key) && nanos >= 0 -> Durations.format(nanos);
       case Long bytes when key.endsWith("_bytes") && bytes > 0 -> ByteSizes.format(bytes);

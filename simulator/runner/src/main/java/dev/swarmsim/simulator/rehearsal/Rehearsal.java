@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A run that is extended step by step, so that each step can depend on the effect of the last.
@@ -43,6 +44,7 @@ public final class Rehearsal {
   /** The longest wait for the effect of one step. */
   public static final long MAX_SETTLE_NANOS = TimeUnit.HOURS.toNanos(6);
 
+  private static final String STEP_ID = "try-";
   private static final long MAX_COMMAND_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -217,7 +219,7 @@ public final class Rehearsal {
     boolean targetsContainers = action instanceof ContainerFault;
     var step =
         new Step(
-            Optional.of("try-" + (steps.size() + 1)),
+            Optional.of(STEP_ID + (steps.size() + 1)),
             atNanos,
             action,
             Optional.empty(),
@@ -280,6 +282,36 @@ public final class Rehearsal {
         .build();
   }
 
+  /**
+   * Returns the time of the first step that a rehearsal added to a scenario; empty if it added
+   * none.
+   */
+  public static OptionalLong firstStepNanos(Scenario run) {
+    return run.steps().stream()
+        .filter(step -> step.id().orElse("").startsWith(STEP_ID))
+        .mapToLong(Step::atNanos)
+        .min();
+  }
+
+  /** Returns the line and error of the first docker step of the opened scenario that failed. */
+  public Optional<String> failedSetup() {
+    return base.steps().stream()
+        .filter(
+            step ->
+                !step.mayFail()
+                    && step.action() instanceof Action.Docker docker
+                    && docker.refused().isEmpty()
+                    && docker.exit().isEmpty())
+        .flatMap(
+            step ->
+                Stream.ofNullable(endsByStart.get(step.atNanos()))
+                    .filter(end -> end.exitCode() != 0)
+                    .map(
+                        end ->
+                            "line " + step.line() + ": " + end.output().strip().replace('\n', ' ')))
+        .findFirst();
+  }
+
   /** Returns the trace hash of the run so far. */
   public String traceHash() {
     return probe.world().trace().hash();
@@ -288,6 +320,10 @@ public final class Rehearsal {
   private final class Events implements Observer {
     @Override
     public void committed(StoreCommit commit) {
+      // Imported objects are no changes, and they arrive while the run is being opened.
+      if (commit.isImport()) {
+        return;
+      }
       quiescence.committed(commit);
       watches.removeIf(ImpactWatch::isClosed);
       watches.forEach(watch -> watch.committed(commit));

@@ -42,8 +42,16 @@ public final class LossModel {
   private final Map<String, Integer> restartsByTask = new HashMap<>();
   private final Map<String, String> reasonsByService = new HashMap<>();
 
-  private LossModel(SwarmState state) {
+  /** One task without a place for each service that has any. */
+  private final Map<String, Task> unplacedByService = new TreeMap<>();
+
+  private final List<Task> assigned = new ArrayList<>();
+
+  /** Creates a model for any number of failures of one swarm, computed one after another. */
+  public LossModel(SwarmState state) {
     this.state = state;
+    // In the order of their ids, so that the scheduler has nothing to sort.
+    state.store().all(ObjectKind.NODE).forEach(node -> usages.put(node.getId(), state.usage(node)));
   }
 
   /**
@@ -52,18 +60,28 @@ public final class LossModel {
    * @param order the ids of the lost nodes in the order of detection; each list is detected
    *     together
    */
-  public static LossOutcome outcome(SwarmState state, List<List<String>> order) {
-    return new LossModel(state).compute(order);
+  public LossOutcome outcome(List<List<String>> order) {
+    LossOutcome outcome = compute(order);
+    undo();
+    return outcome;
+  }
+
+  /** Restores the usages, which is much cheaper than building them for each failure. */
+  private void undo() {
+    assigned.forEach(task -> usages.get(task.getNodeId()).remove(task));
+    lost.forEach(id -> usages.put(id, state.usage(state.node(id))));
+    List.of(assigned, lost, replaced).forEach(Collection::clear);
+    List.of(restartsByTask, reasonsByService, unplacedByService).forEach(Map::clear);
   }
 
   /**
    * Returns the outcomes if the nodes are detected in their order or in reverse, the worse first.
    */
-  public static List<LossOutcome> outcomes(SwarmState state, List<Node> nodes) {
+  public List<LossOutcome> outcomes(List<Node> nodes) {
     List<List<String>> order = nodes.stream().map(node -> List.of(node.getId())).toList();
     return Stream.of(order, order.reversed())
         .distinct()
-        .map(one -> outcome(state, one))
+        .map(this::outcome)
         .sorted(LossOutcome.BY_HARM.reversed())
         .toList();
   }
@@ -74,10 +92,8 @@ public final class LossModel {
         state.managers().stream().filter(node -> lost.contains(node.getId())).toList();
     boolean quorum = state.hasQuorum() && managers.size() <= state.spareManagers();
     // A new leader assigns tasks only to nodes that have registered with it.
-    boolean newLeader = managers.stream().anyMatch(state::leads);
-    for (Node node : state.nodes()) {
-      usages.put(
-          node.getId(), state.usage(newLeader && lost.contains(node.getId()) ? down(node) : node));
+    if (managers.stream().anyMatch(state::leads)) {
+      lost.forEach(id -> usages.put(id, state.usage(down(state.node(id)))));
     }
     if (quorum) {
       reschedule(order);
@@ -121,6 +137,11 @@ public final class LossModel {
       tasks.forEach(task -> usages.get(task.getNodeId()).remove(task));
       replace(tasks);
     }
+    // The scheduler retries pending tasks, so their reasons count all lost nodes.
+    unplacedByService.forEach(
+        (id, task) ->
+            reasonsByService.put(
+                id, scheduler().place(List.of(task)).explanation().noSuitableNode()));
   }
 
   /** Runs one scheduling pass for replacements, and returns those placed on lost nodes. */
@@ -139,7 +160,10 @@ public final class LossModel {
         reasonsByService.putIfAbsent(service.getId(), Shortfalls.NOT_REPLACED);
       }
     }
-    var scheduler = new Scheduler(List.copyOf(usages.values()), new RecentFailures(), 0);
+    if (groups.isEmpty()) {
+      return List.of();
+    }
+    Scheduler scheduler = scheduler();
     var misplaced = new ArrayList<Task>();
     groups.forEach(
         (serviceId, group) -> {
@@ -149,10 +173,15 @@ public final class LossModel {
               misplaced.add(placed.task().toBuilder().setNodeId(placed.nodeId()).build());
             } else {
               replaced.add(placed.taskId());
+              assigned.add(
+                  placed.task().toBuilder()
+                      .setNodeId(placed.nodeId())
+                      .addAllAssignedGeneric(placed.assignedGeneric())
+                      .build());
             }
           }
           if (!outcome.unplaced().isEmpty()) {
-            reasonsByService.put(serviceId, outcome.explanation().noSuitableNode());
+            unplacedByService.put(serviceId, outcome.unplaced().getFirst());
           }
         });
     return misplaced;
@@ -195,6 +224,10 @@ public final class LossModel {
                     && NodeUsage.isCharged(task)
                     && state.store().get(ObjectKind.SERVICE, task.getServiceId()).isPresent())
         .toList();
+  }
+
+  private Scheduler scheduler() {
+    return new Scheduler(List.copyOf(usages.values()), new RecentFailures(), 0);
   }
 
   private Service service(String id) {

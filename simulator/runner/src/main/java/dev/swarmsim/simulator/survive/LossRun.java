@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
@@ -55,8 +56,9 @@ public record LossRun(
             : List.of(lost);
     return new LossRun(
         outcome.build(
-            after.hasQuorum(), after.nodes().stream().filter(after::isUp).map(after::usage)),
-        LossModel.outcome(before, order),
+            after.hasQuorum(),
+            after.store().all(ObjectKind.NODE).stream().filter(after::isUp).map(after::usage)),
+        new LossModel(before).outcome(order),
         down.stream()
             .filter(id -> !lost.contains(id))
             .map(before::name)

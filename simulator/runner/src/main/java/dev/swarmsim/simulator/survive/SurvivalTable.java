@@ -44,10 +44,11 @@ public record SurvivalTable(SwarmState state, List<Case> cases) {
    */
   public static SurvivalTable of(Rehearsal swarm, List<Loss> losses, int runs) {
     SwarmState state = swarm.state();
+    var model = new LossModel(state);
     var cases = new ArrayList<Case>();
     for (Loss loss : losses) {
       swarm.checkCancelled();
-      List<LossOutcome> outcomes = LossModel.outcomes(state, loss.nodes());
+      List<LossOutcome> outcomes = model.outcomes(loss.nodes());
       cases.add(
           new Case(
               loss,
