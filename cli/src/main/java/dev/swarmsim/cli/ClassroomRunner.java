@@ -3,12 +3,18 @@ package dev.swarmsim.cli;
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.classroom.ClassroomServer;
 import dev.swarmsim.server.classroom.StartingPoint;
+import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.ParseResult;
 
@@ -60,18 +66,36 @@ final class ClassroomRunner {
     }
   }
 
+  /**
+   * Returns the swarm of the command line, with and without its lesson, and then the shipped
+   * lessons.
+   */
   private List<StartingPoint> startingPoints(WorldOptions options) throws ScenarioException {
     Session session = options.begin(reader);
+    SessionHeader header = session.header();
     ClusterPlan cluster = session.scenario().cluster();
+    Optional<Lesson> chosen = options.lesson(reader);
     var starts = new ArrayList<StartingPoint>();
-    starts.add(
-        new StartingPoint(
-            "swarm",
-            "No lesson (managers: %d, workers: %d)"
-                .formatted(cluster.managers().count(), cluster.workers().count()),
-            session.header(),
-            session.scenario(),
-            world -> {}));
+    chosen.ifPresent(lesson -> starts.add(StartingPoint.of(lesson, header)));
+    String title =
+        "No lesson (managers: %d, workers: %d)"
+            .formatted(cluster.managers().count(), cluster.workers().count());
+    starts.add(new StartingPoint("swarm", title, header, session.scenario(), world -> {}));
+    for (Lesson lesson : LessonLibrary.all(reader)) {
+      if (chosen.filter(own -> own.name().equals(lesson.name())).isEmpty()) {
+        Scenario scenario = lesson.scenario();
+        starts.add(
+            StartingPoint.of(
+                lesson,
+                new SessionHeader(
+                    scenario.seed(),
+                    header.beginsNanos(),
+                    header.speed(),
+                    false,
+                    header.build(),
+                    ScenarioWriter.write(scenario))));
+      }
+    }
     return starts;
   }
 

@@ -69,7 +69,10 @@ final class Seat {
     return swarm;
   }
 
-  /** Serves the student, who is subject to rate limits and the teacher's pause. */
+  /**
+   * Serves the student, who is subject to rate limits and the teacher's pause. Loading the page
+   * replaces a stopped swarm.
+   */
   synchronized CompletableFuture<HttpResponse> handleStudent(HttpRequest request) {
     seenNanos = clock.getAsLong();
     if (!requests.take(1)) {
@@ -83,13 +86,16 @@ final class Seat {
         && !newWorlds.take(1)) {
       throw new ClassroomException(429, "Too many resets and branches. Wait five seconds.");
     }
+    if (request.path().equals("/") && swarm.stopReason().isPresent() && newWorlds.take(1)) {
+      reset(swarm.start());
+    }
     return handle(request);
   }
 
   /** Serves a request whose sender is authorized. */
   synchronized CompletableFuture<HttpResponse> handle(HttpRequest request) {
     if (isWrite(request)) {
-      branch = request.parameter("branch").orElse("");
+      branch = request.parameter("branch").filter(id -> id.matches("[0-9]{1,9}")).orElse("");
     }
     Optional<HttpResponse> own =
         switch (request.method() + " " + request.path()) {
@@ -141,7 +147,10 @@ final class Seat {
   /** Returns this seat's entry for the teacher's page. */
   synchronized CompletableFuture<Map<String, Object>> overview() {
     Map<String, Object> own =
-        json().put("away", clock.getAsLong() - seenNanos > AWAY_NANOS).build();
+        json()
+            .put("branch", branch)
+            .put("away", clock.getAsLong() - seenNanos > AWAY_NANOS)
+            .build();
     return SeatOverview.of(swarm, branch)
         .thenApply(
             summary -> {

@@ -28,12 +28,12 @@ final class SeatOverview {
               .orElseGet(() -> status("none", "Starting")));
     }
     return live.get()
-        .submit(stage -> summary(stage))
+        .submit(stage -> summary(live.get(), stage))
         .exceptionally(failure -> status("bad", "Stopped"))
         .completeOnTimeout(status("none", "Busy"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private static JsonObject summary(WorldStage stage) {
+  private static JsonObject summary(LiveWorld live, WorldStage stage) {
     QuorumState quorum = QuorumState.of(stage);
     List<NodeView> nodes = stage.nodes();
     JsonObject json =
@@ -49,6 +49,13 @@ final class SeatOverview {
                                 .put("state", state(node, quorum))
                                 .build())
                     .toList());
+    live.lesson()
+        .ifPresent(
+            play ->
+                json.put("step", play.stepNumber())
+                    .put("steps", play.lesson().steps().size())
+                    .put("guesses", play.guesses())
+                    .put("rightGuesses", play.rightGuesses()));
     return json;
   }
 

@@ -1,7 +1,9 @@
 package dev.swarmsim.server.classroom;
 
+import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.util.Optional;
@@ -39,5 +41,15 @@ public record StartingPoint(
             .but()
             .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))
             .build();
+  }
+
+  /** Returns the start of a lesson. */
+  public static StartingPoint of(Lesson lesson, SessionHeader header) {
+    return new StartingPoint(
+        "lesson:" + lesson.name(),
+        lesson.title(),
+        header,
+        lesson.scenario(),
+        world -> LessonSessions.begin(world, lesson));
   }
 }

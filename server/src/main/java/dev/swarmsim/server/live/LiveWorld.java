@@ -130,7 +130,7 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Returns what Kubernetes would have done so far. Call it on the world's thread. */
   public KubernetesComparison kubernetes() {
-    return kubernetes.comparison(stage.nowNanos());
+    return kubernetes.comparison();
   }
 
   /** Returns the recording that the page draws. Use it on the world's thread. */

@@ -27,6 +27,7 @@ export class SeatCard {
     this.element.dataset.tone = seat.tone;
     this.#title.textContent = seat.name ? `${seat.seat} · ${seat.name}` : `Seat ${seat.seat}`;
     this.#status.textContent = seat.status;
+    this.element.querySelector("a").search = seat.branch && `view=${seat.branch}`;
     this.#nodes.replaceChildren(...(seat.nodes ?? []).map(({name, state}) =>
       html("span", {class: state, role: "img", "aria-label": `${name}: ${state}`}, name)));
     this.#facts.textContent = [

@@ -8,6 +8,8 @@ export function install(page) {
 
   async function refresh() {
     if (!timer || document.hidden) return;
+    // An idle page rarely asks for the time, which the countdown needs.
+    if (page.player.idle) page.player.feed.refresh();
     const number = ++requests, response = await page.get("kubernetes");
     if (!timer || !response.ok || number < drawn) return;
     drawn = number;

@@ -271,7 +271,7 @@ class ClassroomTest {
     assertContains("too much processor time", first.get("nodes").body());
     assertContains("Stopped: it used", teacher.get("class").body());
     assertEquals(200, second.get("nodes").statusCode());
-    first.post("reset", "");
+    first.get("");
     assertEquals(200, first.get("nodes").statusCode());
   }
 

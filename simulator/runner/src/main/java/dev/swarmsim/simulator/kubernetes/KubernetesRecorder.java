@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -26,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * Observer that compares a run with Kubernetes. Add it to the run options, or use {@link #attach}.
@@ -46,6 +48,7 @@ public final class KubernetesRecorder implements Observer {
   private String group = "";
   private long term;
   private boolean loaded;
+  private LongSupplier clock = () -> 0;
   private Optional<Configuration> configuration = Optional.empty();
 
   /** Creates a recorder for one world. */
@@ -84,13 +87,19 @@ public final class KubernetesRecorder implements Observer {
   }
 
   /** Returns the comparison up to the world's current time. The run may continue. */
-  public KubernetesComparison comparison(long nowNanos) {
+  public KubernetesComparison comparison() {
+    long nowNanos = clock.getAsLong();
     return model.comparison(beganNanos.orElse(0), nowNanos, nowNanos);
   }
 
   /** Returns the comparison of a run that has ended, with Kubernetes' next 15 minutes. */
   public KubernetesComparison finish(long endNanos) {
     return model.comparison(beganNanos.orElse(0), endNanos, endNanos + FORECAST_NANOS);
+  }
+
+  @Override
+  public void attached(StageLook look) {
+    clock = look::nowNanos;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.picture;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
@@ -33,6 +34,7 @@ import java.util.OptionalLong;
  * @param tasks the history of each task
  * @param logLines the run's log
  * @param stage the {@link StageRecorder}'s JSON, without the messages
+ * @param kubernetes what Kubernetes would have done
  */
 public record RunTimeline(
     long beganNanos,
@@ -51,7 +53,8 @@ public record RunTimeline(
     List<ServiceStrip> services,
     List<TaskStrip> tasks,
     List<StoryLine> logLines,
-    String stage) {
+    String stage,
+    KubernetesComparison kubernetes) {
   public RunTimeline {
     nodes = List.copyOf(nodes);
     changes = List.copyOf(changes);

@@ -94,6 +94,7 @@ final class TimelineJson {
     tree.put("taskStates", TaskRows.states().stream().map(Enum::name).toList());
     tree.put("tasks", timeline.tasks().stream().map(taskRows::task).toList());
     tree.put("story", timeline.logLines().stream().map(this::line).toList());
+    tree.put("kubernetes", timeline.kubernetes().phasesJson());
     tree.put("stage", new Json.Written(timeline.stage()));
     tree.put("texts", numbers.texts());
     return tree;

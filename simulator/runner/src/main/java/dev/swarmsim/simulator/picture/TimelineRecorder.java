@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
@@ -25,6 +26,7 @@ public final class TimelineRecorder implements Observer {
   private static final long MAX_STAGE_BYTES = 48L << 20;
 
   private final StageRecorder stage;
+  private final KubernetesRecorder kubernetes = new KubernetesRecorder();
   private final List<RunTimeline.Machine> machines;
   private final long beganNanos;
   private final Chronicle chronicle = new Chronicle();
@@ -64,7 +66,7 @@ public final class TimelineRecorder implements Observer {
 
   /** Returns the options with this recorder attached. */
   public RunOptions on(RunOptions options) {
-    return options.withChronicle(chronicle).watchedBy(this).watchedBy(stage);
+    return options.withChronicle(chronicle).watchedBy(this).watchedBy(stage).watchedBy(kubernetes);
   }
 
   /** Returns the timeline recorded so far. */
@@ -89,7 +91,8 @@ public final class TimelineRecorder implements Observer {
             .toList(),
         tasks.strips(chronicle),
         log,
-        stage.json());
+        stage.json(),
+        kubernetes.comparison());
   }
 
   /**

@@ -1,6 +1,7 @@
 // ---- The stage of the report. Its player owns the time; the lanes and the log follow it.
 import {bandsOf} from "./stage/bands.js";
 import {html, toggleTheme} from "./stage/dom.js";
+import {addKubernetesButton, kubernetesBand} from "./stage/kubernetes-band.js";
 import {Player} from "./stage/player.js";
 import {sentenceOf} from "./stage/sentence.js";
 
@@ -47,3 +48,4 @@ function showElection() {
 player.tools.append(
   html("button", {type: "button", id: "violation", "data-do": "violation", title: "To the failure (v)", hidden: film.failure === null}, "Failure"),
   html("button", {type: "button", hidden: !shownElections.length, onclick: showElection}, "Show an election"));
+addKubernetesButton(player, shown => player.setBand("kubernetes", shown ? kubernetesBand(film.kubernetes) : null));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,8 @@ class ReportPageTest {
             List.of(),
             List.of(),
             List.of(),
-            new StageRecorder(0).json());
+            new StageRecorder(0).json(),
+            new KubernetesRecorder().comparison());
 
     String page = new Filmed(filmed.scenario(), filmed.result(), empty).page();
 

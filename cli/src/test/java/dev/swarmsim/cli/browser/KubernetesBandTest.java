@@ -1,0 +1,69 @@
+package dev.swarmsim.cli.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.swarmsim.simulator.picture.Report;
+import dev.swarmsim.simulator.picture.ReportPage;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KubernetesBandTest {
+  private static final long SEED = Long.getLong("swarmsim.seed", 42);
+
+  @Test
+  void livePageCountsDownToTheNewPods() throws Exception {
+    try (var page = new ServedPage("managers: 3, workers: 2", SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+      page.createService(5);
+      browser.click("#kubernetes");
+      browser.awaitText("body", "Kubernetes is not simulated");
+
+      page.post("/step", "{crash: w1}");
+      page.pass(1, 65);
+
+      browser.awaitText("body", "Kubernetes: w1 is NotReady (for 12 s); new pods in 4 min 48 s.");
+      assertEquals(List.of(), browser.accessibilityFindings());
+      browser.click("#kubernetes");
+      browser.await("!document.body.innerText.includes('NotReady')");
+      assertEquals(List.of(), browser.problems());
+    }
+  }
+
+  @Test
+  void reportShowsTheLossOfQuorumInBoth(@TempDir Path directory) throws Exception {
+    Scenario scenario = ScenarioRunner.reader().read(Path.of("../scenarios/quorum-loss.yaml"));
+    var recorder = new TimelineRecorder(scenario);
+    RunResult result = ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT), line -> {});
+    var html = new StringBuilder();
+    ReportPage.write(
+        new Report(
+            scenario,
+            result,
+            recorder.timeline(),
+            "swarmsim run",
+            "1",
+            "test",
+            "",
+            Optional.empty()),
+        html);
+
+    try (Browser browser =
+        Browser.open(
+            Files.writeString(directory.resolve("run.html"), html).toUri().toString(),
+            Browser.WIDE)) {
+      browser.click("#kubernetes");
+
+      browser.awaitText("body", "Kubernetes: etcd has no quorum (1 of 3 members)");
+      assertEquals(List.of(), browser.problems());
+    }
+  }
+}
