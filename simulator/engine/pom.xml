@@ -27,5 +27,13 @@
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-scheduler</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>at.favre.lib</groupId>
+      <artifactId>bcrypt</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -1,5 +1,6 @@
 package dev.swarmsim.server;
 
+import dev.swarmsim.server.api.ArchiveUploads;
 import dev.swarmsim.server.api.ControlPortHandler;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
@@ -94,7 +95,7 @@ public final class EngineServer implements AutoCloseable {
    */
   public static EngineServer open(SessionWorld world, List<String> nodes, ListenOptions options)
       throws IOException {
-    var server = new HttpServer(Limits.DEFAULT);
+    var server = new HttpServer(Limits.DEFAULT, new ArchiveUploads());
     try {
       return new EngineServer(world, nodes, options, server);
     } catch (IOException | IllegalArgumentException taken) {

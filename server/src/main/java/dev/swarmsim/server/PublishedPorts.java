@@ -2,12 +2,16 @@ package dev.swarmsim.server;
 
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpListener;
+import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.tool.HttpReply;
+import dev.swarmsim.simulator.registry.RegistryRequest;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.world.Answer;
+import dev.swarmsim.simulator.world.traffic.ContainerServers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,8 +28,8 @@ import java.util.TreeSet;
  * mesh.
  *
  * <p>All nodes publish the same ports, so each gets a separate loopback address: 127.0.1.1,
- * 127.0.1.2 and so on. A simulated container serves no content; the response names the task that
- * the load balancer chose.
+ * 127.0.1.2 and so on. Except for registries and static sites, the response names the task that the
+ * load balancer chose.
  *
  * <p>The ports of standalone containers are also served on 127.0.0.1, because clients such as
  * Testcontainers connect to the host of {@code DOCKER_HOST}. If several nodes publish the same
@@ -139,14 +143,27 @@ final class PublishedPorts {
     return request ->
         world.submit(
             stage ->
-                switch (stage.request(node, port)) {
-                  case Answer.Served served ->
-                      HttpResponse.text(
-                          200,
-                          "%s on %s, from image %s\n"
-                              .formatted(served.task(), served.node(), served.image()));
-                  case Answer.Refused rejected -> HttpResponse.hangUp();
-                  case Answer.Silent silent -> HttpResponse.hangUp();
-                });
+                stage.route(node, port) instanceof Route.Open open
+                    ? respond(open, request)
+                    : HttpResponse.hangUp());
+  }
+
+  private static HttpResponse respond(Route.Open route, HttpRequest request) {
+    var query = new TreeMap<String, String>();
+    request.query().keySet().forEach(name -> query.put(name, request.parameter(name).orElse("")));
+    HttpReply reply =
+        ContainerServers.reply(
+            route,
+            new RegistryRequest(
+                request.method(),
+                request.path(),
+                query,
+                request.header("authorization").orElse(""),
+                request.body()));
+    return HttpResponse.of(
+            reply.status(),
+            reply.headers().getOrDefault("Content-Type", ""),
+            reply.body().toByteArray())
+        .with(reply.headers());
   }
 }

@@ -1,7 +1,12 @@
 package dev.swarmsim.server;
 
 import dev.swarmsim.server.api.EngineApi;
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.archive.Tar;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The part of the tour that goes through containers, images and volumes of one's own. */
 final class ContainerTour {
@@ -49,6 +54,35 @@ final class ContainerTour {
     get("/distribution/BAD%20IMAGE/json");
     post("/images/prune?filters=%7B%22dangling%22%3A%5B%22true%22%5D%7D");
     post("/build/prune");
+    content();
+  }
+
+  private void content() {
+    String context =
+        new String(
+            FileContent.bytes(
+                Tar.write(new TreeMap<>(Map.of("/Dockerfile", "FROM busybox:1\nCOPY . /")))),
+            StandardCharsets.UTF_8);
+    send("POST", "/build?t=registry.test/built", context);
+    post("/build");
+    post("/images/registry.test/built/push");
+    post("/images/BAD%20IMAGE/push");
+    send("POST", "/auth", "{\"username\":\"a\",\"password\":\"b\"}");
+    send("POST", "/auth", "{\"serveraddress\":\"localhost:1\"}");
+    send("POST", "/containers/create?name=files", "{\"Image\":\"busybox:1\"}");
+    for (String container : List.of("files", "nosuch")) {
+      send("PUT", "/containers/" + container + "/archive?path=/tmp", context);
+      send("HEAD", "/containers/" + container + "/archive?path=/tmp", "");
+      get("/containers/" + container + "/archive?path=/tmp");
+      get("/containers/" + container + "/export");
+      post("/commit?repo=committed&container=" + container);
+    }
+    delete("/containers/files");
+    get("/images/get?names=committed");
+    get("/images/committed/get");
+    get("/images/nosuch/get");
+    send("POST", "/images/load", context);
+    send("POST", "/images/load", "no archive");
   }
 
   private void volumes() {
@@ -175,5 +209,9 @@ final class ContainerTour {
 
   private void delete(String path) {
     tour.ask("DELETE", NODE, path, "");
+  }
+
+  private void send(String method, String path, String body) {
+    tour.ask(method, NODE, path, body);
   }
 }

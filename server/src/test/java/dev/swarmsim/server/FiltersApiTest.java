@@ -59,7 +59,7 @@ class FiltersApiTest {
 
     prune("/networks/prune", "{\"label!\":[\"keep\"]}");
     prune("/volumes/prune", "{\"all\":[\"1\"],\"label!\":[\"keep\"]}");
-    prune("/images/prune", "{\"dangling\":[\"0\"],\"until\":[\"24h\"]}");
+    prune("/images/prune", "{\"dangling\":[\"0\"],\"until\":[\"2020-01-01\"]}");
 
     assertEquals(200, swarm.get("m1", "/networks/net").statusCode());
     assertEquals(200, swarm.get("m1", "/volumes/data").statusCode());

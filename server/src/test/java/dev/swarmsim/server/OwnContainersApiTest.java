@@ -234,7 +234,9 @@ class OwnContainersApiTest {
 
     Map<?, ?> shown = object(swarm.get("n1", "/containers/wished/json"));
 
-    assertEquals(List.of("A=b"), at(shown, "Config", "Env"));
+    assertEquals(
+        List.of("A=b", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
+        at(shown, "Config", "Env"));
     assertEquals(Map.of("x", "y"), at(shown, "Config", "Labels"));
     assertEquals("on-failure", at(shown, "HostConfig", "RestartPolicy", "Name"));
     assertEquals(67108864L, at(shown, "HostConfig", "Memory"));
@@ -267,12 +269,12 @@ class OwnContainersApiTest {
   void whatCannotBeSimulatedSaysSo() {
     create("limits", "");
 
-    for (String path : List.of("/build", "/auth", "/images/load")) {
+    for (String path : List.of("/build?remote=context.tar", "/plugins/pull")) {
       HttpResponse<String> refused = swarm.post("n1", path, "{}");
       assertEquals(501, refused.statusCode(), path);
       assertTrue(refused.body().startsWith("{\"message\":\"swarmsim cannot "), refused.body());
     }
-    assertEquals(501, swarm.get("n1", "/containers/limits/archive?path=/etc").statusCode());
+    assertEquals(501, swarm.get("n1", "/containers/limits/attach/ws").statusCode());
   }
 
   @Test

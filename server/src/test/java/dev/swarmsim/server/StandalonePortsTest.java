@@ -20,7 +20,7 @@ class StandalonePortsTest {
       swarm.post("m1", "/images/create?fromImage=caddy", "");
       String body =
 """
-{"Image": "caddy", "Cmd": ["caddy", "run"],
+{"Image": "caddy", "Cmd": ["my-server"],
  "HostConfig": {"PortBindings": {"80/tcp": [{"HostPort": "%s"}]}}}
 """
               .formatted(port);

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.placement.Constraint;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ final class Outdated {
     if (service.getSpecVersion() == task.getSpecVersion()) {
       return false;
     }
-    TaskSpec desired = service.getSpec().getTask();
+    TaskSpec desired = ignoringUnneededAuth(service.getSpec().getTask(), task);
     if (differsInPlacementOnly(desired, task.getSpec())
         && node.filter(found -> satisfies(desired, found)).isPresent()) {
       return false;
@@ -44,5 +45,20 @@ final class Outdated {
 
   private static boolean satisfies(TaskSpec desired, Node node) {
     return Constraint.allMatch(Constraint.parseOrNone(desired.getPlacement()), node);
+  }
+
+  /** New registry credentials do not replace a task that has already pulled its image. */
+  private static TaskSpec ignoringUnneededAuth(TaskSpec desired, Task task) {
+    String own = task.getSpec().getContainer().getRegistryAuth();
+    int state = task.getStatus().getStateValue();
+    boolean pulled =
+        state > TaskState.PREPARING_VALUE
+            && state <= TaskState.RUNNING_VALUE
+            && task.getDesiredStateValue() <= TaskState.RUNNING_VALUE;
+    return pulled && !own.equals(desired.getContainer().getRegistryAuth())
+        ? desired.toBuilder()
+            .setContainer(desired.getContainer().toBuilder().setRegistryAuth(own))
+            .build()
+        : desired;
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ContainerFilter;
 import dev.swarmsim.simulator.dockerd.DiskUsage;
+import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.Map;
@@ -32,17 +33,19 @@ final class ContainerOperations {
                             container ->
                                 call.request().flag("size")
                                     ? listedWithSize(
+                                        container, call.node().daemon(stage), stage.nowNanos())
+                                    : ContainerJson.listed(
                                         container,
-                                        call.node().daemon(stage).diskUsage(),
-                                        stage.nowNanos())
-                                    : ContainerJson.listed(container, stage.nowNanos()))
+                                        call.node().daemon(stage).containers().image(container),
+                                        stage.nowNanos()))
                         .toList()));
   }
 
   /** Returns the summary of a container with its sizes. A list omits a size of 0. */
-  static Map<String, Object> listedWithSize(Container container, DiskUsage usage, long nowNanos) {
-    Map<String, Object> json = ContainerJson.listed(container, nowNanos);
-    addSize(json, container, usage);
+  static Map<String, Object> listedWithSize(Container container, Dockerd daemon, long nowNanos) {
+    Map<String, Object> json =
+        ContainerJson.listed(container, daemon.containers().image(container), nowNanos);
+    addSize(json, container, daemon.diskUsage());
     json.remove("SizeRw", 0L);
     return json;
   }
@@ -65,7 +68,8 @@ final class ContainerOperations {
     return call.ask(
         daemon -> {
           Container container = daemon.containers().find(call.argument());
-          Map<String, Object> json = ContainerJson.inspected(container);
+          Map<String, Object> json =
+              ContainerJson.inspected(container, daemon.containers().image(container));
           if (call.request().flag("size")) {
             addSize(json, container, daemon.diskUsage());
           }

@@ -4,6 +4,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.archive.ArchiveException;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.json.JsonException;
@@ -57,6 +58,8 @@ public final class EngineApi implements HttpHandler {
     ContainerViewOperations.addTo(routes);
     ExecOperations.addTo(routes);
     ImageOperations.addTo(routes);
+    BuildOperations.addTo(routes);
+    ArchiveOperations.addTo(routes);
     VolumeOperations.addTo(routes);
     PluginOperations.addTo(routes);
     UnsimulatedOperations.addTo(routes);
@@ -130,6 +133,7 @@ public final class EngineApi implements HttpHandler {
       case ApiException error -> Responses.error(error.status(), error.getMessage());
       case EngineException error -> Responses.error(error.status(), error.getMessage());
       case JsonException malformed -> Responses.error(400, malformed.getMessage());
+      case ArchiveException malformed -> Responses.error(400, malformed.getMessage());
       case EngineLostException lost -> HttpResponse.hangUp();
       case StackOverflowError deep -> Responses.error(400, "the request is nested too deeply");
       default -> Responses.error(500, "internal error in swarmsim: " + cause);

@@ -1,11 +1,14 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.session.RegistryCredentials;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.JsonNulls;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -65,6 +68,34 @@ record EngineCall(
           "invalid %s version '%s': strconv.ParseUint: parsing \"%s\": invalid syntax"
               .formatted(noun, text, text));
     }
+  }
+
+  /** Returns a query parameter; an empty string if it is absent. */
+  String parameter(String name) {
+    return request.parameter(name).orElse("");
+  }
+
+  /** Returns the non-empty values of a repeated query parameter. */
+  List<String> parameters(String name) {
+    return request.query().getOrDefault(name, List.of()).stream()
+        .filter(value -> !value.isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns an image name with the {@code tag} parameter, which may be a digest, in place of its
+   * own tag.
+   */
+  String withTag(String name) {
+    String tag = parameter("tag");
+    return tag.isEmpty() || name.isEmpty()
+        ? name
+        : name.replaceFirst("[:@][^/]*$", "") + (tag.startsWith("sha256:") ? "@" : ":") + tag;
+  }
+
+  /** Returns the client's credentials for the image of this call. */
+  RegistryLogin login() {
+    return RegistryCredentials.forImage(request);
   }
 
   /** Returns the {@code filters} parameter. */

@@ -1,14 +1,14 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.session.RegistryCredentials;
+import dev.swarmsim.simulator.dockerd.ImageBackend;
 import dev.swarmsim.simulator.dockerd.ImageFilter;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineImages;
 import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -28,6 +28,8 @@ final class ImageOperations {
         .add("GET", "/images/{}/json", ImageOperations::inspect)
         .add("GET", "/images/{}/history", ImageOperations::history)
         .add("POST", "/images/{}/tag", ImageOperations::tag)
+        .add("POST", "/images/{}/push", ImageOperations::push)
+        .add("POST", "/auth", ImageOperations::login)
         .add("DELETE", "/images/{}", ImageOperations::remove)
         .add("GET", "/distribution/{}/json", ImageOperations::distribution);
   }
@@ -36,28 +38,34 @@ final class ImageOperations {
     var filter = new ImageFilter(call.filters());
     return call.ask(
         daemon ->
-            Responses.ok(daemon.images().list(filter).stream().map(ImageJson::listed).toList()));
+            Responses.ok(
+                daemon.images().list(filter, call.request().flag("all")).stream()
+                    .map(ImageJson::listed)
+                    .toList()));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.ask(
-        daemon -> Responses.ok(ImageJson.inspected(daemon.images().find(call.argument()))));
+        daemon -> Responses.ok(ImageJson.inspected(daemon.images().local(call.argument()))));
   }
 
   private static CompletableFuture<HttpResponse> history(EngineCall call) {
     return call.ask(
-        daemon -> Responses.ok(List.of(ImageJson.layer(daemon.images().find(call.argument())))));
+        daemon ->
+            Responses.ok(
+                daemon.images().history(call.argument()).stream()
+                    .map(
+                        row ->
+                            ImageJson.history(row.id(), row.tags(), row.entry(), row.sizeBytes()))
+                    .toList()));
   }
 
   private static CompletableFuture<HttpResponse> tag(EngineCall call) {
-    String repository = call.request().parameter("repo").orElse("");
-    String tag = call.request().parameter("tag").filter(t -> !t.isEmpty()).orElse("latest");
-    return call.node()
-        .ask(
-            engine -> {
-              engine.images().tag(call.argument(), repository + ":" + tag);
-              return HttpResponse.empty(CREATED);
-            });
+    return call.ask(
+        daemon -> {
+          daemon.images().tag(call.argument(), call.withTag(call.parameter("repo")));
+          return HttpResponse.empty(CREATED);
+        });
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
@@ -88,7 +96,7 @@ final class ImageOperations {
         });
   }
 
-  /** The build cache is always empty. */
+  /** BuildKit's cache is always empty. That of the classic builder consists of images. */
   private static CompletableFuture<HttpResponse> pruneBuilds(EngineCall call) {
     return call.node()
         .ask(
@@ -98,7 +106,7 @@ final class ImageOperations {
   }
 
   private static CompletableFuture<HttpResponse> distribution(EngineCall call) {
-    return call.await(daemon -> daemon.images().digest(call.argument()))
+    return call.await(daemon -> daemon.images().digest(call.argument(), call.login()))
         .thenApply(digest -> Responses.ok(ImageJson.distribution(digest)));
   }
 
@@ -110,18 +118,34 @@ final class ImageOperations {
         .thenApply(Responses::ok);
   }
 
-  // ---- Pulling
+  // ---- Registries
 
   private static CompletableFuture<HttpResponse> pull(EngineCall call) {
-    Optional<String> from = call.request().parameter("fromImage").filter(name -> !name.isEmpty());
-    if (from.isEmpty()) {
-      throw ContainerRefusals.unsimulated(
-          "import an image", "pull one by name; its content does not matter");
+    if (!call.parameter("fromSrc").isEmpty()) {
+      return ArchiveOperations.importFiles(call);
     }
-    String tag = call.request().parameter("tag").orElse("");
-    String name =
-        tag.isEmpty() ? from.get() : from.get() + (tag.startsWith("sha256:") ? "@" : ":") + tag;
-    return call.ask(daemon -> daemon.images().pull(name))
-        .thenCompose(pull -> pull.accepted().thenApply(accepted -> PullProgress.of(pull)));
+    return call.ask(
+            daemon -> daemon.images().pull(call.withTag(call.parameter("fromImage")), call.login()))
+        .thenCompose(
+            pull -> pull.accepted().thenApply(accepted -> ProgressStream.of(call, pull::report)));
+  }
+
+  private static CompletableFuture<HttpResponse> push(EngineCall call) {
+    String name = call.withTag(call.argument());
+    ImageBackend.requireValid(name);
+    return call.ask(
+        daemon ->
+            ProgressStream.of(call, stream -> daemon.images().push(name, call.login(), stream)));
+  }
+
+  private static CompletableFuture<HttpResponse> login(EngineCall call) {
+    return call.await(daemon -> daemon.images().login(RegistryCredentials.forLogin(call.request())))
+        .thenApply(
+            accepted ->
+                Responses.ok(
+                    new JsonObject()
+                        .put("IdentityToken", "")
+                        .put("Status", "Login Succeeded")
+                        .build()));
   }
 }

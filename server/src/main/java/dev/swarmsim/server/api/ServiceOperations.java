@@ -54,7 +54,7 @@ final class ServiceOperations {
             daemon ->
                 daemon
                     .services()
-                    .named(spec)
+                    .named(call.login().attachTo(spec, spec))
                     .thenCompose(daemon.networks()::resolve)
                     .thenCompose(daemon.services()::create))
         .thenApply(service -> Responses.created(service.getId()));
@@ -72,7 +72,11 @@ final class ServiceOperations {
                   .thenCombine(daemon.networks().resolve(spec), Update::new)
                   .thenCompose(
                       update ->
-                          services.update(update.service(), version, update.spec(), rollback));
+                          services.update(
+                              update.service(),
+                              version,
+                              call.login().attachTo(update.spec(), update.service().getSpec()),
+                              rollback));
             })
         .thenApply(done -> Responses.ok(Collections.singletonMap("Warnings", null)));
   }

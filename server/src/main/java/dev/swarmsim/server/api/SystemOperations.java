@@ -2,10 +2,10 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.DiskUsage;
+import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.VolumeJson;
@@ -36,7 +36,7 @@ final class SystemOperations {
                     200,
                     PLAIN,
                     Map.of(
-                        "Builder-Version", "2",
+                        "Builder-Version", "1",
                         "Swarm", swarmHeader(engine.info()),
                         "Cache-Control", "no-cache, no-store, must-revalidate",
                         "Pragma", "no-cache"),
@@ -103,18 +103,22 @@ final class SystemOperations {
         .submit(
             stage -> {
               Engine engine = call.node().engine(stage);
-              DiskUsage usage = call.node().daemon(stage).diskUsage();
-              List<Container> containers = engine.containers();
-              List<ImageInfo> images = engine.images().list();
+              Dockerd daemon = call.node().daemon(stage);
+              DiskUsage usage = daemon.diskUsage();
+              List<Container> containers = daemon.containers().all();
               long now = stage.nowNanos();
               return Responses.ok(
                   new JsonObject()
-                      .put("LayersSize", images.stream().mapToLong(ImageInfo::sizeBytes).sum())
-                      .put("Images", images.stream().map(ImageJson::used).toList())
+                      .put("LayersSize", usage.layerBytes(image -> true))
+                      .put(
+                          "Images",
+                          usage.images().stream()
+                              .map(image -> ImageJson.used(image, usage.sharedBytes(image)))
+                              .toList())
                       .put(
                           "Containers",
                           containers.stream()
-                              .map(c -> ContainerOperations.listedWithSize(c, usage, now))
+                              .map(c -> ContainerOperations.listedWithSize(c, daemon, now))
                               .toList())
                       .put(
                           "Volumes",

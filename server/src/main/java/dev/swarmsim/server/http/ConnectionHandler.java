@@ -1,6 +1,7 @@
 package dev.swarmsim.server.http;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -105,7 +106,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     }
   }
 
-  private static HttpRequest read(FullHttpRequest request) {
+  static HttpRequest read(FullHttpRequest request) {
     var decoder = new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8);
     var headers = new TreeMap<String, String>();
     request.headers().forEach(h -> headers.put(h.getKey().toLowerCase(Locale.ROOT), h.getValue()));
@@ -153,7 +154,10 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
 
   private void writeComplete(
       ChannelHandlerContext context, HttpResponse.Complete response, Framing framing) {
-    ByteBuf body = bodies.encode(response.body());
+    ByteBuf body =
+        response.isBinary()
+            ? Unpooled.wrappedBuffer(response.body().getBytes(StandardCharsets.ISO_8859_1))
+            : bodies.encode(response.body());
     int length = body.readableBytes();
     var message =
         new DefaultFullHttpResponse(

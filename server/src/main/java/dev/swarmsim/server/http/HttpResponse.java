@@ -1,5 +1,6 @@
 package dev.swarmsim.server.http;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,11 @@ public sealed interface HttpResponse {
       implements HttpResponse {
     public Complete {
       headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+    }
+
+    /** Returns whether each character of the body is one byte, instead of text for UTF-8. */
+    boolean isBinary() {
+      return HttpResponse.isBinary(contentType);
     }
   }
 
@@ -106,6 +112,24 @@ public sealed interface HttpResponse {
   /** Returns a JSON response, terminated by a line feed as in dockerd. */
   static HttpResponse json(int status, String json) {
     return new Complete(status, "application/json", Map.of(), json + "\n");
+  }
+
+  /**
+   * Returns a response with these bytes, which must be UTF-8 unless the type is that of an archive
+   * or of arbitrary data.
+   */
+  static HttpResponse of(int status, String contentType, byte[] body) {
+    return new Complete(
+        status,
+        contentType,
+        Map.of(),
+        new String(
+            body, isBinary(contentType) ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8));
+  }
+
+  private static boolean isBinary(String contentType) {
+    return contentType.equals("application/x-tar")
+        || contentType.equals("application/octet-stream");
   }
 
   /** Returns a plain-text response. */

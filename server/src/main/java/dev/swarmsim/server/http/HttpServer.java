@@ -29,6 +29,7 @@ public final class HttpServer implements AutoCloseable {
   static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
   private final Limits limits;
+  private final Uploads uploads;
   private final EncodedBodies bodies = new EncodedBodies();
   private final Optional<ByteBufAllocator> buffers;
   private final ListeningSockets sockets;
@@ -36,7 +37,12 @@ public final class HttpServer implements AutoCloseable {
 
   /** Creates a server without listeners. */
   public HttpServer(Limits limits) {
-    this(limits, Optional.empty(), ListeningSockets.best());
+    this(limits, Uploads.NONE);
+  }
+
+  /** Creates a server that also accepts large and binary bodies for some requests. */
+  public HttpServer(Limits limits, Uploads uploads) {
+    this(limits, uploads, Optional.empty(), ListeningSockets.best());
   }
 
   /**
@@ -46,6 +52,15 @@ public final class HttpServer implements AutoCloseable {
    * @param sockets epoll or NIO
    */
   HttpServer(Limits limits, Optional<ByteBufAllocator> buffers, ListeningSockets sockets) {
+    this(limits, Uploads.NONE, buffers, sockets);
+  }
+
+  private HttpServer(
+      Limits limits,
+      Uploads uploads,
+      Optional<ByteBufAllocator> buffers,
+      ListeningSockets sockets) {
+    this.uploads = uploads;
     this.limits = limits;
     this.buffers = buffers;
     this.sockets = sockets;
@@ -151,6 +166,7 @@ public final class HttpServer implements AutoCloseable {
         .addLast(new IdleStateHandler(timeoutMillis, 0, 0, TimeUnit.MILLISECONDS))
         .addLast(new WriteTimeoutHandler(timeoutMillis, TimeUnit.MILLISECONDS))
         .addLast(new HttpServerCodec(limits.lineBytes(), limits.headerBytes(), 8192))
+        .addLast(new UploadSpooler(uploads, requestTimeout))
         .addLast(new HttpObjectAggregator(limits.bodyBytes()))
         .addLast(new FlowControlHandler())
         .addLast(new ConnectionHandler(handler, limits, requestTimeout, bodies));

@@ -27,7 +27,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -40,13 +39,9 @@ import java.util.TreeMap;
  * <p>The file is locked while it is written, so the session cannot be resumed a second time ({@link
  * #isBeingWritten}). A write error or the size limit stops the recording but not the world. Only
  * the owner can read the file, because request bodies contain the secrets that clients create.
- * Credential headers are omitted.
+ * Credentials are omitted, except those for simulated registries.
  */
 public final class SessionJournal implements Journal, Observer, Closeable {
-  /** Credential headers. No response depends on them, so they are not recorded. */
-  private static final Set<String> CREDENTIAL_HEADERS =
-      Set.of(
-          "authorization", "cookie", "proxy-authorization", "x-registry-auth", "x-registry-config");
 
   /** Offset of the locked byte: beyond the data, so that the lock does not block readers. */
   private static final long LOCKED = Long.MAX_VALUE - 1;
@@ -170,9 +165,9 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     TracePosition.of(stage).into(line).put("door", endpoint);
     line.put("method", request.method()).put("path", request.path());
     line.putIfAny("query", new TreeMap<>(request.query()));
-    Map<String, String> headers = new TreeMap<>(request.headers());
-    headers.keySet().removeAll(CREDENTIAL_HEADERS);
-    line.putIfAny("headers", headers).putIfAny("body", request.body());
+    HttpRequest recordable = RegistryCredentials.recordable(request);
+    line.putIfAny("headers", new TreeMap<>(recordable.headers()))
+        .putIfAny("body", recordable.body());
     line.putIfAny("names", new ObjectNames(stage).in(endpoint, request));
     put(line, stage);
     stepping = request.path().equals("/step") ? calls : 0;

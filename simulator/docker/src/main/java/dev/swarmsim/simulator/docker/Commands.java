@@ -31,23 +31,13 @@ final class Commands {
   private static final Set<String> NOT_SIMULATED =
       new TreeSet<>(
           List.of(
-              "build",
               "builder",
               "buildx",
               "checkpoint",
-              "commit",
               "compose",
               "context",
-              "cp",
-              "export",
-              "import",
-              "load",
-              "login",
-              "logout",
               "manifest",
               "plugin",
-              "push",
-              "save",
               "trust"));
 
   static {

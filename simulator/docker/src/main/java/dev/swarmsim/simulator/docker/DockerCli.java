@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.archive.ArchiveException;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -18,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Single-threaded, like the simulation: {@link #run} returns immediately, and the result
  * completes on virtual time. Differences from docker: variables come from the command line, there
- * is no terminal (progress is printed as into a pipe), and no registry is asked for digests, so
- * that the warning about them is missing.
+ * is no terminal (progress is printed as into a pipe), and the images of services are not pinned to
+ * digests.
  */
 public final class DockerCli {
   private final Engine engine;
@@ -65,7 +66,7 @@ public final class DockerCli {
     var line = Invocation.of(args);
     var context =
         new CommandContext(
-            engine, clock, files::read, new UserEnvironment(line.variables()), line.stdin());
+            engine, clock, files, new UserEnvironment(line.variables()), line.stdin());
     var result = new CompletableFuture<DockerResult>();
     Futures.whenEnded(
         Futures.done().thenCompose(ignored -> run(line.words(), context)),
@@ -139,6 +140,10 @@ public final class DockerCli {
       }
       case EngineException rejected -> {
         context.printError(DockerException.DAEMON + rejected.getMessage());
+        result.complete(resultOf(context, 1));
+      }
+      case ArchiveException malformed -> {
+        context.printError(malformed.getMessage());
         result.complete(resultOf(context, 1));
       }
       case EngineLostException lost -> {

@@ -1,9 +1,15 @@
 package dev.swarmsim.simulator.dockerd;
 
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.engine.ImageDefaults;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.engine.Lookup;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.JsonException;
@@ -45,14 +51,39 @@ public final class ContainerBackend {
    */
   public List<Container> list(ContainerFilter filter, boolean all, int limit) {
     return filter
-        .select(engine.containers(), all || limit > 0, engine)
+        .select(all(), all || limit > 0, engine, this::image)
         .limit(limit > 0 ? limit : Long.MAX_VALUE)
         .toList();
   }
 
+  /** Returns all containers, newest first, with the defaults of their images. */
+  public List<Container> all() {
+    return engine.containers().stream().map(this::completed).toList();
+  }
+
   /** Finds a container by id, name or id prefix. */
   public Container find(String reference) {
-    return Lookup.CONTAINERS.find(engine.containers(), reference);
+    return completed(Lookup.CONTAINERS.find(engine.containers(), reference));
+  }
+
+  private Container completed(Container container) {
+    return ImageDefaults.apply(container, image(container));
+  }
+
+  /** Returns the image from which a container was created. */
+  public Image image(Container container) {
+    return engine
+        .imageOf(container)
+        .orElseGet(
+            () ->
+                new PublicImage(
+                    ImageName.of(container.task().getSpec().getContainer().getImage())));
+  }
+
+  /** Returns the JSON of {@code docker inspect}. */
+  public Map<String, Object> inspect(String reference) {
+    Container container = find(reference);
+    return ContainerJson.inspected(container, image(container));
   }
 
   /**
@@ -63,10 +94,29 @@ public final class ContainerBackend {
    */
   public CompletableFuture<String> create(String name, Object body) {
     ContainerPlan plan = parsed(() -> ContainerCreateJson.read(body, withoutSlash(name)));
-    if (plan.task().getSpec().getContainer().getImage().isEmpty()) {
+    ContainerSpec spec = plan.task().getSpec().getContainer();
+    Optional<Image> image = engine.content().image(spec.getImage()).map(LocalImage::image);
+    if (spec.getImage().isEmpty() || image.filter(known -> lacksCommand(spec, known)).isPresent()) {
       throw DaemonErrors.invalid("No command specified");
     }
-    return engine.lifecycle().create(plan);
+    return engine
+        .lifecycle()
+        .create(
+            image
+                .map(
+                    known ->
+                        parsed(
+                            () ->
+                                ContainerCreateJson.read(
+                                    ContainerCreateJson.withImage(body, known.config()),
+                                    plan.name())))
+                .orElse(plan));
+  }
+
+  /** An image that is based on a public one may inherit a command that is not known. */
+  private static boolean lacksCommand(ContainerSpec given, Image image) {
+    ContainerSpec spec = image.config().applyTo(given);
+    return spec.getCommandCount() + spec.getArgsCount() == 0 && image.origin().isEmpty();
   }
 
   /** Returns the warnings for a container that was just created. */
@@ -118,7 +168,8 @@ public final class ContainerBackend {
         .lifecycle()
         .prune(
             container ->
-                filter.matches(ContainerJson.labels(container), container.createdAtNanos()));
+                filter.matches(
+                    ContainerJson.labels(completed(container)), container.createdAtNanos()));
   }
 
   private static String withoutSlash(String name) {

@@ -6,13 +6,13 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.ImageInfo;
-import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.Lookup;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,7 +76,8 @@ public record ContainerFilter(Filters filters) {
    * @param containers all containers of the node, newest first
    * @param all whether to include stopped containers even if the filter does not ask for a state
    */
-  Stream<Container> select(List<Container> containers, boolean all, Engine engine) {
+  Stream<Container> select(
+      List<Container> containers, boolean all, Engine engine, Function<Container, Image> images) {
     int from = positions("before", containers).max().orElse(-1) + 1;
     int to = positions("since", containers).min().orElse(containers.size());
     boolean stopped = all || filters.has("status");
@@ -89,8 +90,12 @@ public record ContainerFilter(Filters filters) {
                     || container.state().alive()
                     || container.state() == Container.State.RESTARTING)
         .filter(this::matches)
+        .filter(container -> matchesPorts(container, images.apply(container)))
         .filter(
-            container -> filters.matches("ancestor", image -> usesImage(container, image, engine)));
+            container ->
+                filters.matches(
+                    "ancestor",
+                    image -> descendsFrom(images.apply(container).id(), image, engine)));
   }
 
   private IntStream positions(String key, List<Container> containers) {
@@ -109,8 +114,7 @@ public record ContainerFilter(Filters filters) {
         && filters.matches("exited", code -> exitedWith(container, code))
         && filters.matches("network", network -> isAttached(container, network))
         && filters.matches("volume", volume -> mounts(spec, volume))
-        && filters.matchesLabels("label", ContainerJson.labels(container))
-        && matchesPorts(container);
+        && filters.matchesLabels("label", ContainerJson.labels(container));
   }
 
   private static boolean exitedWith(Container container, String code) {
@@ -118,11 +122,13 @@ public record ContainerFilter(Filters filters) {
         && container.exitCode() == Integer.parseInt(code);
   }
 
-  private static boolean usesImage(Container container, String reference, Engine engine) {
-    String name = container.task().getSpec().getContainer().getImage();
-    String id =
-        engine.images().find(name).map(ImageInfo::id).orElseGet(ImageName.of(name)::imageId);
-    return engine.images().find(reference).filter(image -> image.id().equals(id)).isPresent();
+  private static boolean descendsFrom(String id, String reference, Engine engine) {
+    return engine.images().find(reference).filter(ancestor -> ancestor.id().equals(id)).isPresent()
+        || engine
+            .content()
+            .image(id)
+            .filter(local -> descendsFrom(local.parentId(), reference, engine))
+            .isPresent();
   }
 
   private static boolean mounts(ContainerSpec spec, String volume) {
@@ -140,13 +146,14 @@ public record ContainerFilter(Filters filters) {
   }
 
   /** Unlike other keys, {@code publish} and {@code expose} are alternatives. */
-  private boolean matchesPorts(Container container) {
+  private boolean matchesPorts(Container container, Image image) {
     if (!filters.has("publish") && !filters.has("expose")) {
       return true;
     }
     return container.state().alive()
         && Stream.concat(
-                container.hostPorts().stream(), ContainerJson.exposedPorts(container).stream())
+                container.hostPorts().stream(),
+                ContainerJson.unpublishedPorts(container, image).stream())
             .anyMatch(
                 port ->
                     includes("publish", port.getPublishedPort(), port.getProtocol())

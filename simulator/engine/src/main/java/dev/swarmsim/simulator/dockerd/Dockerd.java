@@ -58,7 +58,16 @@ public final class Dockerd {
   }
 
   public ImageBackend images() {
-    return new ImageBackend(engine.images(), clock);
+    return new ImageBackend(engine, clock);
+  }
+
+  public ImageArchives imageArchives() {
+    return new ImageArchives(engine, images(), clock);
+  }
+
+  /** Returns the file operations of a container. */
+  public ContainerArchives archivesOf(String container) {
+    return new ContainerArchives(engine.content(), containers(), images(), clock, container);
   }
 
   public VolumeBackend volumes() {

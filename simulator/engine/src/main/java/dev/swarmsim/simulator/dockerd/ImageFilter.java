@@ -2,12 +2,12 @@ package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.LocalImage;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Selects images (moby, daemon/images/images.go). Simulated images have no labels. */
+/** Selects images (moby, daemon/images/images.go). */
 public record ImageFilter(Filters filters) {
   public ImageFilter {
     filters.allowKeys("before", "dangling", "label", "reference", "since");
@@ -15,7 +15,7 @@ public record ImageFilter(Filters filters) {
   }
 
   /** Returns the matching images, each with its matching tags only. */
-  List<ImageInfo> select(List<ImageInfo> images, Function<String, ImageInfo> find) {
+  List<LocalImage> select(List<LocalImage> images, Function<String, ImageInfo> find) {
     long before =
         filters.get("before").stream()
             .map(find)
@@ -29,11 +29,21 @@ public record ImageFilter(Filters filters) {
             .max()
             .orElse(Long.MIN_VALUE);
     return images.stream()
-        .filter(image -> since < image.createdAtNanos() && image.createdAtNanos() < before)
-        .filter(image -> filters.matchesBoolean("dangling", image.tags().isEmpty()))
-        .filter(image -> filters.matchesLabels("label", Map.of()))
-        .map(this::withMatchingTags)
-        .filter(image -> !filters.has("reference") || !image.tags().isEmpty())
+        .filter(
+            image ->
+                since < image.info().createdAtNanos() && image.info().createdAtNanos() < before)
+        .filter(image -> filters.matchesBoolean("dangling", image.info().tags().isEmpty()))
+        .filter(
+            image ->
+                filters.matchesLabels("label", image.image().config().process().getLabelsMap()))
+        .map(
+            image ->
+                new LocalImage(
+                    withMatchingTags(image.info()),
+                    image.image(),
+                    image.parentId(),
+                    image.intermediate()))
+        .filter(image -> !filters.has("reference") || !image.info().tags().isEmpty())
         .toList();
   }
 

@@ -1,18 +1,19 @@
 package dev.swarmsim.simulator.dockerd;
 
-import dev.swarmsim.simulator.engine.EngineImages;
+import dev.swarmsim.simulator.engine.EngineRegistries;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.ImageProgress;
+import dev.swarmsim.simulator.engine.RegistryAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
-/** A pull in progress, and its progress messages. Every simulated image has one layer. */
+/** A pull in progress, and its progress messages. */
 public final class ImagePull {
-  private static final int LAYER_DIGITS = 12;
-
   private final ImageName name;
-  private final EngineImages.Pull pull;
+  private final EngineRegistries.ImageTransfer pull;
 
-  ImagePull(ImageName name, EngineImages.Pull pull) {
+  ImagePull(ImageName name, EngineRegistries.ImageTransfer pull) {
     this.name = name;
     this.pull = pull;
   }
@@ -30,22 +31,29 @@ public final class ImagePull {
    * @param progress receives the tag or layer, which may be empty, and its status
    */
   public CompletableFuture<?> follow(BiConsumer<String, String> progress) {
-    String repository = name.repository();
-    String layer = name.imageId().replace("sha256:", "").substring(0, LAYER_DIGITS);
-    progress.accept(
-        name.tag(), "Pulling from " + (repository.contains("/") ? "" : "library/") + repository);
-    if (!pull.here()) {
-      progress.accept(layer, "Pulling fs layer");
-    }
+    progress.accept(name.digest().orElse(name.tag()), "Pulling from " + RegistryAddress.path(name));
+    pull.layers()
+        .forEach(
+            layer ->
+                progress.accept(
+                    layer.getKey(), layer.getValue() ? "Already exists" : "Pulling fs layer"));
     return pull.done()
         .thenRun(
             () -> {
-              if (!pull.here()) {
-                progress.accept(layer, "Pull complete");
-              }
-              progress.accept("", "Digest: " + name.manifestDigest());
-              String status = pull.here() ? "Image is up to date" : "Downloaded newer image";
-              progress.accept("", "Status: " + status + " for " + name.tagged());
+              pull.layers().stream()
+                  .filter(layer -> !layer.getValue())
+                  .forEach(layer -> progress.accept(layer.getKey(), "Pull complete"));
+              progress.accept("", "Digest: " + pull.digest());
+              String status = pull.upToDate() ? "Image is up to date" : "Downloaded newer image";
+              progress.accept("", "Status: " + status + " for " + name.pinnedOrTagged());
             });
+  }
+
+  /** Waits until the pull is accepted, then reports its progress. */
+  public CompletableFuture<?> report(Consumer<ImageProgress> progress) {
+    return accepted()
+        .thenCompose(
+            accepted ->
+                follow((id, status) -> progress.accept(new ImageProgress.Status(id, status))));
   }
 }

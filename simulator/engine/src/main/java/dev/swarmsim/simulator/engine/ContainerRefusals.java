@@ -207,4 +207,9 @@ public final class ContainerRefusals {
   private static String shortId(String id) {
     return id.length() > 12 ? id.substring(0, 12) : id;
   }
+
+  /** A client asks for BuildKit. */
+  public static EngineException noBuildKit() {
+    return new EngineException(NOT_IMPLEMENTED, Phrase.NO_BUILDKIT.with());
+  }
 }

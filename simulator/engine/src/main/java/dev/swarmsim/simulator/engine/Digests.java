@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.engine;
 
+import java.util.HexFormat;
+
 /**
  * Derives deterministic digests from strings. They have the format of SHA-256 but are not
  * cryptographic.
@@ -17,7 +19,7 @@ public final class Digests {
     var digest = new StringBuilder("sha256:");
     for (int part = 0; part < PARTS; part++) {
       mixed = mixed(mixed, text);
-      digest.append("%016x".formatted(mixed));
+      digest.append(HexFormat.of().toHexDigits(mixed));
     }
     return digest.toString();
   }

@@ -4,7 +4,9 @@ import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.image.Image;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -116,6 +118,28 @@ public interface Engine {
 
   /** Returns the image operations. */
   EngineImages images();
+
+  /** Returns the operations on the content of images and containers. */
+  default EngineContent content() {
+    throw new UnsupportedOperationException("this Engine has no image content");
+  }
+
+  /** Returns the operations on registries. */
+  default EngineRegistries registries() {
+    throw new UnsupportedOperationException("this Engine has no registries");
+  }
+
+  /**
+   * Returns whether an image exists only if it was pushed. Otherwise it is derived from its name.
+   */
+  default boolean needsPush(String image) {
+    return false;
+  }
+
+  /** Returns the image from which a container was created, whatever has its name now. */
+  default Optional<Image> imageOf(Container container) {
+    return Optional.empty();
+  }
 
   /** Returns the volume operations. */
   EngineVolumes volumes();

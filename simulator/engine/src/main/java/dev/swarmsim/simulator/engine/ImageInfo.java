@@ -8,7 +8,7 @@ import java.util.List;
  * @param id {@code sha256:} and 64 hexadecimal digits
  * @param tags such as {@code nginx:1.27}, sorted
  * @param digests registry references, such as {@code nginx@sha256:...}
- * @param createdAtNanos the virtual time at which this node pulled it
+ * @param createdAtNanos the virtual time of its creation; if that is unknown, of its pull
  * @param containers the number of containers on this node that use it
  */
 public record ImageInfo(

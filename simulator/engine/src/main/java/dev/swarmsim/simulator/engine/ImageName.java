@@ -42,7 +42,8 @@ public record ImageName(String repository, String tag, Optional<String> digest) 
     return at < 0 ? text : text.substring(0, at);
   }
 
-  private static boolean isTagged(String name) {
+  /** Returns whether a reference names a tag or digest. */
+  public static boolean isTagged(String name) {
     return name.lastIndexOf(':') > name.lastIndexOf('/');
   }
 
@@ -64,5 +65,10 @@ public record ImageName(String repository, String tag, Optional<String> digest) 
   /** Returns a size between 5 and 205 MB, derived from the name. */
   public long sizeBytes() {
     return 5_000_000 + Math.floorMod(Digests.mixed(tagged()), 200_000_000L);
+  }
+
+  /** Returns repository and digest if there is a digest, otherwise {@link #tagged}. */
+  public String pinnedOrTagged() {
+    return digest.map(known -> repository + "@" + known).orElseGet(this::tagged);
   }
 }

@@ -11,10 +11,16 @@ public final class ImageNameValidator {
               + "[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*(/[a-z0-9]+((\\.|_|__|-+)[a-z0-9]+)*)*"
               + "(:[\\w][\\w.-]{0,127})?(@[A-Za-z0-9+._-]+:[0-9a-fA-F]{32,})?");
 
+  /** Repository, tag and digest together. */
+  private static final int MAX_LENGTH = 512;
+
   private ImageNameValidator() {}
 
   /** Returns Docker's error message for a reference; empty if it is valid. */
   public static String errorMessage(String image) {
+    if (image.length() > MAX_LENGTH) {
+      return "repository name must not be more than 255 characters";
+    }
     if (NAME.matcher(image).matches()) {
       return "";
     }

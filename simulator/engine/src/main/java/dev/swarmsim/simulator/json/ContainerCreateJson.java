@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.image.ImageConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,18 +107,12 @@ public final class ContainerCreateJson {
 
   private static Task task(JsonFields fields, JsonFields host) {
     Task.Builder task = Task.newBuilder();
-    ContainerSpec.Builder spec = task.getSpecBuilder().getContainerBuilder();
+    ContainerSpec.Builder spec =
+        task.getSpecBuilder().setContainer(process(fields)).getContainerBuilder();
     spec.setImage(fields.text("Image").orElse(""))
-        .addAllCommand(words(fields, "Entrypoint"))
-        .addAllArgs(words(fields, "Cmd"))
-        .addAllEnv(fields.texts("Env"))
         .setHostname(fields.text("Hostname").orElse(""))
-        .putAllLabels(fields.map("Labels"))
-        .setDir(fields.text("WorkingDir").orElse(""))
-        .setUser(fields.text("User").orElse(""))
         .setTty(fields.flag("Tty").orElse(false))
         .setOpenStdin(fields.flag("OpenStdin").orElse(false))
-        .setStopSignal(fields.text("StopSignal").orElse(""))
         .setReadOnly(host.flag("ReadonlyRootfs").orElse(false))
         .addAllCapabilityAdd(host.texts("CapAdd"))
         .addAllCapabilityDrop(host.texts("CapDrop"));
@@ -125,7 +120,7 @@ public final class ContainerCreateJson {
         .number("StopTimeout", "int")
         .ifPresent(s -> spec.setStopGracePeriod(TimeUnit.SECONDS.toNanos(s)));
     host.flag("Init").ifPresent(spec::setInit);
-    fields.object("Healthcheck", "HealthConfig").ifPresent(h -> spec.setHealthCheck(health(h)));
+
     ContainerMountParser.addTo(spec, fields, host);
     task.getSpecBuilder()
         .getLimitsBuilder()
@@ -133,6 +128,34 @@ public final class ContainerCreateJson {
         .setNanoCpus(host.number("NanoCpus", "int64").orElse(0L));
     task.getEndpointBuilder().getSpecBuilder().addAllPorts(PortBindingParser.read(fields, host));
     return task.build();
+  }
+
+  /** Parses the settings that both containers and images have. */
+  static ContainerSpec.Builder process(JsonFields fields) {
+    ContainerSpec.Builder spec =
+        ContainerSpec.newBuilder()
+            .addAllCommand(words(fields, "Entrypoint"))
+            .addAllArgs(words(fields, "Cmd"))
+            .addAllEnv(fields.texts("Env"))
+            .putAllLabels(fields.map("Labels"))
+            .setDir(fields.text("WorkingDir").orElse(""))
+            .setUser(fields.text("User").orElse(""))
+            .setStopSignal(fields.text("StopSignal").orElse(""));
+    fields.object("Healthcheck", "HealthConfig").ifPresent(h -> spec.setHealthCheck(health(h)));
+    return spec;
+  }
+
+  /** Returns a request body with the exposed ports and the volumes of its image added. */
+  public static Object withImage(Object body, ImageConfig image) {
+    ImageConfig all =
+        ImageDocuments.readConfig(body).plusPorts(image.ports()).plusVolumes(image.volumes());
+    Map<String, Object> config = map(body);
+    config.putAll(
+        new JsonObject()
+            .putIfAny("ExposedPorts", ImageDocuments.set(all.ports()))
+            .putIfAny("Volumes", ImageDocuments.set(all.volumes()))
+            .build());
+    return config;
   }
 
   /** Parses a command, given as an array or as a single string. */
@@ -146,6 +169,7 @@ public final class ContainerCreateJson {
         .setInterval(from.number("Interval", "time.Duration").orElse(0L))
         .setTimeout(from.number("Timeout", "time.Duration").orElse(0L))
         .setStartPeriod(from.number("StartPeriod", "time.Duration").orElse(0L))
+        .setStartInterval(from.number("StartInterval", "time.Duration").orElse(0L))
         .setRetries(from.number("Retries", "int").orElse(0L))
         .build();
   }

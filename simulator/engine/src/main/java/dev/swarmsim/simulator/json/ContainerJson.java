@@ -3,9 +3,11 @@ package dev.swarmsim.simulator.json;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.HealthLog;
-import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.image.Image;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,15 +28,19 @@ public final class ContainerJson {
    *
    * @param nowNanos the current time, for {@code Status}
    */
-  public static Map<String, Object> listed(Container container, long nowNanos) {
+  public static Map<String, Object> listed(Container container, Image image, long nowNanos) {
     return new JsonObject()
         .put("Id", container.id())
         .put("Names", List.of("/" + container.name()))
         .put("Image", spec(container).getImage())
-        .put("ImageID", imageId(spec(container).getImage()))
+        .put("ImageID", image.id())
         .put("Command", container.command())
         .put("Created", created(container))
-        .put("Ports", container.state().alive() ? ContainerNetworkJson.ports(container) : List.of())
+        .put(
+            "Ports",
+            container.state().alive()
+                ? ContainerNetworkJson.ports(container, unpublishedPorts(container, image))
+                : List.of())
         .put("Labels", labels(container))
         .put("State", state(container))
         .put("Status", status(container, nowNanos))
@@ -45,7 +51,11 @@ public final class ContainerJson {
   }
 
   /** Returns the details shown by inspect. */
-  public static Map<String, Object> inspected(Container container) {
+  public static Map<String, Object> inspected(Container container, Image image) {
+    Map<String, Object> config = ContainerConfigJson.config(container, labels(container));
+    if (!image.config().ports().isEmpty()) {
+      config.putIfAbsent("ExposedPorts", ImageDocuments.set(image.config().ports()));
+    }
     List<String> words = new ArrayList<>(spec(container).getCommandList());
     words.addAll(spec(container).getArgsList());
     return new JsonObject()
@@ -54,7 +64,7 @@ public final class ContainerJson {
         .put("Path", words.isEmpty() ? "" : words.getFirst())
         .put("Args", words.isEmpty() ? List.of() : words.subList(1, words.size()))
         .put("State", fullState(container))
-        .put("Image", imageId(spec(container).getImage()))
+        .put("Image", image.id())
         .put("ResolvConfPath", directory(container) + "/resolv.conf")
         .put("HostnamePath", directory(container) + "/hostname")
         .put("HostsPath", directory(container) + "/hosts")
@@ -68,22 +78,37 @@ public final class ContainerJson {
         .put("AppArmorProfile", "")
         .put("ExecIDs", null)
         .put("HostConfig", ContainerConfigJson.host(container))
-        .put("GraphDriver", layers(container))
+        .put("GraphDriver", layers(container, image))
         .put("Mounts", ContainerMounts.of(container))
-        .put("Config", ContainerConfigJson.config(container, labels(container)))
+        .put("Config", config)
         .put("NetworkSettings", ContainerNetworkJson.settings(container))
         .build();
   }
 
-  /** Returns the {@code ExposedPorts} of a standalone container, without their host ports. */
-  public static List<PortConfig> exposedPorts(Container container) {
-    return container.own().map(plan -> PortBindingParser.exposed(plan.config())).orElse(List.of());
+  /** Returns the ports that a container exposes but does not publish on its host. */
+  public static List<PortConfig> unpublishedPorts(Container container, Image image) {
+    return PortBindingParser.exposed(
+            container
+                .own()
+                .map(ContainerPlan::config)
+                .orElseGet(
+                    () -> Map.of("ExposedPorts", ImageDocuments.set(image.config().ports()))))
+        .stream()
+        .filter(
+            port ->
+                container.hostPorts().stream()
+                    .noneMatch(
+                        bound ->
+                            bound.getTargetPort() == port.getTargetPort()
+                                && bound.getProtocol() == port.getProtocol()))
+        .sorted(Comparator.comparingInt(PortConfig::getTargetPort))
+        .toList();
   }
 
   /** Returns the storage driver's directories. */
-  private static Map<String, Object> layers(Container container) {
+  private static Map<String, Object> layers(Container container, Image content) {
     String layer = LAYERS + new StringBuilder(container.id()).reverse();
-    String image = LAYERS + imageId(spec(container).getImage()).replace("sha256:", "");
+    String image = LAYERS + Image.hex(content.id());
     Map<String, Object> data =
         new JsonObject()
             .put("LowerDir", layer + "-init/diff:" + image + "/diff")
@@ -113,11 +138,6 @@ public final class ContainerJson {
   private static long created(Container container) {
     return dev.swarmsim.simulator.time.VirtualClock.EPOCH.getEpochSecond()
         + Math.floorDiv(container.createdAtNanos(), SECOND);
-  }
-
-  /** Returns the image id, derived from the name. */
-  public static String imageId(String image) {
-    return ImageName.of(image).imageId();
   }
 
   private static String state(Container container) {

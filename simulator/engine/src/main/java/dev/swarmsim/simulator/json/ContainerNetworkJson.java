@@ -73,8 +73,15 @@ final class ContainerNetworkJson {
     return bindings;
   }
 
-  static List<Object> ports(Container container) {
+  static List<Object> ports(Container container, List<PortConfig> unpublished) {
     List<Object> ports = new ArrayList<>();
+    for (PortConfig port : unpublished) {
+      ports.add(
+          new JsonObject()
+              .put("PrivatePort", port.getTargetPort())
+              .put("Type", port.getProtocol().name().toLowerCase(Locale.ROOT))
+              .build());
+    }
     for (PortConfig port : container.hostPorts()) {
       for (String address : new String[] {"0.0.0.0", "::"}) {
         ports.add(

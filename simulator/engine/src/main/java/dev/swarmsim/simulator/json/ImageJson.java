@@ -1,6 +1,9 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.simulator.engine.ImageInfo;
+import dev.swarmsim.simulator.engine.LocalImage;
+import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.image.Layer;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Map;
@@ -26,57 +29,54 @@ public final class ImageJson {
   }
 
   /** Returns the summary used in lists, without shared size and container count. */
-  public static Map<String, Object> listed(ImageInfo image) {
+  public static Map<String, Object> listed(LocalImage image) {
     return listed(image, NOT_COUNTED, NOT_COUNTED);
   }
 
   /** Returns the summary for {@code GET /system/df}. */
-  public static Map<String, Object> used(ImageInfo image) {
-    return listed(image, image.containers(), 0);
+  public static Map<String, Object> used(LocalImage image, long sharedBytes) {
+    return listed(image, image.info().containers(), sharedBytes);
   }
 
-  private static Map<String, Object> listed(ImageInfo image, long containers, long sharedBytes) {
+  private static Map<String, Object> listed(LocalImage local, long containers, long sharedBytes) {
+    ImageInfo image = local.info();
+    boolean unnamed = image.tags().isEmpty() && image.digests().isEmpty();
     return new JsonObject()
         .put("Containers", containers)
-        .put("Created", second(image))
+        .put("Created", second(image.createdAtNanos()))
         .put("Id", image.id())
-        .put("Labels", null)
-        .put("ParentId", "")
-        .put("RepoDigests", image.digests())
-        .put("RepoTags", image.tags())
+        .put("Labels", ImageDocuments.config(local.image().config()).get("Labels"))
+        .put("ParentId", local.parentId())
+        .put("RepoDigests", unnamed ? List.of("<none>@<none>") : image.digests())
+        .put("RepoTags", unnamed ? List.of("<none>:<none>") : image.tags())
         .put("SharedSize", sharedBytes)
         .put("Size", image.sizeBytes())
         .put("VirtualSize", image.sizeBytes())
         .build();
   }
 
-  private static long second(ImageInfo image) {
-    return VirtualClock.EPOCH.getEpochSecond() + image.createdAtNanos() / SECOND_NANOS;
+  private static long second(long nanos) {
+    return VirtualClock.EPOCH.getEpochSecond() + Math.floorDiv(nanos, SECOND_NANOS);
   }
 
-  public static Map<String, Object> inspected(ImageInfo image) {
-    Map<String, Object> config =
-        new JsonObject()
-            .put("Hostname", "")
-            .put("User", "")
-            .put("Env", null)
-            .put("Cmd", null)
-            .put("Image", "")
-            .put("Volumes", null)
-            .put("WorkingDir", "")
-            .put("Entrypoint", null)
-            .put("Labels", null)
-            .build();
+  public static Map<String, Object> inspected(LocalImage local) {
+    ImageInfo image = local.info();
+    Image content = local.image();
+    Map<String, Object> config = ImageDocuments.config(content.config());
     return new JsonObject()
         .put("Id", image.id())
         .put("RepoTags", image.tags())
         .put("RepoDigests", image.digests())
-        .put("Parent", "")
-        .put("Comment", "")
+        .put("Parent", local.parentId())
+        .put(
+            "Comment",
+            content.isPublic() || content.history().isEmpty()
+                ? ""
+                : content.history().getLast().comment())
         .put("Created", Rfc3339.text(image.createdAtNanos()))
         .put("Container", "")
         .put("DockerVersion", "")
-        .put("Author", "")
+        .put("Author", content.config().author())
         .put("Config", config)
         .put("ContainerConfig", config)
         .put("Architecture", "amd64")
@@ -86,20 +86,24 @@ public final class ImageJson {
         .put("GraphDriver", new JsonObject().put("Data", null).put("Name", "overlay2").build())
         .put(
             "RootFS",
-            new JsonObject().put("Type", "layers").put("Layers", List.of(image.id())).build())
+            new JsonObject()
+                .put("Type", "layers")
+                .put("Layers", content.layers().stream().map(Layer::diffId).toList())
+                .build())
         .put("Metadata", Map.of("LastTagTime", Rfc3339.text(image.createdAtNanos())))
         .build();
   }
 
-  /** Returns the history entry of an image's only layer. */
-  public static Map<String, Object> layer(ImageInfo image) {
+  /** Returns one entry of an image's history. */
+  public static Map<String, Object> history(
+      String id, List<String> tags, Image.HistoryEntry entry, long sizeBytes) {
     return new JsonObject()
-        .put("Comment", "")
-        .put("Created", second(image))
-        .put("CreatedBy", "")
-        .put("Id", image.id())
-        .put("Size", image.sizeBytes())
-        .put("Tags", image.tags())
+        .put("Comment", entry.comment())
+        .put("Created", second(entry.createdAtNanos()))
+        .put("CreatedBy", entry.createdBy())
+        .put("Id", id)
+        .put("Size", sizeBytes)
+        .put("Tags", tags.isEmpty() ? null : tags)
         .build();
   }
 

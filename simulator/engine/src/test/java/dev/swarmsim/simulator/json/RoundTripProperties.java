@@ -24,6 +24,10 @@ class RoundTripProperties {
       spec.getReplicatedBuilder().setReplicas(1);
     }
     spec.getTaskBuilder().getPlacementBuilder();
+    if (spec.getTask().hasContainer()) {
+      // Credentials never appear in JSON.
+      spec.getTaskBuilder().getContainerBuilder().clearRegistryAuth();
+    }
 
     Object json = Json.parse(Json.compact(ServiceJson.spec(spec.build())));
 

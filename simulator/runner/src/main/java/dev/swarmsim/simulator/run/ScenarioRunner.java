@@ -157,7 +157,13 @@ public final class ScenarioRunner {
                 world.fail(failure);
               }
             });
-    steps = new StepRunner(world, stage.observers(), ledger, stage.accounts(), this::file);
+    steps =
+        new StepRunner(
+            world,
+            stage.observers(),
+            ledger,
+            stage.accounts(),
+            new ScenarioWorkspace(scenario.files(), stage.observers()::fileRead));
     steps.schedule(scenario.steps());
     scenario
         .liveness()
@@ -177,12 +183,6 @@ public final class ScenarioRunner {
     history.schedule();
     reroll.ifPresent(
         other -> world.queue().at(other.atNanos(), () -> world.streams().reroll(other.salt())));
-  }
-
-  private Optional<String> file(String path) {
-    Optional<String> text = scenario.files().open(path);
-    text.ifPresent(read -> stage.observers().fileRead(path, read));
-    return text;
   }
 
   /**

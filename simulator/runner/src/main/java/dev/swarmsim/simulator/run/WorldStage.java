@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.run.Stage.Printed;
@@ -100,7 +101,7 @@ public final class WorldStage implements Stage {
         .filter(one -> !(one instanceof AddedCheck))
         .forEach(observers::add);
     this.facts = new WorldFacts(world);
-    this.files = scenario.files()::open;
+    this.files = new ScenarioWorkspace(scenario.files(), (path, text) -> {});
     this.launcher = new DockerLauncher(world, files);
   }
 
@@ -315,6 +316,11 @@ public final class WorldStage implements Stage {
   /** Opens a connection to a published TCP port of a node, from outside the swarm. */
   public Answer request(String node, int port) {
     return world.mesh().request(node, PortConfig.Protocol.TCP, port);
+  }
+
+  /** Like {@link #request}, but returns the container that the connection reaches. */
+  public Route route(String node, int port) {
+    return world.mesh().route(node, PortConfig.Protocol.TCP, port);
   }
 
   /** Returns the explanations, with times relative to the start of this world. */

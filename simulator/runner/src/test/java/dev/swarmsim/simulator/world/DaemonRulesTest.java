@@ -29,7 +29,7 @@ class DaemonRulesTest {
   @Test
   void containersAreFilteredByPortAndPosition() {
     docker("run -d --name old -p 8080:80 -v data:/data nginx");
-    docker("run -d --name new nginx");
+    docker("run -d --name new redis");
     assertEquals("old", docker("ps -f publish=8000-9000 --format {{.Names}}"));
     assertEquals("old", docker("ps -f expose=80/tcp --format {{.Names}}"));
     assertEquals("", docker("ps -q -f expose=80/udp -f publish=80"));
@@ -42,11 +42,11 @@ class DaemonRulesTest {
 
   @Test
   void imagesAreFilteredByAgeAndReference() {
-    assertPrints("pull nginx", "Pull complete");
+    assertPrints("pull nginx:1.27", "Pull complete");
     docker("pull redis");
     assertEquals("nginx", docker("images -f before=redis --format {{.Repository}}"));
-    assertEquals("redis", docker("images -f since=nginx --format {{.Repository}}"));
-    docker("tag nginx other");
+    assertEquals("redis", docker("images -f since=nginx:1.27 --format {{.Repository}}"));
+    docker("tag nginx:1.27 other");
     assertEquals("nginx", docker("images 'ng?n*' --format {{.Repository}}"));
   }
 
@@ -147,7 +147,7 @@ class DaemonRulesTest {
     assertEquals("nginx [OK]", docker("search --format '{{.Name}} {{.IsOfficial}}' nginx"));
     assertEquals("", docker("search -f stars=3 --format {{.Name}} nginx"));
     docker("pull nginx");
-    assertEquals(docker("images -q"), docker("history -q nginx"));
+    assertEquals(docker("images -q"), docker("history -q nginx").split(" ", 2)[0]);
     assertPrints("plugin ls", "ENABLED");
     swarm.refuses("m1", "plugin inspect x", "plugin \"x\" not found");
     assertEquals("Total reclaimed space: 0B", docker("builder prune -f"));

@@ -237,7 +237,7 @@ class OwnContainersTest {
     swarm.docker("m1", "run -d --name dns -p 53:53/tcp -p 53:53/udp nginx");
 
     assertEquals(
-        "0.0.0.0:53->53/tcp, :::53->53/tcp, 0.0.0.0:53->53/udp, :::53->53/udp\n",
+        "80/tcp, 0.0.0.0:53->53/tcp, :::53->53/tcp, 0.0.0.0:53->53/udp, :::53->53/udp\n",
         swarm.docker("m1", "ps --format {{.Ports}}"));
   }
 

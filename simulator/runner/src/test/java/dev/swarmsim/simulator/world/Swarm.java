@@ -15,8 +15,11 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** A simulated swarm for tests: driven by hand on a stage, or told as a short scenario. */
@@ -32,7 +35,20 @@ final class Swarm {
 
   /** A swarm that was just formed, e.g. of {@code managers: 3, workers: 1}. */
   static Swarm of(String cluster) {
-    Scenario scenario = read("steps: []\n", cluster);
+    return of(cluster, ScenarioFiles.NONE);
+  }
+
+  /** The same for a user who has these files, given as path and text in turn. */
+  static Swarm withFiles(String cluster, String... files) {
+    var inline = new TreeMap<String, String>();
+    for (int i = 0; i < files.length; i += 2) {
+      inline.put(files[i], files[i + 1]);
+    }
+    return of(cluster, new ScenarioFiles(inline, Optional.empty()));
+  }
+
+  static Swarm of(String cluster, ScenarioFiles files) {
+    Scenario scenario = read("steps: []\n", cluster).but().files(files).build();
     return new Swarm(
         WorldStage.open(
             scenario,
@@ -84,6 +100,14 @@ final class Swarm {
     Stage.Printed printed = stage.docker(node, line, PATIENCE_NANOS);
     assertEquals(1, printed.exitCode(), printed::stdout);
     assertTrue(printed.stderr().contains(text), printed::stderr);
+  }
+
+  /** Types a docker command that must succeed and print these texts. */
+  void shows(String node, String line, String... texts) {
+    String printed = docker(node, line);
+    for (String text : texts) {
+      assertTrue(printed.contains(text), () -> "no \"" + text + "\" in:\n" + printed);
+    }
   }
 
   /** Lets seconds of virtual time pass. */

@@ -11,7 +11,6 @@ class UnsupportedCommandsTest extends SingleEngineFixture {
     reports("run --rm busybox whoami", 127, "WARNING: swarmsim runs no images");
     reports("run --rm busybox sh -c 'echo a; ps'", 127, "ps: not found");
     reports("run --rm busybox ls -la", 2, "does not support these arguments");
-    reports("run --rm hello-world", 127, "cannot simulate \"/hello\"");
   }
 
   @Test

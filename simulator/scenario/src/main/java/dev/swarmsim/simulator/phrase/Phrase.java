@@ -50,6 +50,23 @@ public enum Phrase {
       "swarmsim runs no images and cannot simulate \"%s\": the container runs until it is stopped"),
   DEFAULT_COMMAND("swarmsim runs no images: without a command, %s runs until it is stopped"),
 
+  // ---- Images
+  BUILD_ASSUMED("swarmsim does not run %s; assumed to succeed"),
+  BUILD_DOWNLOAD("swarmsim does not download %s; the file is a placeholder"),
+  BUILD_UNKNOWN_FILE("swarmsim does not know whether %s exists there; the copy is a placeholder"),
+  BUILD_ARCHIVE("swarmsim unpacks tar, gzip and bzip2 up to 1 MiB; %s is copied as it is"),
+  NO_BUILDKIT("swarmsim has only the classic builder: set DOCKER_BUILDKIT=0 and use docker build"),
+  FILE_OMITTED("swarmsim kept only the size and digest of %s: the file is large, or a placeholder"),
+  LAYERS_OMITTED("swarmsim keeps only the size and digest of large layers, not their files"),
+  NOT_A_SAVED_IMAGE(
+      "open manifest.json: no such file or directory; for an archive from docker export, use docker"
+          + " import"),
+  DIRECTORY_TOO_LARGE(
+      "the small files in %s exceed 8 MiB, the limit of swarmsim's docker command; use the real"
+          + " one"),
+  ARCHIVE_TOO_LARGE("%s exceeds 1 MiB, the limit of swarmsim's docker command; use the real one"),
+  STREAMED_ARCHIVE("archives on the standard input or output of its own docker command"),
+
   // ---- Clients of a run
   NO_REPLY("no response from %s within %s ms", "no answer from %s within %s ms"),
   ENGINE_DOWN("the Engine on %s does not answer"),

@@ -66,4 +66,7 @@ public interface ContainerHost {
 
   /** Returns the machine's network. */
   MachineNetwork network();
+
+  /** Returns what the machines of the world share about registries. */
+  RegistryDirectory registries();
 }

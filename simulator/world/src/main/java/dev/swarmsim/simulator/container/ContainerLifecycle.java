@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,20 @@ public final class ContainerLifecycle {
     return container;
   }
 
+  /** Returns the image of the created container, and what it runs. */
+  public ImageProgram program() {
+    return processes.program();
+  }
+
+  /** Returns the files of the created container. */
+  public ContainerFiles files() {
+    return new ContainerFiles(processes, host, program().image());
+  }
+
+  ContainerHost host() {
+    return host;
+  }
+
   /** Returns the task that the container runs. */
   public Task task() {
     return task;
@@ -131,9 +146,9 @@ public final class ContainerLifecycle {
     startup.create(command, this::created);
   }
 
-  private void created(Container now) {
+  private void created(Container now, Image image) {
     container = Optional.of(now);
-    processes.put(host.payloads(task));
+    processes.created(new ImageProgram(image, now), host.payloads(task));
     host.notifyAgent(new ContainerEvent.Prepared(task.getId()));
   }
 
@@ -157,11 +172,14 @@ public final class ContainerLifecycle {
   }
 
   private void started() {
-    Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
+    Optional<HealthCheck> check = HealthChecks.checkOf(program().healthSpec(), behaviour);
     var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
     edit(known -> known.running(host.nowNanos(), health));
     setStarting(false);
     stopping = false;
+    if (!program().image().files().isEmpty()) {
+      files().populateVolumes();
+    }
     processes.begin();
     exitTimer.begin(planExit());
     beginProbe(check);
@@ -177,9 +195,10 @@ public final class ContainerLifecycle {
    */
   public void adopt(String command, OptionalLong startedNanos) {
     container = Optional.of(startup.existing(command));
-    processes.put(host.payloads(task));
+    processes.created(
+        new ImageProgram(startup.publicImage(), container.get()), host.payloads(task));
     if (startedNanos.isPresent()) {
-      Optional<HealthCheck> check = HealthChecks.checkOf(task.getSpec().getContainer(), behaviour);
+      Optional<HealthCheck> check = HealthChecks.checkOf(program().healthSpec(), behaviour);
       var health = check.isPresent() ? Container.Health.HEALTHY : Container.Health.NONE;
       edit(known -> known.running(startedNanos.getAsLong(), health));
       processes.begin();
@@ -243,8 +262,7 @@ public final class ContainerLifecycle {
       return behaviour.health().isPresent()
           ? HealthChecks.PASSED
           : HealthChecks.run(
-              check,
-              ProcessContexts.ofHealthCheck(task.getSpec().getContainer(), processes.files()));
+              check, ProcessContexts.ofHealthCheck(program().configured(), processes.files()));
     }
 
     @Override
@@ -461,6 +479,7 @@ public final class ContainerLifecycle {
                 Logs.of(
                     known,
                     processes.commandModel(),
+                    program().startupLines(),
                     behaviour,
                     host.nowNanos(),
                     kind -> random.apply("logs " + kind)))

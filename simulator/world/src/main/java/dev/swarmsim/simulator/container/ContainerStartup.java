@@ -2,15 +2,23 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.HealthLog;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.RegistryAddress;
+import dev.swarmsim.simulator.engine.RegistryLogin;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -44,27 +52,81 @@ record ContainerStartup(
    * @param command the command as {@code docker ps} shows it
    * @param made receives the new container
    */
-  void create(String command, Consumer<Container> made) {
+  void create(String command, BiConsumer<Container, Image> made) {
     Optional<String> error = CreateChecks.validate(task, host.plan());
     if (error.isPresent()) {
       timer.after(host.slowed(CREATE_NANOS), () -> reject(error.get()));
       return;
     }
-    String image = task.getSpec().getContainer().getImage();
-    ImageStore.Pull pull =
-        host.images()
-            .fetch(
-                image, host.nowNanos(), () -> host.pull(behaviour.image(), random.apply("pull")));
-    long wait = Math.max(0, pull.readyNanos() - host.nowNanos());
+    long readyNanos;
+    Supplier<Optional<Image>> image;
+    ImageName name = ImageName.of(reference());
+    if ((standalone.isPresent() || isPinned(name)) && localImage().isPresent()) {
+      readyNanos = host.nowNanos();
+      image = this::localImage;
+    } else if (host.registries().needsPush(name)) {
+      RegistryAccess.Download download = download(name);
+      readyNanos = host.nowNanos() + download.durationNanos();
+      image = () -> finish(download);
+    } else {
+      ImageStore.Pull pull =
+          host.images()
+              .fetch(
+                  reference(),
+                  host.nowNanos(),
+                  () -> host.pull(behaviour.image(), random.apply("pull")));
+      readyNanos = pull.readyNanos();
+      image = () -> pull.succeeds() ? Optional.of(publicImage()) : Optional.empty();
+    }
     timer.after(
-        wait + host.slowed(CREATE_NANOS),
-        () -> {
-          if (pull.succeeds()) {
-            make(command, made);
-          } else {
-            reject(behaviour.image().pulling().error().orElse("No such image: " + image));
-          }
-        });
+        Math.max(0, readyNanos - host.nowNanos()) + host.slowed(CREATE_NANOS),
+        () ->
+            image
+                .get()
+                .ifPresentOrElse(
+                    found -> make(command, container -> made.accept(container, found)),
+                    () ->
+                        reject(
+                            behaviour
+                                .image()
+                                .pulling()
+                                .error()
+                                .orElse("No such image: " + reference()))));
+  }
+
+  /** A task pulls a tag again each time, but not an id or digest that is present. */
+  private boolean isPinned(ImageName name) {
+    return name.digest().isPresent() || name.repository().equals("sha256");
+  }
+
+  private String reference() {
+    return task.getSpec().getContainer().getImage();
+  }
+
+  private Optional<Image> localImage() {
+    return host.images().find(reference(), host.nowNanos()).map(ImageStore.StoredImage::image);
+  }
+
+  /** Returns the image after a successful pull of a public name. */
+  Image publicImage() {
+    return localImage().orElseGet(() -> new PublicImage(ImageName.of(reference())));
+  }
+
+  private RegistryAccess.Download download(ImageName name) {
+    var login =
+        RegistryLogin.ofBasic(
+            RegistryAddress.of(name), task.getSpec().getContainer().getRegistryAuth());
+    return new RegistryAccess(host).pull(name, login, behaviour.image(), random.apply("pull"));
+  }
+
+  private Optional<Image> finish(RegistryAccess.Download download) {
+    try {
+      download.finish().run();
+    } catch (EngineException failed) {
+      // As in Docker, a task uses the local image if there is one, and never shows the pull's
+      // error.
+    }
+    return localImage();
   }
 
   private void make(String command, Consumer<Container> made) {

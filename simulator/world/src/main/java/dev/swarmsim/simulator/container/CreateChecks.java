@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.engine.SignalNames;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.List;
@@ -65,12 +66,6 @@ final class CreateChecks {
           "SYS_TIME",
           "SYS_TTY_CONFIG",
           "WAKE_ALARM");
-  private static final Set<String> SIGNALS =
-      Set.of(
-          "ABRT", "ALRM", "BUS", "CHLD", "CLD", "CONT", "FPE", "HUP", "ILL", "INT", "IO", "IOT",
-          "KILL", "PIPE", "POLL", "PROF", "PWR", "QUIT", "SEGV", "STKFLT", "STOP", "SYS", "TERM",
-          "TRAP", "TSTP", "TTIN", "TTOU", "URG", "USR1", "USR2", "VTALRM", "WINCH", "XCPU", "XFSZ",
-          "RTMIN", "RTMAX");
 
   private CreateChecks() {}
 
@@ -134,10 +129,7 @@ final class CreateChecks {
   }
 
   private static Optional<String> signal(String name) {
-    String upper = name.toUpperCase(Locale.ROOT);
-    String bare = upper.startsWith("SIG") ? upper.substring(3) : upper;
-    boolean known = bare.isEmpty() || bare.matches("[1-9][0-9]?") || SIGNALS.contains(bare);
-    return known ? Optional.empty() : Optional.of("Invalid signal: " + name);
+    return SignalNames.isValid(name) ? Optional.empty() : Optional.of("Invalid signal: " + name);
   }
 
   private static Optional<String> hostPorts(List<PortConfig> ports) {

@@ -149,7 +149,7 @@ public final class ExecProcess implements ProcessStdin {
     knownChanges = changes.size();
     var context =
         ProcessContexts.ofExec(
-            processes.container(),
+            processes.configured(),
             plan.environment(),
             initialFiles,
             startedAtNanos,

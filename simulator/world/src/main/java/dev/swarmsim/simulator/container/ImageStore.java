@@ -1,25 +1,29 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.image.Layer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Local images of one machine. The first use of an image starts a pull, concurrent uses wait for
- * the same pull, and later uses find the image. After a failed pull the next use retries.
+ * Local images of one machine. The first use of a public image starts a pull, concurrent uses wait
+ * for the same pull, and later uses find the image. After a failed pull the next use retries.
  */
 public final class ImageStore {
+  /** Pulls of public images that have not been turned into images yet, by tag. */
   private final TreeMap<String, Pull> pulls = new TreeMap<>();
 
-  /** Names added by {@code docker tag}, and the images that they refer to. */
-  private final TreeMap<String, Tag> tags = new TreeMap<>();
+  private final TreeMap<String, StoredImage> byId = new TreeMap<>();
 
-  private record Tag(ImageName content, long sinceNanos) {}
+  /** Image ids by {@code repository:tag} and {@code repository@digest}. */
+  private final TreeMap<String, String> names = new TreeMap<>();
 
   /**
    * An image pull, running or finished.
@@ -32,92 +36,122 @@ public final class ImageStore {
   /**
    * A local image.
    *
-   * @param content the name under which it was pulled, which determines its id
-   * @param tags its local names; never empty
+   * @param parentId the image from which it was built here; empty for none
    * @param sinceNanos time at which it became available
    */
-  public record Image(ImageName content, SortedSet<String> tags, long sinceNanos) {
-    /** Returns the image id. */
+  public record StoredImage(Image image, String parentId, long sinceNanos) {
     public String id() {
-      return content.imageId();
+      return image.id();
     }
   }
 
   /**
-   * Pulls an image unless it is present or already being pulled.
+   * Pulls a public image unless it is present or already being pulled.
    *
    * @param begin starts a new pull
    */
   public Pull fetch(String image, long nowNanos, Supplier<Pull> begin) {
+    settle(nowNanos);
     String name = ImageName.of(image).tagged();
-    if (tags.containsKey(name)) {
-      return new Pull(nowNanos, true);
-    }
-    Pull known = pulls.get(name);
-    if (known != null && (known.succeeds() || known.readyNanos() > nowNanos)) {
-      return known;
-    }
-    Pull pull = begin.get();
-    pulls.put(name, pull);
-    return pull;
+    return names.containsKey(name)
+        ? new Pull(nowNanos, true)
+        : pulls.computeIfAbsent(name, absent -> begin.get());
   }
 
-  /** Returns the available images, sorted by their first tag. */
-  public List<Image> images(long nowNanos) {
-    var byId = new TreeMap<String, Image>();
-    pulls.forEach(
-        (name, pull) -> {
-          if (pull.succeeds() && pull.readyNanos() <= nowNanos) {
-            add(byId, name, ImageName.of(name), pull.readyNanos());
-          }
-        });
-    tags.forEach((name, kept) -> add(byId, name, kept.content(), kept.sinceNanos()));
-    return byId.values().stream()
-        .sorted((one, other) -> one.tags().first().compareTo(other.tags().first()))
-        .toList();
+  /** Ends the pulls that are due. */
+  private void settle(long nowNanos) {
+    if (pulls.isEmpty()) {
+      return;
+    }
+    for (String tag : List.copyOf(pulls.keySet())) {
+      Pull pull = pulls.get(tag);
+      if (pull.readyNanos() <= nowNanos && pulls.remove(tag).succeeds()) {
+        ImageName name = ImageName.of(tag);
+        addPulled(new PublicImage(name), name, name.manifestDigest(), pull.readyNanos());
+      }
+    }
   }
 
-  private static void add(
-      Map<String, Image> byId, String name, ImageName content, long sinceNanos) {
-    byId.computeIfAbsent(content.imageId(), id -> new Image(content, new TreeSet<>(), sinceNanos))
-        .tags()
-        .add(name);
+  /** Adds an image from a registry. One that was pulled by digest gets no tag. */
+  void addPulled(Image image, ImageName name, String digest, long nowNanos) {
+    add(image, "", nowNanos);
+    name(image.id(), name.repository() + "@" + digest);
+    name(image.id(), name.pinnedOrTagged());
+  }
+
+  /** Adds an image without a name, unless it is present. */
+  public void add(Image image, String parentId, long nowNanos) {
+    byId.putIfAbsent(image.id(), new StoredImage(image, parentId, nowNanos));
+  }
+
+  /** Returns the available images, sorted by id. */
+  public List<StoredImage> images(long nowNanos) {
+    settle(nowNanos);
+    return List.copyOf(byId.values());
+  }
+
+  /** Returns the layers of all images, by the digest that they have in a registry. */
+  public SortedMap<String, Layer> layers(long nowNanos) {
+    var layers = new TreeMap<String, Layer>();
+    images(nowNanos)
+        .forEach(
+            stored -> stored.image().layers().forEach(layer -> layers.put(layer.digest(), layer)));
+    return layers;
   }
 
   /** Finds an image by name, digest, id or id prefix. */
-  public Optional<Image> find(String reference, long nowNanos) {
-    List<Image> all = images(nowNanos);
+  public Optional<StoredImage> find(String reference, long nowNanos) {
+    settle(nowNanos);
     ImageName name = ImageName.of(reference);
-    Optional<Image> named =
-        all.stream()
-            .filter(
-                image ->
-                    image.tags().contains(name.tagged())
-                        || (name.digest().isPresent()
-                            && image.content().repository().equals(name.repository())
-                            && name.digest().get().equals(image.content().manifestDigest())))
-            .findFirst();
-    if (named.isPresent() || reference.isEmpty()) {
-      return named;
-    }
-    String idPrefix = reference.startsWith("sha256:") ? reference : "sha256:" + reference;
-    return all.stream().filter(image -> image.id().startsWith(idPrefix)).findFirst();
+    // Any digest denotes the one version that a public tag has.
+    return named(name.pinnedOrTagged())
+        .or(() -> named(name.tagged()).filter(stored -> stored.id().equals(name.imageId())))
+        .or(() -> withIdPrefix(reference));
   }
 
-  /** Tags an image, removing the tag from any other image. */
-  public void tag(Image image, String name, long nowNanos) {
-    String tagged = ImageName.of(name).tagged();
-    if (!image.tags().contains(tagged)) {
-      pulls.remove(tagged);
-      tags.put(tagged, new Tag(image.content(), nowNanos));
+  private Optional<StoredImage> named(String name) {
+    return Optional.ofNullable(names.get(name)).map(byId::get);
+  }
+
+  private Optional<StoredImage> withIdPrefix(String reference) {
+    String prefix = reference.startsWith("sha256:") ? reference : "sha256:" + reference;
+    return Optional.ofNullable(byId.ceilingEntry(prefix))
+        .map(Map.Entry::getValue)
+        .filter(stored -> !Image.hex(prefix).isEmpty() && stored.id().startsWith(prefix));
+  }
+
+  /** Returns the sorted tags of an image. */
+  public List<String> tags(String id) {
+    return namesOf(id).filter(name -> !name.contains("@")).toList();
+  }
+
+  /** Returns the sorted {@code repository@digest} names of an image. */
+  public List<String> digests(String id) {
+    return namesOf(id).filter(name -> name.contains("@")).toList();
+  }
+
+  private Stream<String> namesOf(String id) {
+    return names.entrySet().stream()
+        .filter(name -> name.getValue().equals(id))
+        .map(Map.Entry::getKey);
+  }
+
+  /** Gives an image a tag or digest, which any other image loses. */
+  public void name(String id, String name) {
+    if (byId.containsKey(id)) {
+      pulls.remove(name);
+      names.put(name, id);
     }
   }
 
-  /** Removes a tag. Removing the last tag deletes the image. */
+  /** Removes a tag or digest. */
   public void untag(String name) {
-    String tagged = ImageName.of(name).tagged();
-    pulls.remove(tagged);
-    tags.remove(tagged);
+    names.remove(name);
+  }
+
+  /** Deletes an image that has no names. */
+  public void delete(String id) {
+    byId.remove(id);
   }
 
   /** Aborts unfinished pulls when the machine loses power. */
@@ -128,6 +162,7 @@ public final class ImageStore {
   /** Deletes all images when the machine is replaced. */
   public void clear() {
     pulls.clear();
-    tags.clear();
+    byId.clear();
+    names.clear();
   }
 }

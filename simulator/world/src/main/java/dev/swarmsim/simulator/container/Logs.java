@@ -23,12 +23,14 @@ final class Logs {
    * Returns the lines logged from the container's start until its exit, or until now.
    *
    * @param commandModel the model of its command
+   * @param startupLines what its image prints, unless the scenario defines its output
    * @param nowNanos time of the request
    * @param random creates a fresh random stream for each log pattern, by index
    */
   static List<LogLine> of(
       Container container,
       CommandModel commandModel,
+      List<String> startupLines,
       Behaviour behaviour,
       long nowNanos,
       IntFunction<RandomGenerator> random) {
@@ -38,6 +40,9 @@ final class Logs {
     long start = container.startedAtNanos();
     long end = container.state().alive() ? nowNanos : container.endedAtNanos();
     var lines = new ArrayList<LogLine>();
+    if (behaviour.logs().isEmpty()) {
+      startupLines.forEach(line -> lines.add(new LogLine(start, line, false)));
+    }
     for (Printed line : commandModel.prints(end - start)) {
       lines.add(new LogLine(start + line.afterNanos(), line.text(), line.error()));
     }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.NetworkAccess;
@@ -11,8 +12,8 @@ import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ final class Processes {
   private final NetworkLog network;
   private int execCount;
 
+  /** Set when the container is created. */
+  private ImageProgram program;
+
   /** Files added when the container was created. */
   private final TreeMap<String, String> initialFiles = new TreeMap<>();
 
@@ -76,28 +80,60 @@ final class Processes {
     this.network = new NetworkLog(this, host);
   }
 
-  /** Puts files into the container before it starts. */
-  void put(Map<String, String> more) {
-    files.putAll(more);
-    initialFiles.putAll(more);
+  /** Sets the image of the new container, and its secrets and configs. */
+  void created(ImageProgram runs, Map<String, String> payloads) {
+    program = runs;
+    files.putAll(runs.image().files());
+    files.putAll(payloads);
+    initialFiles.putAll(payloads);
+  }
+
+  ImageProgram program() {
+    return program;
+  }
+
+  /** Returns the secrets, configs and generated files such as {@code /etc/hosts}. */
+  Map<String, String> injectedFiles() {
+    return ProcessContexts.files(container(), initialFiles);
+  }
+
+  /** Returns the files of a container that is not running. */
+  Map<String, String> restingFiles() {
+    return container().state() == Container.State.CREATED
+        ? ProcessContexts.files(container(), files)
+        : filesAtExit.orElseGet(this::files);
+  }
+
+  void restingFiles(Map<String, String> changed) {
+    if (container().state() == Container.State.CREATED) {
+      files.clear();
+      files.putAll(changed);
+      // Unchanged generated files are generated again, with the addresses of the start.
+      ProcessContexts.files(container(), Map.of()).forEach(files::remove);
+    } else {
+      filesAtExit = Optional.of(changed);
+    }
+  }
+
+  private Map<String, String> currentFiles() {
+    return container().state().alive() ? files() : restingFiles();
   }
 
   /** Returns the files changed since the container was created. */
   List<ChangedFile> changedFiles() {
-    Container now = container();
-    return now.startedAtNanos() == 0
-        ? List.of()
-        : FileDiff.between(ProcessContexts.files(now, initialFiles), files(), mounts());
+    var before = new TreeMap<>(program.image().files());
+    before.putAll(injectedFiles());
+    return FileDiff.between(before, currentFiles(), mounts());
   }
 
   long writtenBytes() {
     List<ChangedFile> changed = changedFiles();
-    Map<String, String> files = changed.isEmpty() ? Map.of() : files();
+    Map<String, String> files = changed.isEmpty() ? Map.of() : currentFiles();
     MountTable mounts = mounts();
     return changed.stream()
         .map(ChangedFile::path)
         .filter(path -> !mounts.isMounted(path))
-        .mapToLong(path -> files.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8).length)
+        .mapToLong(path -> FileContent.sizeBytes(files.getOrDefault(path, "")))
         .sum();
   }
 
@@ -131,7 +167,7 @@ final class Processes {
 
   private CommandModel commandModel(NetworkAccess access) {
     Container now = container();
-    ContainerSpec spec = UnsupportedCommands.spec(now, behaviour);
+    ContainerSpec spec = now.task().getSpec().getContainer();
     // With a terminal, reads block even if standard input is not open.
     StandardInput input =
         spec.getOpenStdin() || spec.getTty()
@@ -151,8 +187,14 @@ final class Processes {
     stepped.ifPresent(SteppedProcess::reevaluate);
   }
 
+  /** Returns the container with the command that is simulated for it. */
   Container container() {
-    return container.get().orElseThrow();
+    return program.model(container.get().orElseThrow());
+  }
+
+  /** Returns the container as its image configures it. */
+  Container configured() {
+    return ImageDefaults.apply(container.get().orElseThrow(), program.image());
   }
 
   /**
@@ -179,7 +221,7 @@ final class Processes {
   /** Returns the command lines of the main process and of the child that it waits for. */
   List<String> commands() {
     List<String> words = CommandModel.words(container().task().getSpec().getContainer());
-    String own = words.isEmpty() ? container().command() : String.join(" ", words);
+    String own = words.isEmpty() ? configured().command() : String.join(" ", words);
     var commands = new ArrayList<String>(List.of(own));
     evaluate().flatMap(Shell::child).filter(child -> !child.equals(own)).ifPresent(commands::add);
     return commands;
@@ -187,7 +229,7 @@ final class Processes {
 
   /** Returns how long the main process has been running, or ran until it exited. */
   long ageNanos() {
-    Container now = container();
+    Container now = container.get().orElseThrow();
     long until = now.endedAtNanos() == 0 ? host.nowNanos() : now.endedAtNanos();
     return until - now.startedAtNanos();
   }
@@ -231,7 +273,15 @@ final class Processes {
 
   /** Passes the new changes of an exec process to the other processes and the machine. */
   void filesChanged(ExecProcess author, List<FileChange> changes) {
-    List<ExecProcess> readers = execs.stream().filter(process -> process != author).toList();
+    publish(changes, execs.stream().filter(process -> process != author).toList());
+  }
+
+  /** Passes changes by the daemon or by the container's server to all processes and the machine. */
+  void filesChanged(List<FileChange> changes) {
+    publish(changes, execs);
+  }
+
+  private void publish(List<FileChange> changes, List<ExecProcess> readers) {
     for (FileChange change : changes) {
       deliver(change, readers);
       stepped.ifPresent(mounted -> mounted.write(change));
@@ -304,7 +354,7 @@ final class Processes {
   }
 
   private boolean mayUseNetwork() {
-    ContainerSpec spec = UnsupportedCommands.spec(container(), behaviour);
+    ContainerSpec spec = container().task().getSpec().getContainer();
     List<String> words = CommandModel.words(spec);
     if (words.isEmpty() || spec.getOpenStdin()) {
       return spec.getOpenStdin();

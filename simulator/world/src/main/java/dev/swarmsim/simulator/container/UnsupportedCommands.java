@@ -26,7 +26,7 @@ final class UnsupportedCommands {
           "(/usr)?(/s?bin/)?(apk|apt|apt-get|awk|base64|basename|chmod|chown|cp|curl|cut|df|diff"
               + "|dig|dirname|du|find|free|getent|grep|groups|gzip|head|id|ifconfig|ip|ln|md5sum"
               + "|mktemp|mount|mv|netstat|nproc|nslookup|printf|ps|readlink|rmdir|sed|seq|sha256sum"
-              + "|sort|stat|tar|tr|tty|uname|uniq|uptime|wc|wget|which|whoami)|/hello");
+              + "|sort|stat|tar|tr|tty|uname|uniq|uptime|wc|wget|which|whoami)");
 
   /** Implemented commands whose arguments can name any program, or make them run forever. */
   private static final Pattern LAUNCHER =
@@ -37,16 +37,6 @@ final class UnsupportedCommands {
 
   private UnsupportedCommands() {}
 
-  /** Returns a container's spec, with the command of {@code hello-world} if that is its image. */
-  static ContainerSpec spec(Container container, Behaviour behaviour) {
-    ContainerSpec spec = container.task().getSpec().getContainer();
-    boolean hello =
-        applies(container, behaviour)
-            && CommandModel.words(spec).isEmpty()
-            && ImageName.of(spec.getImage()).repository().equals("hello-world");
-    return hello ? spec.toBuilder().addCommand("/hello").build() : spec;
-  }
-
   private static boolean applies(Container container, Behaviour behaviour) {
     return container.isOwn() && behaviour.exits().isEmpty();
   }
@@ -54,7 +44,7 @@ final class UnsupportedCommands {
   /** Returns whether unsupported commands fail in a container's main process. */
   static boolean fail(Container container, Behaviour behaviour) {
     return applies(container, behaviour)
-        && CommandModel.script(CommandModel.words(spec(container, behaviour)))
+        && CommandModel.script(CommandModel.words(container.task().getSpec().getContainer()))
             .filter(script -> ScriptCommands.of(script).noneMatch(UnsupportedCommands::mayBeServer))
             .isPresent();
   }
@@ -69,7 +59,7 @@ final class UnsupportedCommands {
   /** Returns the warning for a container that was just created, if it needs one. */
   static Optional<String> warning(
       Container container, Behaviour behaviour, ProcessContext context) {
-    ContainerSpec spec = spec(container, behaviour);
+    ContainerSpec spec = container.task().getSpec().getContainer();
     if (!applies(container, behaviour) || CommandModel.isInteractive(spec)) {
       return Optional.empty();
     }

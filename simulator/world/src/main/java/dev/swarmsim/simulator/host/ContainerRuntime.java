@@ -84,6 +84,13 @@ public final class ContainerRuntime {
         .toList();
   }
 
+  /** Returns the lifecycle of a container, unless it was removed. */
+  public Optional<ContainerLifecycle> lifecycleOf(Container container) {
+    return container.isOwn()
+        ? standalone.of(container.id()).map(StandaloneContainer::lifecycle)
+        : tasks.lifecycleOf(container.task().getId());
+  }
+
   /** Returns the container with this full id. */
   public Optional<HostContainer> withId(String id) {
     return standalone.of(id).<HostContainer>map(known -> known).or(() -> tasks.withId(id));

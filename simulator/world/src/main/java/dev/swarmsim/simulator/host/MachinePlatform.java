@@ -5,6 +5,8 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.container.MachineNetwork;
+import dev.swarmsim.simulator.container.RegistryAccess;
+import dev.swarmsim.simulator.container.RegistryDirectory;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.Behaviour;
@@ -30,6 +32,7 @@ public final class MachinePlatform implements ContainerPlatform {
   private final HostFiles files = new HostFiles();
   private BiConsumer<Container, String> listener = (container, action) -> {};
   private Optional<MachineNetwork> network = Optional.empty();
+  private RegistryDirectory registries = new RegistryDirectory();
   private NodePlan plan;
   private double slowness = 1;
   private long slowed;
@@ -105,9 +108,14 @@ public final class MachinePlatform implements ContainerPlatform {
     return pullsFailed;
   }
 
-  /** Starts to pull an image without creating a container. */
-  public ImageStore.Pull pull(Behaviour.Image image, RandomGenerator random) {
-    return containerHost(event -> {}, task -> {}, task -> Map.of()).pull(image, random);
+  /** Returns the daemon's access to registries. */
+  public RegistryAccess registryAccess() {
+    return new RegistryAccess(containerHost(event -> {}, task -> {}, task -> Map.of()));
+  }
+
+  /** Replaces the machine's own directory of registries with that of its world. */
+  public void share(RegistryDirectory directory) {
+    registries = directory;
   }
 
   /** Returns the behaviour that the scenario defines for containers of an image. */
@@ -219,6 +227,11 @@ public final class MachinePlatform implements ContainerPlatform {
     @Override
     public MachineNetwork network() {
       return MachinePlatform.this.network();
+    }
+
+    @Override
+    public RegistryDirectory registries() {
+      return registries;
     }
 
     @Override

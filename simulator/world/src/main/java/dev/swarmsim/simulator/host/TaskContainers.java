@@ -227,4 +227,8 @@ public final class TaskContainers {
     var unused = end(ContainerLifecycle.KILLED);
     byTask.clear();
   }
+
+  Optional<ContainerLifecycle> lifecycleOf(String taskId) {
+    return Optional.ofNullable(byTask.get(taskId));
+  }
 }

@@ -96,4 +96,9 @@ final class TestContainerHost implements ContainerHost {
   public MachineNetwork network() {
     throw new AssertionError("the container used the network");
   }
+
+  @Override
+  public RegistryDirectory registries() {
+    return new RegistryDirectory();
+  }
 }

@@ -42,6 +42,9 @@ public record ArgumentCount(int min, int max) {
     if (min == max) {
       return "requires " + arguments(min);
     }
+    if (min > 0 && max < Integer.MAX_VALUE) {
+      return "requires at least " + min + " and at most " + arguments(max);
+    }
     return max == Integer.MAX_VALUE
         ? "requires at least " + arguments(min)
         : "requires at most " + arguments(max);

@@ -2,6 +2,9 @@ package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.RegistryAddress;
+import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Optional;
 
@@ -125,5 +128,15 @@ public final class CommandContext {
 
   public String stderr() {
     return err.toString();
+  }
+
+  /** Returns the user's credentials for a registry; anonymous without a login. */
+  public RegistryLogin login(RegistryAddress server) {
+    return files.logins().getOrDefault(server.authority(), RegistryLogin.NONE);
+  }
+
+  /** Returns the user's credentials for the registry of an image. */
+  public RegistryLogin login(String image) {
+    return login(RegistryAddress.of(ImageName.of(image)));
   }
 }

@@ -8,9 +8,12 @@ public final class ContainerCommands {
 
   public static void addTo(CommandRegistry registry) {
     registry.add(AttachCommand::new, "attach", "container attach");
+    registry.add(CommitCommand::new, "commit", "container commit");
+    registry.add(ContainerExportCommand::new, "export", "container export");
     registry.add(ContainerInspectCommand::new, "container inspect");
     registry.add(ContainerPruneCommand::new, "container prune");
     registry.add(ContainerUpdateCommand::new, "update", "container update");
+    registry.add(CpCommand::new, "cp", "container cp");
     registry.add(CreateCommand::new, "create", "container create");
     registry.add(DiffCommand::new, "diff", "container diff");
     registry.add(ExecCommand::new, "exec", "container exec");

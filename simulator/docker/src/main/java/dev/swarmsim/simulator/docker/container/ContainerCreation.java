@@ -18,12 +18,15 @@ final class ContainerCreation {
 
   /** Creates the container and returns its id; errors have exit code 125. */
   static CompletableFuture<String> create(
-      CommandContext context, StandaloneOptions options, List<String> words) {
+      CommandContext context, StandaloneOptions options, List<String> words, boolean attached) {
     return Futures.done()
         .thenCompose(ignored -> image(context, words.getFirst()))
         .thenCompose(
             ignored ->
-                context.daemon().containers().create(options.name(), options.body(words, context)))
+                context
+                    .daemon()
+                    .containers()
+                    .create(options.name(), options.body(words, context, attached)))
         .thenApply(
             id -> {
               context
@@ -48,7 +51,7 @@ final class ContainerCreation {
     boolean tagged = image.lastIndexOf(':') > image.lastIndexOf('/');
     String name = tagged ? image : image + ":latest";
     context.printError("Unable to find image '" + name + "' locally");
-    ImagePull pull = context.daemon().images().pull(name);
+    ImagePull pull = context.daemon().images().pull(name, context.login(name));
     return pull.accepted()
         .thenCompose(
             accepted ->

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
-import dev.swarmsim.simulator.json.ContainerJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
@@ -14,8 +13,6 @@ import picocli.CommandLine.Command;
 final class ContainerInspectCommand extends InspectingCommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return inspectLocal(
-        context,
-        reference -> ContainerJson.inspected(context.daemon().containers().find(reference)));
+    return inspectLocal(context, reference -> context.daemon().containers().inspect(reference));
   }
 }

@@ -42,7 +42,7 @@ final class ContainerRunCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return ContainerCreation.create(context, container, arguments())
+    return ContainerCreation.create(context, container, arguments(), !detach)
         .thenCompose(
             id -> detach ? started(context, id) : watched(context, id, container.interactive()));
   }

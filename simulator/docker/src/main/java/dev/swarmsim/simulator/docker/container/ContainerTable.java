@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.json.Json;
@@ -30,7 +31,12 @@ public final class ContainerTable {
   private static final int MOUNT_LENGTH = 15;
 
   private record Row(
-      Container container, DiskUsage usage, long now, boolean noTrunc, boolean sized) {
+      Container container,
+      Image content,
+      DiskUsage usage,
+      long now,
+      boolean noTrunc,
+      boolean sized) {
     String id() {
       return noTrunc ? container.id() : DisplayText.shortId(container.id());
     }
@@ -46,7 +52,9 @@ public final class ContainerTable {
     }
 
     String ports() {
-      return container.state().alive() ? Ports.ofContainer(container) : "";
+      return container.state().alive()
+          ? Ports.ofContainer(container, ContainerJson.unpublishedPorts(container, content))
+          : "";
     }
 
     String createdAt() {
@@ -150,7 +158,7 @@ public final class ContainerTable {
             "CREATED",
             "STATUS",
             "NAMES"));
-    for (Row row : rows(context, context.engine().containers(), false, true)) {
+    for (Row row : rows(context, context.daemon().containers().all(), false, true)) {
       table.add(
           List.of(
               row.id(),
@@ -170,7 +178,15 @@ public final class ContainerTable {
     long now = context.clock().nowNanos();
     DiskUsage usage = context.daemon().diskUsage();
     return containers.stream()
-        .map(container -> new Row(container, usage, now, noTrunc, sized))
+        .map(
+            container ->
+                new Row(
+                    container,
+                    context.daemon().containers().image(container),
+                    usage,
+                    now,
+                    noTrunc,
+                    sized))
         .toList();
   }
 

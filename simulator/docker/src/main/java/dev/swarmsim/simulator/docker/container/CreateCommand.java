@@ -27,6 +27,7 @@ final class CreateCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return ContainerCreation.create(context, container, arguments()).thenAccept(context::print);
+    return ContainerCreation.create(context, container, arguments(), false)
+        .thenAccept(context::print);
   }
 }

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.docker.output.DisplayText;
+import dev.swarmsim.simulator.json.ImageDocuments;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.MountJson;
 import java.util.ArrayList;
@@ -118,6 +119,23 @@ final class StandaloneOptions {
       description = "Forwards standard input.")
   private boolean interactive;
 
+  @Option(
+      names = {"-P", "--publish-all"},
+      description = "Publishes all exposed ports on free ports of the host.")
+  private boolean publishAll;
+
+  @Option(names = "--expose", paramLabel = "PORT", description = "Exposes a port.")
+  private List<String> exposed = new ArrayList<>();
+
+  @Option(names = "--add-host", paramLabel = "NAME:ADDRESS", description = "Line for /etc/hosts.")
+  private List<String> hosts = new ArrayList<>();
+
+  @Option(
+      names = "--link",
+      paramLabel = "CONTAINER[:ALIAS]",
+      description = "Container that it can reach by name.")
+  private List<String> links = new ArrayList<>();
+
   String name() {
     return name;
   }
@@ -132,7 +150,7 @@ final class StandaloneOptions {
    *
    * @param words the image and the command
    */
-  Map<String, Object> body(List<String> words, CommandContext context) {
+  Map<String, Object> body(List<String> words, CommandContext context, boolean attached) {
     var config =
         new JsonObject()
             .put("Image", words.getFirst())
@@ -142,11 +160,19 @@ final class StandaloneOptions {
             .put("Hostname", hostname)
             .put("WorkingDir", directory)
             .put("User", user)
+            .putIfAny("AttachStdout", attached)
+            .putIfAny("AttachStderr", attached)
+            .putIfAny(
+                "ExposedPorts",
+                ImageDocuments.set(
+                    exposed.stream()
+                        .map(port -> port.contains("/") ? port : port + "/tcp")
+                        .toList()))
             .put("Tty", tty)
             .put("OpenStdin", interactive)
             .put("HostConfig", host());
     if (entrypoint != null) {
-      config.put("Entrypoint", entrypoint.isEmpty() ? List.of() : List.of(entrypoint));
+      config.put("Entrypoint", List.of(entrypoint));
     }
     if (stopTimeout != null) {
       config.put("StopTimeout", (long) stopTimeout);
@@ -168,6 +194,9 @@ final class StandaloneOptions {
             .put("PortBindings", bindings())
             .put("RestartPolicy", RestartFlag.json(restart))
             .put("AutoRemove", remove)
+            .putIfAny("PublishAllPorts", publishAll)
+            .putIfAny("ExtraHosts", List.copyOf(hosts))
+            .putIfAny("Links", List.copyOf(links))
             .put("Memory", memory == null ? 0L : memory)
             .put("NanoCpus", nanoCpus == null ? 0L : nanoCpus);
     if (!mounts.isEmpty()) {

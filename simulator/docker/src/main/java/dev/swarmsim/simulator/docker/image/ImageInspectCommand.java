@@ -16,6 +16,6 @@ final class ImageInspectCommand extends InspectingCommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     return inspectLocal(
-        context, reference -> ImageJson.inspected(context.daemon().images().find(reference)));
+        context, reference -> ImageJson.inspected(context.daemon().images().local(reference)));
   }
 }

@@ -11,6 +11,8 @@ import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.dockerd.ImageFilter;
 import dev.swarmsim.simulator.engine.ImageInfo;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.json.HumanDuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +69,7 @@ final class ImagesCommand extends Subcommand {
 
   @Option(
       names = {"-a", "--all"},
-      description = "Accepted; there are no intermediate images.")
+      description = "Includes intermediate images.")
   private boolean all;
 
   @Option(names = "--no-trunc", description = "Does not truncate ids.")
@@ -84,17 +86,18 @@ final class ImagesCommand extends Subcommand {
     LISTING.check(options.format());
   }
 
-  /** Returns whether intermediate images were requested; there are none. */
-  boolean all() {
-    return all;
-  }
-
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
 
     List<Row> rows = new ArrayList<>();
-    for (ImageInfo image : context.daemon().images().list(filter())) {
-      for (String tag : image.tags().isEmpty() ? List.of("<none>") : image.tags()) {
+    for (LocalImage local : context.daemon().images().list(filter(), all)) {
+      ImageInfo image = local.info();
+      String repository =
+          image.digests().stream()
+              .map(digest -> ImageName.of(digest).repository())
+              .findFirst()
+              .orElse("<none>");
+      for (String tag : image.tags().isEmpty() ? List.of(repository) : image.tags()) {
         rows.add(new Row(image, tag, context.age(image.createdAtNanos()), noTrunc));
       }
     }

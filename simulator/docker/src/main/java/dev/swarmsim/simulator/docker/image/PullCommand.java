@@ -4,11 +4,13 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.dockerd.ImagePull;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.RegistryAddress;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Pulls an image from the simulated registry. */
+/** Pulls an image from the registry in its name. */
 @Command(
     name = "docker pull",
     customSynopsis = "docker pull [OPTIONS] NAME[:TAG|@DIGEST]",
@@ -29,20 +31,19 @@ final class PullCommand extends Subcommand {
     String reference = arguments().getFirst();
     boolean tagged = reference.lastIndexOf(':') > reference.lastIndexOf('/');
     String name = tagged || reference.contains("@") ? reference : reference + ":latest";
-    String repository = name.replaceFirst("[:@][^/]*$", "");
-    String whole = (repository.contains("/") ? "docker.io/" : "docker.io/library/") + name;
+    ImageName parsed = ImageName.of(name);
+    String whole =
+        RegistryAddress.qualified(parsed)
+            + parsed.pinnedOrTagged().substring(parsed.repository().length());
     if (!quiet && !tagged) {
       context.print("Using default tag: latest");
     }
-    ImagePull pull = context.daemon().images().pull(name);
+    ImagePull pull = context.daemon().images().pull(name, context.login(name));
     return pull.accepted()
-        .thenCompose(accepted -> pull.follow((id, status) -> print(context, id, status)))
+        .thenCompose(
+            accepted ->
+                pull.report(ProgressLines.of(context, quiet))
+                    .exceptionallyCompose(ProgressLines::failed))
         .thenRun(() -> context.print(whole));
-  }
-
-  private void print(CommandContext context, String id, String status) {
-    if (!quiet) {
-      context.print(id.isEmpty() ? status : id + ": " + status);
-    }
   }
 }

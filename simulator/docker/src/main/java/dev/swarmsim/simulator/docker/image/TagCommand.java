@@ -20,7 +20,7 @@ final class TagCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    context.engine().images().tag(arguments().get(0), arguments().get(1));
+    context.daemon().images().tag(arguments().get(0), arguments().get(1));
     return Futures.done();
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The {@code docker image} commands, {@code search} and {@code builder prune}, listed in {@code
- * ImageCommands}.
+ * The {@code docker image} commands, {@code login}, {@code logout}, {@code search} and {@code
+ * builder prune}, listed in {@code ImageCommands}.
  *
- * <p>Simulated images have a name and no content, so they cannot be built, saved or pushed.
+ * <p>Build contexts and archives are the user's files; no command opens a real file itself.
  */
 package dev.swarmsim.simulator.docker.image;

@@ -85,9 +85,10 @@ public final class Ports {
     return String.join(",", ports);
   }
 
-  /** Returns a container's ports on its host. */
-  public static String ofContainer(Container container) {
+  /** Returns a container's exposed ports, then those on its host. */
+  public static String ofContainer(Container container, List<PortConfig> unpublished) {
     List<String> ports = new ArrayList<>();
+    unpublished.forEach(port -> ports.add(port.getTargetPort() + "/" + protocol(port)));
     for (PortConfig port : container.hostPorts().stream().sorted(ORDER).toList()) {
       String text =
           String.format(

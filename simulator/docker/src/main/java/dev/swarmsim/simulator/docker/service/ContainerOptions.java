@@ -23,10 +23,10 @@ final class ContainerOptions {
       description = "Replaces the image's entry point.")
   private ShellWords.Line entrypoint;
 
-  @Option(names = "--no-resolve-image", description = "Accepted; nothing asks a registry here.")
+  @Option(names = "--no-resolve-image", description = "Does not ask the registry for the image.")
   private boolean noResolveImage;
 
-  /** Returns whether {@code --no-resolve-image} is set; it has no effect. */
+  /** Returns whether {@code --no-resolve-image} is set. */
   boolean noResolveImage() {
     return noResolveImage;
   }

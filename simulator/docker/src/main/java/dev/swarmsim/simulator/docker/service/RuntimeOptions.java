@@ -58,10 +58,12 @@ final class RuntimeOptions {
       description = "OOM score adjustment.")
   private Long oomScoreAdj;
 
-  @Option(names = "--with-registry-auth", description = "Accepted, but has no effect.")
+  @Option(
+      names = "--with-registry-auth",
+      description = "Sends the login for the registry to the nodes.")
   private boolean registryAuth;
 
-  /** Returns whether {@code --with-registry-auth} is set; it has no effect. */
+  /** Returns whether {@code --with-registry-auth} is set. */
   boolean registryAuth() {
     return registryAuth;
   }

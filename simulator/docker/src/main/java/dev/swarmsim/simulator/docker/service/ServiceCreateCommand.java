@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.ServiceImages;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.EnvironmentOptions;
@@ -136,6 +137,14 @@ final class ServiceCreateCommand extends Subcommand {
         .named(spec.build())
         .thenCompose(named -> References.resolve(context, named))
         .thenApply(References::sortNetworks)
+        .thenCompose(
+            sorted ->
+                ServiceImages.prepare(
+                    context,
+                    sorted,
+                    ServiceSpec.getDefaultInstance(),
+                    runtime.registryAuth(),
+                    !container.noResolveImage()))
         .thenCompose(context.daemon().services()::create)
         .thenCompose(service -> created(context, service));
   }

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.ServiceImages;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.docker.flag.Converters;
@@ -121,6 +122,14 @@ final class ServiceUpdateCommand extends Subcommand {
         .thenCompose(
             service ->
                 resolved(context, edited(service, context.environment()))
+                    .thenCompose(
+                        spec ->
+                            ServiceImages.prepare(
+                                context,
+                                spec,
+                                service.getSpec(),
+                                runtime.registryAuth(),
+                                !container.noResolveImage()))
                     .thenCompose(spec -> daemon.services().update(service, spec)))
         .thenCompose(
             ignored -> {

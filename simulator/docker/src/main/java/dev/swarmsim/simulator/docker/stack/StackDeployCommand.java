@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.ServiceImages;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.progress.Convergence;
 import dev.swarmsim.simulator.stack.Compose;
@@ -28,14 +29,15 @@ final class StackDeployCommand extends Subcommand {
   @Option(names = "--prune", description = "Removes services that the file no longer has.")
   private boolean prune;
 
-  @SuppressWarnings("unused")
-  @Option(names = "--with-registry-auth", description = "Accepted, but has no effect.")
+  @Option(
+      names = "--with-registry-auth",
+      description = "Sends the login for the registry to the nodes.")
   private boolean registryAuth;
 
   @Option(
       names = "--resolve-image",
       paramLabel = "WHEN",
-      description = "always, changed or never; there is no registry to ask.")
+      description = "When to ask the registry for images: always, changed or never.")
   private String resolveImage = "always";
 
   @Option(
@@ -88,7 +90,13 @@ final class StackDeployCommand extends Subcommand {
           "this node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
               + " connect this node to swarm and try again");
     }
-    return new StackDeployment(context, loaded, arguments().getFirst())
+    return new StackDeployment(
+            context,
+            loaded,
+            arguments().getFirst(),
+            (spec, previous) ->
+                ServiceImages.prepare(
+                    context, spec, previous, registryAuth, !resolveImage.equals("never")))
         .deploy(prune)
         .thenCompose(ids -> detach ? Futures.done() : converge(context, ids));
   }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -38,8 +39,14 @@ final class StackDeployment {
   private final Compose compose;
   private final Namespace namespace;
   private final StackConverter converter;
+  private final BiFunction<ServiceSpec, ServiceSpec, CompletableFuture<ServiceSpec>> prepareImage;
 
-  StackDeployment(CommandContext context, Compose compose, String name) {
+  StackDeployment(
+      CommandContext context,
+      Compose compose,
+      String name,
+      BiFunction<ServiceSpec, ServiceSpec, CompletableFuture<ServiceSpec>> prepareImage) {
+    this.prepareImage = prepareImage;
     this.context = context;
     this.daemon = context.daemon();
     this.compose = compose;
@@ -229,12 +236,17 @@ final class StackDeployment {
       ids.add(known.getId());
       return withErrorPrefix(
           "failed to update service " + name,
-          done(context.daemon().services().update(known, keepingImage(spec, known))));
+          prepareImage
+              .apply(keepingImage(spec, known), known.getSpec())
+              .thenCompose(prepared -> daemon.services().update(known, prepared)));
     }
     context.print("Creating service " + name);
     return withErrorPrefix(
         "failed to create service " + name,
-        context.daemon().services().create(spec).thenAccept(service -> ids.add(service.getId())));
+        prepareImage
+            .apply(spec, ServiceSpec.getDefaultInstance())
+            .thenCompose(daemon.services()::create)
+            .thenAccept(service -> ids.add(service.getId())));
   }
 
   /**

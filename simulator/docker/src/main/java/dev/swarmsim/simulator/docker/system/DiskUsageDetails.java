@@ -5,8 +5,10 @@ import dev.swarmsim.simulator.docker.container.ContainerTable;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.TabWriter;
+import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.json.HumanDuration;
 import java.util.List;
@@ -31,7 +33,7 @@ final class DiskUsageDetails {
             .render());
   }
 
-  /** Lists each image under its first tag. Simulated images share no layers. */
+  /** Lists each image under its first tag. */
   private static String images(CommandContext context) {
     TabWriter table =
         table(
@@ -43,7 +45,10 @@ final class DiskUsageDetails {
             "SHARED SIZE",
             "UNIQUE SIZE",
             "CONTAINERS");
-    for (ImageInfo image : context.engine().images().list()) {
+    DiskUsage usage = context.daemon().diskUsage();
+    for (LocalImage local : usage.images()) {
+      ImageInfo image = local.info();
+      long shared = usage.sharedBytes(local);
       ImageName name = ImageName.of(image.tags().stream().findFirst().orElse("<none>:<none>"));
       table.add(
           List.of(
@@ -52,8 +57,8 @@ final class DiskUsageDetails {
               DisplayText.shortId(image.id().replace("sha256:", "")),
               HumanDuration.of(context.clock().nowNanos() - image.createdAtNanos()) + " ago",
               HumanSize.decimal(image.sizeBytes(), IMAGE_SIZE_DIGITS),
-              "0B",
-              HumanSize.decimal(image.sizeBytes()),
+              HumanSize.decimal(shared),
+              HumanSize.decimal(image.sizeBytes() - shared),
               Integer.toString(image.containers())));
     }
     return table.render();

@@ -57,11 +57,7 @@ final class SystemDfCommand extends Subcommand {
     DiskUsage usage = context.daemon().diskUsage();
     return LISTING.print(
         List.of(
-            row(
-                "Images",
-                engine.images().list(),
-                one -> one.containers() > 0,
-                ImageInfo::sizeBytes),
+            images(engine.images().list(), usage),
             row(
                 "Containers",
                 engine.containers(),
@@ -80,10 +76,25 @@ final class SystemDfCommand extends Subcommand {
       String type, List<T> all, Predicate<T> active, ToLongFunction<T> bytes) {
     long size = all.stream().mapToLong(bytes).sum();
     long idle = all.stream().filter(active.negate()).mapToLong(bytes).sum();
+    return row(type, all.size(), all.stream().filter(active).count(), size, idle);
+  }
+
+  private static Row images(List<ImageInfo> all, DiskUsage usage) {
+    Predicate<ImageInfo> used = image -> image.containers() > 0;
+    long size = usage.layerBytes(image -> true);
+    return row(
+        "Images",
+        all.size(),
+        all.stream().filter(used).count(),
+        size,
+        size - usage.layerBytes(used));
+  }
+
+  private static Row row(String type, int total, long active, long size, long idle) {
     return new Row(
         type,
-        all.size(),
-        (int) all.stream().filter(active).count(),
+        total,
+        (int) active,
         HumanSize.decimal(size),
         HumanSize.decimal(idle) + (size == 0 ? "" : " (" + idle * 100 / size + "%)"));
   }

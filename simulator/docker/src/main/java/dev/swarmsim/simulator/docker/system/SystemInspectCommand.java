@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.docker.output.InspectingCommand;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.json.ConfigJson;
-import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.ImageJson;
 import dev.swarmsim.simulator.json.NodeNetworkJson;
 import dev.swarmsim.simulator.json.SecretJson;
@@ -110,11 +109,9 @@ final class SystemInspectCommand extends InspectingCommand {
       CommandContext context, String kind, String reference) {
     Dockerd daemon = context.daemon();
     return switch (kind) {
-      case "container" ->
-          CompletableFuture.completedFuture(
-              ContainerJson.inspected(daemon.containers().find(reference)));
+      case "container" -> CompletableFuture.completedFuture(daemon.containers().inspect(reference));
       case "image" ->
-          CompletableFuture.completedFuture(ImageJson.inspected(daemon.images().find(reference)));
+          CompletableFuture.completedFuture(ImageJson.inspected(daemon.images().local(reference)));
       case "network" -> daemon.networks().find(reference, "", false).thenApply(NodeNetworkJson::of);
       case "volume" ->
           CompletableFuture.completedFuture(

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
-import java.nio.charset.StandardCharsets;
+import dev.swarmsim.simulator.archive.FileTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,11 @@ public final class HostFiles {
 
   /** Returns the total size of the files in a directory tree. */
   public long sizeBytes(String root) {
-    return snapshot(root).values().stream()
-        .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
-        .sum();
+    return FileTrees.sizeBytes(snapshot(root));
+  }
+
+  public boolean isEmpty(String root) {
+    return files.paths(root).isEmpty();
   }
 
   /** Deletes a directory tree that is not mounted. */

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
-import java.util.ArrayDeque;
+import dev.swarmsim.simulator.archive.FileTrees;
 
 /** Operations on simulated paths, independent of the real operating system. */
 public final class UnixPaths {
@@ -8,20 +8,12 @@ public final class UnixPaths {
 
   /** Returns the absolute path without {@code .}, {@code ..}, and repeated or trailing slashes. */
   public static String resolve(String directory, String path) {
-    var names = new ArrayDeque<String>();
-    for (String name : (path.startsWith("/") ? path : directory + "/" + path).split("/", -1)) {
-      if (name.equals("..")) {
-        names.pollLast();
-      } else if (!name.isEmpty() && !name.equals(".")) {
-        names.addLast(name);
-      }
-    }
-    return "/" + String.join("/", names);
+    return FileTrees.resolve(directory, path);
   }
 
   /** Returns the path with a trailing slash. */
   public static String asDirectory(String path) {
-    return path.endsWith("/") ? path : path + "/";
+    return FileTrees.asDirectory(path);
   }
 
   /** Returns whether a path is {@code root} or below it. */

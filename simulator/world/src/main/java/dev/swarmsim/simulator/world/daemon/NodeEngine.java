@@ -8,24 +8,29 @@ import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineContainers;
+import dev.swarmsim.simulator.engine.EngineContent;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.EngineImages;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.engine.EngineNetworks;
+import dev.swarmsim.simulator.engine.EngineRegistries;
 import dev.swarmsim.simulator.engine.EngineVolumes;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.host.HostContainer;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.engine.EventLog;
 import dev.swarmsim.simulator.world.engine.NodeContainers;
+import dev.swarmsim.simulator.world.engine.NodeContent;
 import dev.swarmsim.simulator.world.engine.NodeExecs;
 import dev.swarmsim.simulator.world.engine.NodeImages;
 import dev.swarmsim.simulator.world.engine.NodeNetworks;
+import dev.swarmsim.simulator.world.engine.NodeRegistries;
 import dev.swarmsim.simulator.world.engine.NodeVolumes;
 import dev.swarmsim.simulator.world.engine.OperationQueue;
 import dev.swarmsim.simulator.world.manager.Manager;
@@ -44,6 +49,8 @@ final class NodeEngine implements Engine {
   private final NodeContainers containers;
   private final NodeExecs execs;
   private final NodeImages images;
+  private final NodeContent content;
+  private final NodeRegistries registries;
   private final NodeVolumes volumes;
   private final OperationQueue operations;
   private final EventLog events;
@@ -54,7 +61,9 @@ final class NodeEngine implements Engine {
     this.operations = new OperationQueue(host);
     this.networks = new NodeNetworks(host, this::control);
     this.volumes = new NodeVolumes(host);
-    this.images = new NodeImages(host, operations);
+    this.content = new NodeContent(host, operations);
+    this.registries = new NodeRegistries(host, operations, content);
+    this.images = new NodeImages(host, content, registries);
     this.containers = new NodeContainers(host, networks, volumes, operations);
     this.execs = new NodeExecs(host, operations);
   }
@@ -78,6 +87,26 @@ final class NodeEngine implements Engine {
   @Override
   public EngineImages images() {
     return images;
+  }
+
+  @Override
+  public EngineContent content() {
+    return content;
+  }
+
+  @Override
+  public EngineRegistries registries() {
+    return registries;
+  }
+
+  @Override
+  public boolean needsPush(String image) {
+    return registries.needsPush(image);
+  }
+
+  @Override
+  public Optional<Image> imageOf(Container container) {
+    return content.imageOf(container);
   }
 
   @Override

@@ -143,7 +143,7 @@ public final class NodeExecs implements EngineExecs {
 
   private void begin(Entry entry, HostContainer container, ExecReader reader) {
     String program = entry.plan.command().getFirst();
-    if (!Shell.isProgram(program)) {
+    if (!Shell.isProgram(program) && !container.lifecycle().files().hasScript(program)) {
       ended(entry, CANNOT_START);
       reader.printed(
           ("OCI runtime exec failed: exec failed: unable to start container process: exec: \"%s\":"

@@ -5,206 +5,175 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineImages;
+import dev.swarmsim.simulator.engine.EngineRegistries;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.host.ContainerRuntime;
-import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.engine.LocalImage;
+import dev.swarmsim.simulator.engine.RegistryLogin;
+import dev.swarmsim.simulator.image.Image;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-/** The Engine's image operations, on the machine's image store and the simulated registry. */
+/** Lists, tags and removes a machine's images (moby, daemon/images/image_delete.go). */
 public final class NodeImages implements EngineImages {
-  /** Timeout for an unreachable registry. */
-  private static final long REGISTRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
-
-  /** Response time of the registry. */
-  private static final long REGISTRY_LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
   private final EngineHost host;
-  private final OperationQueue operations;
+  private final NodeContent content;
+  private final EngineRegistries registries;
 
-  public NodeImages(EngineHost host, OperationQueue operations) {
+  public NodeImages(EngineHost host, NodeContent content, EngineRegistries registries) {
     this.host = host;
-    this.operations = operations;
-  }
-
-  private ContainerRuntime containers() {
-    return host.containers();
+    this.content = content;
+    this.registries = registries;
   }
 
   private ImageStore store() {
-    return containers().images();
+    return host.containers().images();
   }
 
   @Override
   public List<ImageInfo> list() {
-    return store().images(host.nowNanos()).stream().map(this::info).toList();
-  }
-
-  @Override
-  public Optional<ImageInfo> find(String reference) {
-    return store().find(reference, host.nowNanos()).map(this::info);
-  }
-
-  private ImageInfo info(ImageStore.Image image) {
-    return new ImageInfo(
-        image.id(),
-        List.copyOf(image.tags()),
-        List.of(image.content().repository() + "@" + image.content().manifestDigest()),
-        image.sinceNanos(),
-        image.content().sizeBytes(),
-        users(image).size());
-  }
-
-  private List<Container> users(ImageStore.Image image) {
-    return containers().all().stream()
-        .filter(
-            container ->
-                store()
-                    .find(container.task().getSpec().getContainer().getImage(), host.nowNanos())
-                    .filter(used -> used.id().equals(image.id()))
-                    .isPresent())
+    return content.images().stream()
+        .filter(local -> !local.intermediate())
+        .map(LocalImage::info)
+        .sorted(Comparator.comparing(info -> info.tags().stream().findFirst().orElse("")))
         .toList();
   }
 
   @Override
+  public Optional<ImageInfo> find(String reference) {
+    return content.image(reference).map(LocalImage::info);
+  }
+
+  private LocalImage require(String reference) {
+    return content
+        .image(reference)
+        .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(reference).tagged()));
+  }
+
+  @Override
   public Pull pull(String reference) {
-    ImageName name = ImageName.of(reference);
-    Behaviour.Image image = containers().platform().behaviour(name.tagged()).image();
-    boolean here = store().find(name.tagged(), host.nowNanos()).isPresent();
-    if (here && !containers().platform().registryIsDown() && !image.missing()) {
-      return new Pull(
-          true, Optional.empty(), after(REGISTRY_LATENCY_NANOS, () -> pulled(name, reference)));
-    }
-    var random =
-        host.streams().stream(
-            "pull", host.hostname(), name.tagged(), Long.toString(host.nowNanos()));
-    ImageStore.Pull pull =
-        here
-            ? new ImageStore.Pull(host.nowNanos() + REGISTRY_LATENCY_NANOS, false)
-            : store()
-                .fetch(
-                    name.tagged(),
-                    host.nowNanos(),
-                    () -> containers().platform().pull(image, random));
-    Optional<EngineException> error =
-        pull.succeeds() ? Optional.empty() : Optional.of(error(name, image));
-    return new Pull(
-        here,
-        error,
-        after(
-            Math.max(0, pull.readyNanos() - host.nowNanos()),
-            () -> {
-              if (error.isPresent()) {
-                throw error.get();
-              }
-              return pulled(name, reference);
-            }));
-  }
-
-  private ImageInfo pulled(ImageName name, String reference) {
-    var attributes = new TreeMap<String, String>();
-    attributes.put("name", name.repository());
-    host.events().publish("local", "image", "pull", reference, attributes);
-    return find(name.tagged()).orElseThrow(() -> ContainerRefusals.noSuchImage(name.tagged()));
-  }
-
-  private EngineException error(ImageName name, Behaviour.Image image) {
-    if (containers().platform().registryIsDown()) {
-      return ContainerRefusals.registryUnreachable();
-    }
-    return image
-        .pulling()
-        .error()
-        .filter(words -> !image.missing())
-        .map(words -> new EngineException(500, words))
-        .orElseGet(() -> ContainerRefusals.pullDenied(name.repository()));
-  }
-
-  private <T> CompletableFuture<T> after(long nanos, Supplier<T> what) {
-    return operations.submitAsync(() -> host.sleep(nanos).thenApply(slept -> what.get()));
+    EngineRegistries.ImageTransfer transfer = registries.pull(reference, RegistryLogin.NONE);
+    return new Pull(transfer.upToDate(), transfer.refusal(), transfer.done());
   }
 
   @Override
   public CompletableFuture<String> digest(String reference) {
-    ImageName name = ImageName.of(reference);
-    if (containers().platform().registryIsDown()) {
-      return after(
-          REGISTRY_TIMEOUT_NANOS,
-          () -> {
-            throw ContainerRefusals.registryUnreachable();
-          });
-    }
-    return after(
-        REGISTRY_LATENCY_NANOS,
-        () -> {
-          if (containers().platform().behaviour(name.tagged()).image().missing()) {
-            throw ContainerRefusals.distributionDenied();
-          }
-          return name.manifestDigest();
-        });
+    return registries.digest(reference, RegistryLogin.NONE);
   }
 
   @Override
   public void tag(String source, String target) {
-    ImageStore.Image image =
-        store()
-            .find(source, host.nowNanos())
-            .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(source).tagged()));
-    store().tag(image, target, host.nowNanos());
-    publish("tag", image.id(), ImageName.of(target).tagged());
+    Image image = require(source).image();
+    ImageName name = ImageName.of(target);
+    store().name(image.id(), name.tagged());
+    if (!image.isPublic()) {
+      registries.requirePush(name);
+    }
+    publish("tag", image.id(), name.tagged());
   }
 
   private void publish(String action, String id, String name) {
-    var attributes = new TreeMap<String, String>();
-    attributes.put("name", name);
-    host.events().publish("local", "image", action, id, attributes);
+    host.events().publish("local", "image", action, id, new TreeMap<>(Map.of("name", name)));
   }
 
   @Override
   public List<Removal> remove(String reference, boolean force) {
-    ImageStore.Image image =
-        store()
-            .find(reference, host.nowNanos())
-            .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(reference).tagged()));
-    String tag = ImageName.of(reference).tagged();
-    boolean byTag = image.tags().contains(tag);
-    List<Container> users = users(image);
-    boolean last = !byTag || image.tags().size() == 1;
-    boolean used = force ? users.stream().anyMatch(c -> c.state().alive()) : !users.isEmpty();
-    if (last && used) {
-      throw ContainerRefusals.imageInUse(tag, users.getFirst().id(), image.id());
-    }
+    LocalImage local = require(reference);
+    ImageInfo image = local.info();
+    String name = ImageName.of(reference).pinnedOrTagged();
+    boolean byName = image.tags().contains(name) || image.digests().contains(name);
     var removed = new ArrayList<Removal>();
-    for (String name : byTag ? List.of(tag) : List.copyOf(image.tags())) {
+    if (byName && image.tags().stream().anyMatch(tag -> !tag.equals(name))) {
+      untag(image.id(), List.of(name), removed);
+      return removed;
+    }
+    if (!byName && !content.children(image.id()).isEmpty()) {
+      throw conflict(image, "(cannot be forced) - image has dependent child images");
+    }
+    Optional<Container> user =
+        host.containers().all().stream()
+            .filter(container -> !force || container.state().alive())
+            .filter(
+                container ->
+                    content
+                        .imageOf(container)
+                        .filter(used -> used.id().equals(image.id()))
+                        .isPresent())
+            .findFirst();
+    if (user.isPresent()) {
+      throw byName
+          ? ContainerRefusals.imageInUse(name, user.get().id(), image.id())
+          : conflict(
+              image,
+              (user.get().state().alive()
+                      ? "(cannot be forced) - image is being used by running container "
+                      : "(must be forced) - image is being used by stopped container ")
+                  + Image.shortId(user.get().id()));
+    }
+    if (!force && image.tags().size() > 1) {
+      throw conflict(image, "(must be forced) - image is referenced in multiple repositories");
+    }
+    delete(local, removed);
+    return removed;
+  }
+
+  private static EngineException conflict(ImageInfo image, String cause) {
+    return new EngineException(
+        409, "conflict: unable to delete " + Image.shortId(image.id()) + " " + cause);
+  }
+
+  /** Removes names, and the digests in those repositories in which the image then has no tag. */
+  private void untag(String id, List<String> names, List<Removal> removed) {
+    for (String name : names) {
       store().untag(name);
       removed.add(new Removal("Untagged", name));
-      publish("untag", image.id(), image.id());
+      publish("untag", id, id);
+      String repository = ImageName.of(name).repository();
+      if (store().tags(id).stream()
+          .noneMatch(tag -> ImageName.of(tag).repository().equals(repository))) {
+        removeDigests(id, repository + "@", removed);
+      }
     }
-    if (last) {
-      removed.add(
-          new Removal(
-              "Untagged", image.content().repository() + "@" + image.content().manifestDigest()));
-      removed.add(new Removal("Deleted", image.id()));
-      publish("delete", image.id(), image.id());
+  }
+
+  private void removeDigests(String id, String prefix, List<Removal> removed) {
+    for (String digest : store().digests(id)) {
+      if (digest.startsWith(prefix)) {
+        store().untag(digest);
+        removed.add(new Removal("Untagged", digest));
+      }
     }
-    return removed;
+  }
+
+  /** Removes all names of an image, then the image and its parents as far as nothing needs them. */
+  private void delete(LocalImage image, List<Removal> removed) {
+    untag(image.info().id(), image.info().tags(), removed);
+    removeDigests(image.info().id(), "", removed);
+    Optional<LocalImage> next = Optional.of(image);
+    while (next.isPresent() && content.children(next.get().info().id()).isEmpty()) {
+      String id = next.get().info().id();
+      next =
+          content
+              .image(next.get().parentId())
+              .filter(parent -> parent.intermediate() && parent.info().containers() == 0);
+      store().delete(id);
+      removed.add(new Removal("Deleted", id));
+      publish("delete", id, id);
+    }
   }
 
   @Override
   public List<Removal> prune(boolean all, Predicate<ImageInfo> filter) {
     var removed = new ArrayList<Removal>();
-    if (all) {
-      for (ImageStore.Image image : store().images(host.nowNanos())) {
-        if (users(image).isEmpty() && filter.test(info(image))) {
-          removed.addAll(remove(image.id(), false));
-        }
+    for (ImageInfo image : list()) {
+      if ((all || image.tags().isEmpty()) && image.containers() == 0 && filter.test(image)) {
+        delete(require(image.id()), removed);
       }
     }
     return removed;

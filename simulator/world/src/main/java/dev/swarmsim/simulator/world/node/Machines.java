@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.world.node;
 
+import dev.swarmsim.simulator.container.RegistryDirectory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,11 +12,13 @@ import java.util.TreeSet;
 
 /** The machines of a world, with lookup by name and by address. */
 public final class Machines {
+  private final RegistryDirectory registries = new RegistryDirectory();
   private final Map<String, Machine> machines = new HashMap<>();
 
   private final List<Machine> inPlanOrder = new ArrayList<>();
 
   public void add(Machine machine) {
+    machine.containers().platform().share(registries);
     inPlanOrder.add(machine);
     machines.put(machine.hostname(), machine);
   }

@@ -1,32 +1,116 @@
 package dev.swarmsim.simulator.world.traffic;
 
+import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.archive.ArchiveException;
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
+import dev.swarmsim.simulator.container.RegistryProcess;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.HttpCall;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.registry.RegistryRequest;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides on which ports a container listens, and what it responds. No real server runs. */
 public final class ContainerServers {
+  private static final Set<String> WITHOUT_HTTP =
+      Set.of("cassandra", "mariadb", "memcached", "mongo", "mysql", "postgres", "redis");
+  private static final Map<String, String> DOCUMENT_ROOTS =
+      Map.of("nginx", "/usr/share/nginx/html", "httpd", "/usr/local/apache2/htdocs");
+
   private ContainerServers() {}
 
   /**
    * Returns whether the container accepts the connection. A shell script such as a sleep does not.
    */
   public static boolean listens(Route.Open route) {
-    return route.container().runsServer();
+    return route.container().runsServer() && route.container().program().mayListenOn(route.port());
   }
 
   /** Returns the response to a request; empty if the container does not speak HTTP. */
   public static Optional<HttpReply> respond(Route.Open route, HttpCall call) {
+    if (WITHOUT_HTTP.contains(route.container().program().repository())) {
+      return Optional.empty();
+    }
+    var request =
+        RegistryRequest.of(
+            call.method(),
+            call.target(),
+            call.headers().getOrDefault("authorization", ""),
+            FileContent.of(call.body().toByteArray()));
+    return Optional.of(reply(route, request));
+  }
+
+  /**
+   * Returns the response of a registry, a file of a web server, or else a line that names the
+   * container.
+   */
+  public static HttpReply reply(Route.Open route, RegistryRequest request) {
+    try {
+      return RegistryProcess.of(route.container())
+          .filter(registry -> registry.port() == route.port())
+          .map(registry -> registry.handle(request))
+          .map(response -> reply(response.status(), response.headers(), response.body()))
+          .or(() -> document(route.container(), request.path()))
+          .orElseGet(() -> identity(route));
+    } catch (ArchiveException unreadable) {
+      return HttpReply.text(500, unreadable.getMessage() + "\n");
+    }
+  }
+
+  private static HttpReply reply(int status, Map<String, String> headers, String content) {
+    return FileContent.isOmitted(content)
+        ? HttpReply.text(501, Phrase.FILE_OMITTED.with("this file") + "\n")
+        : new HttpReply(status, headers, ByteString.copyFrom(FileContent.bytes(content)));
+  }
+
+  /**
+   * Serves a file if the user has put any into the web server's directory. Its configuration is not
+   * read.
+   */
+  private static Optional<HttpReply> document(ContainerLifecycle container, String path) {
+    return Optional.ofNullable(DOCUMENT_ROOTS.get(container.program().repository()))
+        .map(root -> FileTrees.moved(container.files().all(), root, "/"))
+        .filter(site -> !site.isEmpty())
+        .map(
+            site -> {
+              String name = FileTrees.resolve("/", path);
+              String file = site.containsKey(name) ? name : FileTrees.resolve(name, "index.html");
+              return site.containsKey(file)
+                  ? reply(
+                      200,
+                      Map.of("Content-Type", contentType(file, site.get(file))),
+                      site.get(file))
+                  : HttpReply.text(404, "404 Not Found\n");
+            });
+  }
+
+  private static String contentType(String file, String content) {
+    if (!FileContent.isText(content)) {
+      return "application/octet-stream";
+    }
+    return switch (file.substring(file.lastIndexOf('.') + 1)) {
+      case "html", "htm" -> "text/html";
+      case "css" -> "text/css";
+      case "js" -> "application/javascript";
+      case "json" -> "application/json";
+      default -> "text/plain";
+    };
+  }
+
+  private static HttpReply identity(Route.Open route) {
     Container container = route.container().container().orElseThrow();
-    return Optional.of(
-        HttpReply.text(
-            200,
-            "%s on %s, from image %s\n"
-                .formatted(
-                    IngressRouter.name(container),
-                    route.node(),
-                    container.task().getSpec().getContainer().getImage())));
+    return HttpReply.text(
+        200,
+        "%s on %s, from image %s\n"
+            .formatted(
+                IngressRouter.name(container),
+                route.node(),
+                container.task().getSpec().getContainer().getImage()));
   }
 }

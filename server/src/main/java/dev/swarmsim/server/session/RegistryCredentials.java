@@ -1,0 +1,152 @@
+package dev.swarmsim.server.session;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.RegistryAddress;
+import dev.swarmsim.simulator.engine.RegistryLogin;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads the registry credentials of a request, and reduces them to what may be recorded. Handlers
+ * use no more than that, so a replay gets the same responses. See {@link RegistryLogin}.
+ */
+public final class RegistryCredentials {
+  private static final String AUTH = "x-registry-auth";
+  private static final String CONFIG = "x-registry-config";
+  private static final Pattern LOGIN = Pattern.compile("(/v[0-9.]+)?/auth");
+  private static final Pattern IMAGE_IN_PATH =
+      Pattern.compile("/(?:images|distribution)/(.+)/(?:push|json)$");
+  private static final Pattern IMAGE_IN_SPEC = Pattern.compile("\"Image\"\\s*:\\s*\"([^\"]*)\"");
+
+  private RegistryCredentials() {}
+
+  /** Returns the credentials for the image that a request pulls, pushes or deploys. */
+  public static RegistryLogin forImage(HttpRequest request) {
+    return request
+        .header(AUTH)
+        .map(header -> login(RegistryAddress.of(ImageName.of(image(request))), decode(header)))
+        .orElse(RegistryLogin.NONE);
+  }
+
+  private static String image(HttpRequest request) {
+    return request
+        .parameter("fromImage")
+        .or(
+            () ->
+                Stream.concat(
+                        IMAGE_IN_PATH.matcher(request.path()).results(),
+                        IMAGE_IN_SPEC.matcher(request.body()).results())
+                    .map(found -> found.group(1))
+                    .findFirst())
+        .orElse("");
+  }
+
+  /** Returns a build's credentials for simulated registries, by authority. */
+  public static SortedMap<String, RegistryLogin> forBuild(HttpRequest request) {
+    var logins = new TreeMap<String, RegistryLogin>();
+    decode(request.header(CONFIG).orElse(""))
+        .forEach(
+            (server, json) -> {
+              RegistryAddress address = RegistryAddress.parse(server);
+              if (address.isLocal()) {
+                logins.put(address.authority(), login(address, fields(json)));
+              }
+            });
+    return logins;
+  }
+
+  /** Returns the credentials in the body of {@code POST /auth}. */
+  public static RegistryLogin forLogin(HttpRequest request) {
+    Map<String, Object> fields = parse(request.body());
+    return login(RegistryAddress.parse(text(fields, "serveraddress")), fields);
+  }
+
+  /** Returns the request without the credentials that no simulated registry can need. */
+  static HttpRequest recordable(HttpRequest request) {
+    var headers = new TreeMap<>(request.headers());
+    List.of("cookie", "proxy-authorization", AUTH, CONFIG).forEach(headers::remove);
+    if (!request.path().startsWith("/v2/")) {
+      headers.remove("authorization");
+    }
+    RegistryLogin login = forImage(request);
+    if (!login.isAnonymous() && (login.server().isLocal() || request.path().endsWith("/push"))) {
+      headers.put(AUTH, encode(json(login)));
+    }
+    var build = new TreeMap<String, Object>();
+    forBuild(request).forEach((server, known) -> build.put(server, json(known)));
+    if (!build.isEmpty()) {
+      headers.put(CONFIG, encode(build));
+    }
+    return new HttpRequest(
+        request.method(),
+        request.path(),
+        request.query(),
+        headers,
+        LOGIN.matcher(request.path()).matches()
+            ? Json.compact(json(forLogin(request)))
+            : request.body());
+  }
+
+  private static RegistryLogin login(RegistryAddress server, Map<String, Object> fields) {
+    String username = text(fields, "username");
+    return username.isEmpty() && !text(fields, "auth").isEmpty()
+        ? RegistryLogin.ofBasic(server, text(fields, "auth"))
+        : new RegistryLogin(server, username, text(fields, "password"));
+  }
+
+  private static Map<String, Object> json(RegistryLogin login) {
+    return new JsonObject()
+        .put("username", login.username())
+        .put("password", login.password())
+        .put("serveraddress", login.server().authority())
+        .build();
+  }
+
+  private static String encode(Object json) {
+    return Base64.getUrlEncoder()
+        .encodeToString(Json.compact(json).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Clients differ in alphabet and padding. Like dockerd, this ignores a malformed header. */
+  private static Map<String, Object> decode(String header) {
+    try {
+      return parse(
+          new String(
+              Base64.getMimeDecoder()
+                  .decode(header.replace('-', '+').replace('_', '/').replace("=", "")),
+              StandardCharsets.UTF_8));
+    } catch (IllegalArgumentException malformed) {
+      return Map.of();
+    }
+  }
+
+  private static Map<String, Object> parse(String json) {
+    try {
+      return json.isEmpty() ? Map.of() : fields(Json.parse(json));
+    } catch (JsonException malformed) {
+      return Map.of();
+    }
+  }
+
+  private static Map<String, Object> fields(Object json) {
+    var fields = new TreeMap<String, Object>(String.CASE_INSENSITIVE_ORDER);
+    if (json instanceof Map<?, ?> object) {
+      object.forEach((name, value) -> fields.put(name.toString(), value));
+    }
+    return fields;
+  }
+
+  private static String text(Map<String, Object> fields, String name) {
+    return fields.get(name) instanceof String text ? text : "";
+  }
+}

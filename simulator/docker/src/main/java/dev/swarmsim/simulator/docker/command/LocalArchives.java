@@ -1,0 +1,60 @@
+package dev.swarmsim.simulator.docker.command;
+
+import dev.swarmsim.simulator.archive.ArchiveBudget;
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.archive.Tar;
+import dev.swarmsim.simulator.phrase.Phrase;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Reads and writes the directories and archives of the user. */
+public final class LocalArchives {
+  private LocalArchives() {}
+
+  /** Reads the selected files below a directory, by absolute path from there. */
+  public static SortedMap<String, String> directory(
+      UserFiles files, String directory, Predicate<String> selected) {
+    var tree = new TreeMap<String, String>();
+    long length = 0;
+    for (String name : files.list(directory).stream().filter(selected).toList()) {
+      String content = files.content(directory + "/" + name).orElse("");
+      tree.put(FileTrees.resolve("/", name), content);
+      length += content.length();
+      if (length > ArchiveBudget.FILES.totalBytes()) {
+        throw DockerException.refusal(Phrase.DIRECTORY_TOO_LARGE.with(directory));
+      }
+    }
+    return tree;
+  }
+
+  /** Returns the content of a file, or standard input for {@code -}. */
+  public static String input(CommandContext context, String path) {
+    return path.equals("-")
+        ? context.stdin().orElse("")
+        : context
+            .files()
+            .content(path)
+            .orElseThrow(
+                () -> DockerException.refusal("open " + path + ": no such file or directory"));
+  }
+
+  /** Unpacks an archive. */
+  public static SortedMap<String, String> unpack(
+      CommandContext context, String path, ArchiveBudget budget) {
+    String archive = input(context, path);
+    if (FileContent.isOmitted(archive)) {
+      throw DockerException.refusal(Phrase.ARCHIVE_TOO_LARGE.with(path));
+    }
+    return Tar.read(archive, budget);
+  }
+
+  /** Rejects a missing {@code --output}, because standard output carries only text. */
+  public static void requireOutput(String path) {
+    if (path.isEmpty()) {
+      throw DockerException.refusal(
+          "cowardly refusing to save to a terminal. Use the -o flag or redirect");
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.swarmsim.simulator.docker.container;
+
+import dev.swarmsim.simulator.docker.command.ArgumentCount;
+import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.image.ImageConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Creates an image from a container. */
+@Command(
+    name = "docker commit",
+    customSynopsis = "docker commit [OPTIONS] CONTAINER [REPOSITORY[:TAG]]",
+    description = "Create a new image from a container's changes")
+final class CommitCommand extends Subcommand {
+  @Option(
+      names = {"-a", "--author"},
+      paramLabel = "NAME",
+      description = "Author of the image.")
+  private String author = "";
+
+  @Option(
+      names = {"-c", "--change"},
+      paramLabel = "INSTRUCTION",
+      description = "Dockerfile instruction to apply.")
+  private List<String> changes = new ArrayList<>();
+
+  @Option(
+      names = {"-m", "--message"},
+      paramLabel = "TEXT",
+      description = "Comment in the history.")
+  private String message = "";
+
+  @Option(
+      names = {"-p", "--pause"},
+      description = "No effect: a commit takes no time.")
+  boolean pause;
+
+  @Override
+  public ArgumentCount argumentCount() {
+    return new ArgumentCount(1, 2);
+  }
+
+  @Override
+  public CompletableFuture<Void> run(CommandContext context) {
+    context.print(
+        context
+            .daemon()
+            .archivesOf(arguments().getFirst())
+            .commit(
+                arguments().size() > 1 ? arguments().get(1) : "",
+                ImageConfig.EMPTY.withAuthor(author),
+                changes,
+                message));
+    return Futures.done();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.swarmsim.simulator.engine;
+
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.image.ImageConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Completes a container with the configuration of its image. A {@link Container} is stored as it
+ * was requested, so that this costs nothing until a command shows it.
+ */
+public final class ImageDefaults {
+  private static final List<String> MERGED =
+      List.of("Cmd", "Entrypoint", "Env", "Healthcheck", "Labels");
+
+  private ImageDefaults() {}
+
+  /** Returns the container as {@code docker ps} and {@code inspect} show it. */
+  public static Container apply(Container container, Image image) {
+    if (image.config().equals(ImageConfig.EMPTY)) {
+      return container;
+    }
+    ContainerSpec given = container.task().getSpec().getContainer();
+    ContainerSpec spec = image.config().applyTo(given);
+    boolean sameCommand =
+        spec.getCommandList().equals(given.getCommandList())
+            && spec.getArgsList().equals(given.getArgsList());
+    Task.Builder task = container.task().toBuilder();
+    task.getSpecBuilder().setContainer(spec);
+    String command =
+        Stream.concat(spec.getCommandList().stream(), spec.getArgsList().stream())
+            .map(word -> word.contains(" ") ? "'" + word + "'" : word)
+            .collect(Collectors.joining(" "));
+    return new Container(
+        container.id(),
+        container.name(),
+        task.build(),
+        sameCommand ? container.command() : command,
+        container.state(),
+        container.createdAtNanos(),
+        container.startedAtNanos(),
+        container.endedAtNanos(),
+        container.exitCode(),
+        container.health(),
+        container.healthLog(),
+        container.oomKilled(),
+        container.own().map(ImageDefaults::withoutMerged),
+        container.restarts());
+  }
+
+  private static ContainerPlan withoutMerged(ContainerPlan plan) {
+    var config = new LinkedHashMap<>(plan.config());
+    MERGED.forEach(config::remove);
+    return new ContainerPlan(
+        plan.name(),
+        plan.task(),
+        plan.networks(),
+        plan.restart(),
+        plan.autoRemove(),
+        config,
+        plan.host());
+  }
+}

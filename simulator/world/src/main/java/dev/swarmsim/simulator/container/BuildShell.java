@@ -1,0 +1,63 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.shell.NetworkAccess;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.shell.StandardInput;
+import dev.swarmsim.simulator.engine.EngineContent;
+import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.image.ImageConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Runs the command of a RUN instruction in the simulated shell, without a container. */
+public final class BuildShell {
+  private BuildShell() {}
+
+  /**
+   * Evaluates a command to its end. One that cannot be parsed or never ends is assumed to succeed.
+   */
+  public static EngineContent.CommandResult run(
+      ContainerSpec process, SortedMap<String, String> files, long nowNanos) {
+    var variables = new TreeMap<>(Map.of("HOME", "/root", "HOSTNAME", process.getHostname()));
+    variables.putAll(ImageConfig.of(process).environment());
+    var context =
+        new ProcessContext(
+            process.getHostname(),
+            variables,
+            files,
+            nowNanos,
+            List.of(),
+            StandardInput.NONE,
+            false,
+            MountTable.NONE,
+            FileTrees.resolve("/", process.getDir()),
+            1,
+            NetworkAccess.NONE);
+    return CommandModel.script(process.getArgsList())
+        .map(script -> Shell.evaluateAssuming(script, context))
+        .filter(Shell::ended)
+        .map(
+            shell ->
+                new EngineContent.CommandResult(
+                    shell.status(),
+                    shell.nanos(),
+                    shell.lines().stream()
+                        .map(
+                            line ->
+                                new LogLine(
+                                    nowNanos + line.afterNanos(), line.text(), line.error()))
+                        .toList(),
+                    shell.files(),
+                    shell.assumed().stream().distinct().toList()))
+        .orElseGet(
+            () ->
+                new EngineContent.CommandResult(
+                    0, 0, List.of(), files, List.of(String.join(" ", process.getArgsList()))));
+  }
+}

@@ -1,0 +1,165 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.registry.Htpasswd;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a container runs, given its spec and its image.
+ *
+ * <p>The programs of public images are not executed. Their entrypoint scripts are assumed to run
+ * their arguments, and their default command is modelled as a server that runs until it is stopped.
+ */
+public final class ImageProgram {
+  /** Default commands that read standard input, and so exit immediately without it. */
+  private static final Set<String> INTERPRETERS =
+      Set.of("/bin/bash", "/bin/sh", "bash", "irb", "jshell", "node", "python3", "sh", "zsh");
+
+  private final Image image;
+  private final Container created;
+  private final ContainerSpec given;
+  private ContainerSpec configured;
+  private ContainerSpec modelled;
+
+  ImageProgram(Image image, Container created) {
+    this.image = image;
+    this.created = created;
+    this.given = created.task().getSpec().getContainer();
+  }
+
+  public Image image() {
+    return image;
+  }
+
+  /** Returns the repository of the public image that the container is based on; empty for none. */
+  public String repository() {
+    return image.origin().map(name -> ImageName.of(name).repository()).orElse("");
+  }
+
+  /** Returns the container's spec, completed by the image. */
+  ContainerSpec configured() {
+    if (configured == null) {
+      configured = image.config().applyTo(given);
+    }
+    return configured;
+  }
+
+  /** The scenario describes how the tasks of a public image behave, including their health. */
+  private boolean isPublicTask() {
+    return image.isPublic() && !created.isOwn();
+  }
+
+  /** Returns the spec that decides on the health check. */
+  ContainerSpec healthSpec() {
+    return isPublicTask() ? given : configured();
+  }
+
+  /** Returns the container with the command that the shell evaluates; a server has none. */
+  Container model(Container now) {
+    if (isPublicTask() && !hasCommand() && !given.getOpenStdin()) {
+      return now;
+    }
+    if (modelled == null) {
+      modelled = configured().toBuilder().clearCommand().clearArgs().addAllArgs(words()).build();
+    }
+    return now.with(
+        now.task().toBuilder()
+            .setSpec(now.task().getSpec().toBuilder().setContainer(modelled))
+            .build());
+  }
+
+  private boolean hasCommand() {
+    return given.getCommandCount() + given.getArgsCount() > 0;
+  }
+
+  private Optional<CatalogEntry> origin() {
+    return image.origin().map(ImageName::of).flatMap(CatalogEntry::of);
+  }
+
+  private ImageConfig originConfig() {
+    return image.isPublic()
+        ? image.config()
+        : origin().map(CatalogEntry::config).orElse(ImageConfig.EMPTY);
+  }
+
+  private boolean keepsEntrypoint(ImageConfig origin) {
+    List<String> entrypoint = configured().getCommandList();
+    return entrypoint.equals(origin.process().getCommandList())
+        && (entrypoint.isEmpty() || !image.files().containsKey(entrypoint.getFirst()));
+  }
+
+  /** Returns whether the container runs the server of a well-known image, with any options. */
+  private boolean runsServerOf(ImageConfig origin) {
+    List<String> arguments = configured().getArgsList();
+    return !origin.ports().isEmpty()
+        && keepsEntrypoint(origin)
+        && (arguments.isEmpty()
+            || arguments.getFirst().startsWith("-")
+            || origin.process().getArgsList().indexOf(arguments.getFirst()) == 0);
+  }
+
+  private List<String> words() {
+    ImageConfig origin = originConfig();
+    if (runsServerOf(origin)) {
+      return List.of();
+    }
+    boolean inherited = keepsEntrypoint(origin);
+    List<String> words = inherited ? configured().getArgsList() : CommandModel.words(configured());
+    if (words.equals(List.of("/hello")) && repository().equals("hello-world")) {
+      return List.of("echo", String.join("\n", origin().orElseThrow().startupLines()));
+    }
+    if (inherited && !hasCommand() && words.equals(origin.process().getArgsList())) {
+      boolean attached =
+          created
+              .own()
+              .filter(plan -> Boolean.TRUE.equals(plan.config().get("AttachStdout")))
+              .isPresent();
+      // Scenarios use a bare alpine as a stand-in for a server, so it exits only in the foreground.
+      return words.size() == 1
+              && INTERPRETERS.contains(words.getFirst())
+              && (attached || !image.isPublic())
+          ? List.of("sh")
+          : List.of();
+    }
+    if (words.size() == 4
+        && words.getFirst().equals("htpasswd")
+        && words.get(1).matches("-(Bbn|Bnb|bBn|bnB|nBb|nbB)")) {
+      return List.of("echo", Htpasswd.line(words.get(2), words.get(3), created.id()) + "\n");
+    }
+    return PythonScripts.asShell(words, image.files(), configured().getDir()).orElse(words);
+  }
+
+  /** Returns the lines that the image's server prints when it starts. */
+  List<String> startupLines() {
+    return origin()
+        .filter(entry -> runsServerOf(entry.config()))
+        .map(CatalogEntry::startupLines)
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns whether the container's server may listen on a port: one that is exposed, published, or
+   * named in its command or environment. Any port may if the image exposes none.
+   */
+  public boolean mayListenOn(int port) {
+    List<String> exposed = image.config().ports();
+    return exposed.isEmpty()
+        || exposed.contains(port + "/tcp")
+        || Stream.concat(
+                created.task().getEndpoint().getPortsList().stream(),
+                created.task().getEndpoint().getSpec().getPortsList().stream())
+            .anyMatch(published -> published.getTargetPort() == port)
+        || Stream.concat(
+                CommandModel.words(configured()).stream(), configured().getEnvList().stream())
+            .anyMatch(Pattern.compile("(?<!\\d)" + port + "(?!\\d)").asPredicate());
+  }
+}
