@@ -29,7 +29,7 @@ class DaemonRulesTest {
   @Test
   void containersAreFilteredByPortAndPosition() {
     docker("run -d --name old -p 8080:80 -v data:/data nginx");
-    docker("run -d --name new redis");
+    docker("run -d --name new memcached");
     assertEquals("old", docker("ps -f publish=8000-9000 --format {{.Names}}"));
     assertEquals("old", docker("ps -f expose=80/tcp --format {{.Names}}"));
     assertEquals("", docker("ps -q -f expose=80/udp -f publish=80"));
