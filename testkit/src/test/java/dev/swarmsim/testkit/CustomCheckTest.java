@@ -1,5 +1,9 @@
 package dev.swarmsim.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.check.CustomCheck;
@@ -13,9 +17,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 class CustomCheckTest {
   private record OnCommit(String name, Consumer<StoreCommit> action) implements CustomCheck {
     @Override
@@ -25,21 +27,29 @@ class CustomCheckTest {
   }
 
   private static CustomCheck noServices() {
-    return new OnCommit("no-services", commit -> assertTrue(
-        commit.events().stream().noneMatch(event -> event.about(ObjectKind.SERVICE).isPresent()), "a service"));
+    return new OnCommit(
+        "no-services",
+        commit ->
+            assertTrue(
+                commit.events().stream()
+                    .noneMatch(event -> event.about(ObjectKind.SERVICE).isPresent()),
+                "a service"));
   }
 
   private static Scenario scenario() throws ScenarioException {
-    return ScenarioRunner.reader().read("test", """
-        scenario: 1
-        name: test
-        cluster: {managers: 1, workers: 1}
-        ends: 8s
-        steps:
-          - {at: 3s, crash: w1}
-          - {at: 5s, on: m1, docker: service create --detach --name web nginx}
-        expect: {always: [log-matching]}
-        """);
+    return ScenarioRunner.reader()
+        .read(
+            "test",
+            """
+            scenario: 1
+            name: test
+            cluster: {managers: 1, workers: 1}
+            ends: 8s
+            steps:
+              - {at: 3s, crash: w1}
+              - {at: 5s, on: m1, docker: service create --detach --name web nginx}
+            expect: {always: [log-matching]}
+            """);
   }
 
   private static RunResult run(RunOptions options) throws ScenarioException {
@@ -59,14 +69,21 @@ class CustomCheckTest {
   void checkStaysWhenObserversAreRemoved() throws ScenarioException {
     RunOptions options = RunOptions.DEFAULT.checkedBy(CustomCheckTest::noServices);
 
-    assertEquals("always no-services", run(options.but().unwatched().build()).failure().orElseThrow().check());
+    assertEquals(
+        "always no-services",
+        run(options.but().unwatched().build()).failure().orElseThrow().check());
   }
 
   @Test
   void bugInACheckFailsThatCheckWithItsLocation() throws ScenarioException {
-    var options = RunOptions.DEFAULT.checkedBy(() -> new OnCommit("buggy", commit -> {
-      throw new IllegalStateException("bug");
-    }));
+    var options =
+        RunOptions.DEFAULT.checkedBy(
+            () ->
+                new OnCommit(
+                    "buggy",
+                    commit -> {
+                      throw new IllegalStateException("bug");
+                    }));
 
     String text = run(options).failure().orElseThrow().text();
 
@@ -76,13 +93,19 @@ class CustomCheckTest {
   @Test
   void invalidAndBuiltInNamesAreRejected() {
     for (String name : List.of("", "My check", "log-matching")) {
-      assertThrows(IllegalArgumentException.class, () -> RunOptions.DEFAULT.checkedBy(() -> new OnCommit(name, commit -> {})));
+      assertThrows(
+          IllegalArgumentException.class,
+          () -> RunOptions.DEFAULT.checkedBy(() -> new OnCommit(name, commit -> {})));
     }
   }
 
   @Test
   void checkFailsASimulatedSwarm() {
-    var swarm = SimulatedSwarm.of(1, 0).checkedBy(CustomCheckTest::noServices).options(RunOptions.DEFAULT).start();
+    var swarm =
+        SimulatedSwarm.of(1, 0)
+            .checkedBy(CustomCheckTest::noServices)
+            .options(RunOptions.DEFAULT)
+            .start();
 
     assertThrows(BrokenInvariantException.class, () -> swarm.docker("service create nginx"));
   }

@@ -1,5 +1,8 @@
 package dev.swarmsim.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import javax.tools.ToolProvider;
 
 class ManualExamplesTest {
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -21,19 +22,25 @@ class ManualExamplesTest {
 
   @Test
   void classesOfTheManualCompileWithoutDeprecatedNames(@TempDir Path directory) throws IOException {
-    var arguments = new ArrayList<>(List.of("-proc:none", "-Xlint:deprecation", "-Werror", "-d", directory.toString()));
+    var arguments =
+        new ArrayList<>(
+            List.of("-proc:none", "-Xlint:deprecation", "-Werror", "-d", directory.toString()));
     for (String page : List.of("library.md", "testing.md", "raft-library.md")) {
       Matcher block = BLOCK.matcher(Files.readString(Path.of("../docs", page)));
       while (block.find()) {
         Matcher name = CLASS.matcher(block.group(1));
         if (name.find()) {
-          arguments.add(Files.writeString(directory.resolve(name.group(1) + ".java"), block.group(1)).toString());
+          arguments.add(
+              Files.writeString(directory.resolve(name.group(1) + ".java"), block.group(1))
+                  .toString());
         }
       }
     }
     var errors = new ByteArrayOutputStream();
 
-    int exitCode = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, errors, arguments.toArray(String[]::new));
 
     assertEquals(0, exitCode, errors.toString(StandardCharsets.UTF_8));
     assertTrue(Files.exists(directory.resolve("ReplicaLimit.class")));

@@ -40,7 +40,7 @@ final class UnixSockets {
   }
 
   static void restrictToOwner(Path path) throws IOException {
-    if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
+    if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
     }
   }

@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
@@ -81,7 +80,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
       throw new IOException("another swarm is already recording there");
     }
     out.getChannel().truncate(0);
-    if (Files.getFileStore(file).supportsFileAttributeView(PosixFileAttributeView.class)) {
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
     var journal = new SessionJournal(file, out, maxBytes);

@@ -61,6 +61,12 @@ public final class ScenarioRunner {
     if (named.isEmpty()) {
       Checks.names().forEach(name -> enter(name, 0));
     }
+    List<Checks.Kind> custom = options.customChecks();
+    for (Checks.Kind kind : custom) {
+      if (!named.containsKey(kind.name())) {
+        enter(kind.name(), 0);
+      }
+    }
     this.stage =
         new WorldStage(
             scenario,
@@ -68,7 +74,7 @@ public final class ScenarioRunner {
             options,
             log,
             options.chronicle().isPresent() || hasExplainStep(scenario),
-            new Checks(named.keySet(), this::onViolation),
+            new Checks(named.keySet(), custom, this::onViolation),
             new BreachDesk());
     this.world = stage.world();
     this.endsNanos = Math.min(scenario.endsNanos(), options.untilNanos().orElse(Long.MAX_VALUE));
