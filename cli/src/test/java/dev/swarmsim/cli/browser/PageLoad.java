@@ -1,0 +1,79 @@
+package dev.swarmsim.cli.browser;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Measures the live page's frame rate and idle cost; see {@code scripts/bench-page}. */
+public final class PageLoad {
+  private static final int BUSY_SECONDS = 15;
+  private static final int IDLE_SECONDS = 60;
+
+  private PageLoad() {}
+
+  public static void main(String[] arguments) throws Exception {
+    int nodes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 50;
+    int tasks = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 1_000;
+    int managers = nodes < 10 ? 3 : 5;
+    try (var page =
+        new ServedPage(
+            "managers: " + managers + ", workers: " + (nodes - managers), 42, Browser.PROJECTOR)) {
+      page.createService(tasks);
+      page.pass(1, 600);
+      page.browser.press("p");
+      measure("heartbeats", () -> frames(page.browser));
+      page.choose("m1", "Crash");
+      measure("leader crash", () -> frames(page.browser));
+      page.browser.eval(
+          "page.docker('m2', 'service update -d --force --update-parallelism 50 web')");
+      measure("rolling update", () -> frames(page.browser));
+      page.pass(1, 600);
+      page.browser.await("page.player.idle && !page.player.playing");
+      page.browser.call("Network.disable", Map.of());
+      measure(
+          "idle",
+          () ->
+              page.browser.eval(
+                  "new Promise(done => setTimeout(done, "
+                      + IDLE_SECONDS * 1_000
+                      + ", 'no animation'))"));
+    }
+  }
+
+  private static Object frames(Browser browser) {
+    return browser.eval(
+        """
+        new Promise(done => {
+          const seconds = %s;
+          let frames = 0;
+          const count = () => { frames++; next = requestAnimationFrame(count); };
+          let next = requestAnimationFrame(count);
+          setTimeout(() => {
+            cancelAnimationFrame(next);
+            done(Math.round(frames / seconds) + " frames/s");
+          }, seconds * 1000);
+        })\
+        """
+            .formatted(BUSY_SECONDS));
+  }
+
+  private static void measure(String name, Supplier<Object> phase) {
+    Duration browser = Chromium.shared().processorTime();
+    Duration server = serverTime();
+    long start = System.nanoTime();
+    Object result = phase.get();
+    double percent = 100.0 / (System.nanoTime() - start);
+    System.out.printf(
+        Locale.ROOT,
+        "%-15s %-13s Chromium %5.1f %% of a core, server %5.1f %%%n",
+        name,
+        result,
+        Chromium.shared().processorTime().minus(browser).toNanos() * percent,
+        serverTime().minus(server).toNanos() * percent);
+  }
+
+  private static Duration serverTime() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+  }
+}
