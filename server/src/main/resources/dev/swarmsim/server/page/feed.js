@@ -2,6 +2,7 @@
 import {Recording} from "./stage/recording.js";
 
 const MIN_POLL_MILLIS = 80;
+const HIDDEN_MILLIS = 500;
 const RETRY_MILLIS = 2000;
 /** After so many rows the recording is loaded again, without what the server has dropped. */
 const MAX_APPENDED_ROWS = 200_000;
@@ -70,6 +71,8 @@ export class Feed {
       onUpdate(this, this.#accept(reply));
       for (const resolve of refreshed) resolve();
       await (this.problem ? delay(RETRY_MILLIS) : earliest);
+      // A hidden tab must not hold one of the six connections that a browser opens to a server.
+      while (document.hidden && !this.#closed && !this.#refreshes.length) await delay(HIDDEN_MILLIS);
     }
   }
 
