@@ -146,7 +146,7 @@ public final class Browser implements AutoCloseable {
             Map.of("expression", script, "awaitPromise", true, "returnByValue", true));
     var result = (Map<?, ?>) reply.get("result");
     if (reply.containsKey("exceptionDetails")) {
-      throw new AssertionError(result.get("description") + "\nproblems: " + problems);
+      throw new AssertionError(reply.get("exceptionDetails") + "\nproblems: " + problems);
     }
     return result.get("value");
   }

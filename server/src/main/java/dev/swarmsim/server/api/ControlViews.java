@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Read-only routes of the control port:
  *
  * <ul>
- *   <li>{@code GET /}: the live page; {@code GET /state}: its data, as JSON
+ *   <li>{@code GET /}: the live page; {@code GET /state}: the current state, as JSON
  *   <li>{@code GET /nodes}: the status of each node
  *   <li>{@code GET /explain?what=web.3}
  *   <li>{@code GET /metrics}: Prometheus metrics

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Current state of a live world as JSON for the page. Build it on the world's thread. */
+/**
+ * Current state of a live world as JSON, for {@code GET /state}. Build it on the world's thread.
+ */
 public final class LiveState {
   private static final int MAX_NODES = 200;
 

@@ -1,6 +1,7 @@
 /**
- * The live page: static files that need no library, and the JSON state that they draw. Start at
- * {@link dev.swarmsim.server.page.LiveState}.
+ * The live page: plain ES modules around the stage, and the data that they draw. Start at {@link
+ * dev.swarmsim.server.page.StageFeed} and the resource {@code live.js}. {@link
+ * dev.swarmsim.server.page.LiveState} is the current state alone, for {@code GET /state}.
  *
  * <p>The page shows the actual state of the world; a manager's view is labelled as such. This
  * package only reads: the page's actions go to the control API.

@@ -1,6 +1,5 @@
 // A player whose recording is still growing. It follows the present from a short distance, so slow
 // motion and going back are playback: they do not touch the swarm or its clients.
-import {setText} from "./stage/dom.js";
 import {SECOND, clockText} from "./stage/format.js";
 import {Player} from "./stage/player.js";
 import {Stage} from "./stage/stage.js";
@@ -24,7 +23,6 @@ export class LivePlayer extends Player {
   #controls = Promise.resolve();
   #controlling = false;
   #activeMillis = performance.now();
-  #updatedMillis = 0;
   #notify;
 
   constructor(parent, notify) {
@@ -32,7 +30,6 @@ export class LivePlayer extends Player {
     this.#notify = notify;
     this.otherStage.element.hidden = true;
     for (const type of ["pointermove", "pointerdown", "keydown", "visibilitychange"]) document.addEventListener(type, () => this.#wake());
-    setInterval(() => this.#drawIdleClock(), 1000);
   }
 
   get idle() { return document.hidden || performance.now() - this.#activeMillis > IDLE_MILLIS; }
@@ -49,8 +46,7 @@ export class LivePlayer extends Player {
     const {recording, state, speed} = this.feed, replaced = state.world !== this.#world;
     this.recording = recording;
     this.#world = state.world;
-    this.#updatedMillis = performance.now();
-    if (changed) this.#activeMillis = this.#updatedMillis;
+    if (changed) this.#activeMillis = performance.now();
     if (speed > 0 && speed !== this.#knownSpeed) {
       this.#knownSpeed = speed;
       if (speed !== 1 || this.pace !== 1 && !this.automatic) this.pace = speed === 1 ? "auto" : speed;
@@ -77,11 +73,6 @@ export class LivePlayer extends Player {
     const wasIdle = this.idle;
     this.#activeMillis = performance.now();
     if (wasIdle) this.feed?.refresh();
-  }
-
-  #drawIdleClock() {
-    if (!this.recording || document.hidden || this.playing || !this.running) return;
-    setText(this.bar.clock, clockText(this.time + (performance.now() - this.#updatedMillis) * 1000 * this.feed.speed, 0));
   }
 
   returnToNow() {
@@ -191,6 +182,7 @@ export class LivePlayer extends Player {
   drawBar() {
     const note = !this.following ? "in the past" : this.feed.speed === 0 ? "paused"
       : this.feed.state.behindMillis > 2000 * this.feed.speed ? "the simulation cannot keep up"
+      : this.idle ? "idle: only heartbeats"
       : this.automatic && this.feed.state.clients ? "real time for docker clients" : "";
     super.drawBar(this.running, note);
   }
@@ -202,7 +194,7 @@ export class LivePlayer extends Player {
     if (other) {
       this.stage.element.dataset.branch = this.feed.label;
       this.otherStage.element.dataset.branch = this.other.label + (other.end < this.time - SECOND ? `, only at ${clockText(other.end, 0)}` : "");
-      this.otherStage.draw(this.frameOf(other));
+      this.otherStage.draw(this.frameOf(other), this.playing);
     } else {
       delete this.stage.element.dataset.branch;
     }

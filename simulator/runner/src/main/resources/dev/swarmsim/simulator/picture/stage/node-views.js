@@ -50,7 +50,7 @@ export class ManagerView {
   }
 
   drawTimer(timer) {
-    const length = Math.round((timer?.share ?? 0) * 200) / 2, overdue = !!timer && timer.share < .85;
+    const length = Math.round((timer?.share ?? 0) * 100), overdue = !!timer && timer.share < .85;
     if (differs(this.#timer, length)) {
       this.#timer.setAttribute("stroke-dasharray", `${length} 100`);
       this.#timer.classList.toggle("overdue", overdue);

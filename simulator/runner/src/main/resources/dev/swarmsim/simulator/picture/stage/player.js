@@ -170,7 +170,7 @@ export class Player {
 
   draw() {
     const frame = this.frameOf(this.recording), line = this.recording.lineAt(this.time);
-    this.stage.draw(frame);
+    this.stage.draw(frame, this.playing);
     this.drawBar();
     this.#timeline.moveCursor(this.time);
     setText(this.#latest, line ? `${clockText(line.t)}  ${line.node}${line.node && /task|command/.test(line.topic) ? ":" : ""} ${line.text}` : "");

@@ -3,6 +3,7 @@ import {arrange, differs, html, setChildren, setText, styled, svg} from "./dom.j
 import {ManagerView} from "./node-views.js";
 
 const DISC_RADIUS = 42;
+const TIMER_MILLIS = 125;
 /** Room around a manager's centre for its caption, in pixels before scaling. */
 const MARGIN = {x: 66, y: 106};
 /** A larger ring shows only the links of the leader and of neighbours. */
@@ -122,11 +123,15 @@ export class Ring {
       html("b", {}, `${reach.length}/${count}`), html("small", {}, `quorum ${need}`));
   }
 
-  /** Draws what moves between changes of state. */
-  animate({timers, messages}) {
-    for (const [name, view] of this.#views) view.drawTimer(timers.get(name));
+  /** Draws what moves. Most frames only move dots, which the browser does without painting. */
+  animate({timers, messages}, playing) {
+    if (!playing || differs(this.#origin, Math.floor(performance.now() / TIMER_MILLIS))) {
+      for (const [name, view] of this.#views) view.drawTimer(timers.get(name));
+    }
     const shown = messages.filter(message => this.#places.has(message.from) && this.#places.has(message.to));
-    while (this.#dots.children.length > shown.length) this.#dots.lastChild.remove();
+    for (const unused of [...this.#dots.children].slice(shown.length)) {
+      if (playing && !unused.textContent) unused.style.opacity = 0; else unused.remove();
+    }
     shown.forEach((message, i) => this.#drawMessage(message, this.#dots.children[i] ?? this.#dots.appendChild(html("span"))));
   }
 
@@ -137,6 +142,7 @@ export class Ring {
     if (dot.className !== classes) dot.className = classes;
     setText(dot, label);
     dot.style.opacity = message.lost ? 1 - message.progress ** 4 : 1;
-    moved(dot, between(from, to, edge + message.progress * (message.lost ? .5 : 1) * (1 - 2 * edge)));
+    const {x, y} = between(from, to, edge + message.progress * (message.lost ? .5 : 1) * (1 - 2 * edge));
+    dot.style.transform = `translate(${x}px, ${y}px) translate(-50%, -50%)`;
   }
 }

@@ -43,7 +43,8 @@ export class Stage {
     parent.append(this.element);
   }
 
-  draw(frame) {
+  /** @param playing whether more frames follow, so that small changes can wait */
+  draw(frame, playing = false) {
     if (frame.nodes !== this.frame?.nodes) {
       this.#drawSentence(sentenceOf(frame));
       this.#drawWorkers(frame.nodes.filter(node => !node.manager));
@@ -52,7 +53,7 @@ export class Stage {
       this.highlight(this.#highlighted);
     }
     this.frame = frame;
-    this.#ring.animate(frame);
+    this.#ring.animate(frame, playing);
   }
 
   /** Marks nodes, for example those that a lesson asks about. */
