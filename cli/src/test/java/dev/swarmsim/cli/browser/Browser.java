@@ -144,11 +144,10 @@ public final class Browser implements AutoCloseable {
         call(
             "Runtime.evaluate",
             Map.of("expression", script, "awaitPromise", true, "returnByValue", true));
-    var result = (Map<?, ?>) reply.get("result");
     if (reply.containsKey("exceptionDetails")) {
       throw new AssertionError(reply.get("exceptionDetails") + "\nproblems: " + problems);
     }
-    return result.get("value");
+    return ((Map<?, ?>) reply.get("result")).get("value");
   }
 
   /** Waits until a JavaScript expression is truthy, also across navigations, and returns it. */

@@ -3,6 +3,8 @@ import {Recording} from "./stage/recording.js";
 
 const MIN_POLL_MILLIS = 80;
 const HIDDEN_MILLIS = 500;
+/** A broken network gives no error, only silence. */
+const TIMEOUT_MILLIS = 15_000;
 const RETRY_MILLIS = 2000;
 /** After so many rows the recording is loaded again, without what the server has dropped. */
 const MAX_APPENDED_ROWS = 200_000;
@@ -65,7 +67,8 @@ export class Feed {
   async #run(waitMillis, onUpdate) {
     while (!this.#closed) {
       const {signal} = this.#poll = new AbortController(), earliest = delay(MIN_POLL_MILLIS);
-      const reply = await request("GET", this.#path(this.#refreshes.length || this.problem ? 0 : waitMillis(this)), this.branch, undefined, signal);
+      const wait = this.#refreshes.length || this.problem ? 0 : waitMillis(this);
+      const reply = await request("GET", this.#path(wait), this.branch, undefined, AbortSignal.any([signal, AbortSignal.timeout(wait + TIMEOUT_MILLIS)]));
       if (signal.aborted) continue;
       const refreshed = this.#refreshes.splice(0);
       onUpdate(this, this.#accept(reply));

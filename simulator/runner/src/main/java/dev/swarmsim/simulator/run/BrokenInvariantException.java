@@ -10,7 +10,8 @@ public final class BrokenInvariantException extends RuntimeException {
 
   private final transient Violation violation;
 
-  BrokenInvariantException(Violation violation) {
+  /** Describes a violation. */
+  public BrokenInvariantException(Violation violation) {
     super(
         String.format(
             Locale.ROOT,
