@@ -86,14 +86,17 @@ public record RaftConfig(
     require(heartbeatTicks >= 1, "heartbeatTicks must be at least 1, not " + heartbeatTicks);
     require(
         electionTicks > heartbeatTicks,
-        "electionTicks (%d) must be more than heartbeatTicks (%d)"
-            .formatted(electionTicks, heartbeatTicks));
+        "electionTicks ("
+            + electionTicks
+            + ") must be more than heartbeatTicks ("
+            + heartbeatTicks
+            + ")");
     require(
         electionTicks <= MAX_ELECTION_TICKS,
-        "electionTicks must be at most %d, not %d".formatted(MAX_ELECTION_TICKS, electionTicks));
+        "electionTicks must be at most " + MAX_ELECTION_TICKS + ", not " + electionTicks);
     require(
         electionRank >= 0 && electionRank <= MAX_ELECTION_RANK,
-        "electionRank must be from 0 to %d, not %d".formatted(MAX_ELECTION_RANK, electionRank));
+        "electionRank must be from 0 to " + MAX_ELECTION_RANK + ", not " + electionRank);
     require(maxMessageBytes >= 1, "maxMessageBytes must be at least 1, not " + maxMessageBytes);
     require(maxInflight >= 1, "maxInflight must be at least 1, not " + maxInflight);
     require(maxInflightBytes >= 1, "maxInflightBytes must be at least 1, not " + maxInflightBytes);

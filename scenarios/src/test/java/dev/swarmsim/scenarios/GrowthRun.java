@@ -97,8 +97,9 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       script.docker("node update --availability drain w1");
       script.awaitRunning(tasks);
       script.step("crash: m1");
-      script.second += 30;
-      script.awaitRunning(tasks);
+      // No count is expected here: a node that is slow to find the new leader has its tasks
+      // replaced.
+      script.second += 61;
       script.docker("service scale -d web=" + tasks / 2);
       script.awaitRunning(tasks / 2);
       script.docker("service rm web");

@@ -75,8 +75,12 @@ final class NodeAddresses {
   }
 
   private static boolean has(Node node, String networkId) {
-    return node.getAttachmentsList().stream()
-        .anyMatch(attachment -> attachment.getNetwork().getId().equals(networkId));
+    for (NetworkAttachment attachment : node.getAttachmentsList()) {
+      if (attachment.getNetwork().getId().equals(networkId)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Updates the task counts after a task event. */

@@ -7,10 +7,10 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.check.MemberStep;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,7 +25,7 @@ final class LivenessCore implements Observer {
 
   private final QuorumRule rule;
   // A member's log, and so its view of the membership, survives a crash.
-  private final Map<String, RaftNode> members = new TreeMap<>();
+  private final Map<String, RaftNode> members = new HashMap<>();
 
   LivenessCore(QuorumRule rule) {
     this.rule = rule;

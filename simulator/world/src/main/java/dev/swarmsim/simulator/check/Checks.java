@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,6 +114,11 @@ public final class Checks {
     private final List<Check> checks = new ArrayList<>();
     private final List<StepCheck> ofSteps = new ArrayList<>();
     private final List<StepCheck> ofIdleSteps = new ArrayList<>();
+    private final Map<CheckInput, List<Check>> readers = new EnumMap<>(CheckInput.class);
+
+    List<Check> readersOf(CheckInput input) {
+      return readers.computeIfAbsent(input, unused -> new ArrayList<>());
+    }
   }
 
   /** In order of creation. */
@@ -198,7 +204,7 @@ public final class Checks {
 
   /** Dispatches a transaction when the first manager applies it. */
   public void committed(String groupName, StoreCommit commit) {
-    for (Check check : groups.get(groupName).checks) {
+    for (Check check : groups.get(groupName).readersOf(CheckInput.COMMITS)) {
       check.committed(commit);
     }
   }
@@ -212,7 +218,9 @@ public final class Checks {
   public void controlled(ControlCall call) {
     Group group = groups.get(call.group());
     if (group != null) {
-      group.checks.forEach(check -> check.controlled(call));
+      for (Check check : group.readersOf(CheckInput.CONTROL_CALLS)) {
+        check.controlled(call);
+      }
     }
   }
 
@@ -220,7 +228,9 @@ public final class Checks {
   public void talked(AgentTalk talk) {
     Group group = groups.get(talk.group());
     if (group != null) {
-      group.checks.forEach(check -> check.talked(talk));
+      for (Check check : group.readersOf(CheckInput.AGENT_TALKS)) {
+        check.talked(talk);
+      }
     }
   }
 
@@ -275,6 +285,7 @@ public final class Checks {
                 .formatted(check.name(), kind.name()));
       }
       group.checks.add(check);
+      CheckInput.readBy(check).forEach(input -> group.readersOf(input).add(check));
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);
         if (steps.readsIdleSteps()) {

@@ -37,6 +37,16 @@ public final class LocalNetworks {
   private static final int LAST_POOL = 31;
   private static final List<Subnet> POOLS = pools();
   private static final int ID_DIGITS = 64;
+  private static final Driver BRIDGE_DRIVER =
+      Driver.newBuilder()
+          .setName("bridge")
+          .putOptions(BRIDGE_OPTION + "default_bridge", "true")
+          .putOptions(BRIDGE_OPTION + "enable_icc", "true")
+          .putOptions(BRIDGE_OPTION + "enable_ip_masquerade", "true")
+          .putOptions(BRIDGE_OPTION + "host_binding_ipv4", "0.0.0.0")
+          .putOptions(BRIDGE_OPTION + "name", "docker0")
+          .putOptions("com.docker.network.driver.mtu", "1500")
+          .build();
 
   /** An overlay with this machine's load-balancer address. */
   public record Overlay(Network network, String balancer, long createdAtNanos) {}
@@ -56,15 +66,7 @@ public final class LocalNetworks {
   private void makePredefined() {
     add(
         network("bridge", "bridge", Optional.of(BRIDGE_SUBNET.toString()), Optional.empty())
-            .setDriverState(
-                Driver.newBuilder()
-                    .setName("bridge")
-                    .putOptions(BRIDGE_OPTION + "default_bridge", "true")
-                    .putOptions(BRIDGE_OPTION + "enable_icc", "true")
-                    .putOptions(BRIDGE_OPTION + "enable_ip_masquerade", "true")
-                    .putOptions(BRIDGE_OPTION + "host_binding_ipv4", "0.0.0.0")
-                    .putOptions(BRIDGE_OPTION + "name", "docker0")
-                    .putOptions("com.docker.network.driver.mtu", "1500")));
+            .setDriverState(BRIDGE_DRIVER));
     add(network("host", "host", Optional.empty(), Optional.empty()));
     add(network("none", "null", Optional.empty(), Optional.empty()));
   }
@@ -162,9 +164,18 @@ public final class LocalNetworks {
   }
 
   private Optional<Subnet> nextSubnet() {
-    return POOLS.stream()
-        .filter(pool -> own().stream().noneMatch(other -> overlaps(other, pool)))
-        .findFirst();
+    var used = new ArrayList<Subnet>();
+    for (Network network : byName.values()) {
+      for (IpamConfig config : network.getIpam().getConfigsList()) {
+        Subnet.parse(config.getSubnet()).ifPresent(used::add);
+      }
+    }
+    for (Subnet pool : POOLS) {
+      if (used.stream().noneMatch(pool::overlaps)) {
+        return Optional.of(pool);
+      }
+    }
+    return Optional.empty();
   }
 
   public void remove(String name) {

@@ -6,13 +6,12 @@ import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.WireCodec;
 import dev.swarmsim.raft.transport.Wiring;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Wires that run the production Netty pipelines over the simulated network. */
 public final class NettyWires implements Wires {
-  private static final ByteBufAllocator ALLOCATOR = new UnpooledByteBufAllocator(false, true);
+  private static final ByteBufAllocator ALLOCATOR = new HeapAllocator();
 
   private final SimNetwork network;
   private final LinkConfig links;

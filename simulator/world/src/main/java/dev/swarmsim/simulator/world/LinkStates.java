@@ -109,7 +109,12 @@ final class LinkStates {
   }
 
   private boolean isCut(DirectedLink link) {
-    return hits.getOrDefault(link, List.of()).stream().anyMatch(hit -> hit.extraDelay().isEmpty());
+    for (Hit hit : hits.getOrDefault(link, List.of())) {
+      if (hit.extraDelay().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void setDelay(DirectedLink link) {
@@ -119,6 +124,8 @@ final class LinkStates {
             .toList();
     if (extra.isEmpty()) {
       world.network().extraDelay(link.from(), link.to(), random -> 0);
+    } else if (extra.size() == 1) {
+      world.network().extraDelay(link.from(), link.to(), extra.getFirst()::draw);
     } else {
       world
           .network()

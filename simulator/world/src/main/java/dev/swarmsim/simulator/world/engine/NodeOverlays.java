@@ -50,6 +50,9 @@ public final class NodeOverlays {
     List<LocalNetworks.Overlay> before = networks().overlays();
     change.run();
     List<LocalNetworks.Overlay> after = networks().overlays();
+    if (before.equals(after)) {
+      return;
+    }
     without(before, after).forEach(gone -> publish("destroy", gone));
     without(after, before).forEach(added -> publish("create", added));
   }

@@ -21,6 +21,7 @@ import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -148,16 +149,17 @@ public final class Manager implements RaftHost.Application, MemberList {
   @Override
   public List<Member> members() {
     var leader = raft().leader();
-    return raft().configuration().voters().stream()
-        .map(
-            voter ->
-                new Member(
-                    voter.id().value(),
-                    voter.name(),
-                    voter.address(),
-                    leader.equals(Optional.of(voter.id())),
-                    voter.id().equals(id) || isReachable(voter.address())))
-        .toList();
+    var members = new ArrayList<Member>();
+    for (dev.swarmsim.raft.Member voter : raft().configuration().voters()) {
+      members.add(
+          new Member(
+              voter.id().value(),
+              voter.name(),
+              voter.address(),
+              leader.equals(Optional.of(voter.id())),
+              voter.id().equals(id) || isReachable(voter.address())));
+    }
+    return members;
   }
 
   /** A member with a new address still sends messages, but cannot be reached. */

@@ -62,6 +62,8 @@ final class PeerTracker {
   List<Long> removed(Configuration committed) {
     List<Long> members = ids(committed);
     known.addAll(members);
-    return known.stream().filter(member -> !members.contains(member)).toList();
+    return known.size() == members.size()
+        ? List.of()
+        : known.stream().filter(member -> !members.contains(member)).toList();
   }
 }

@@ -84,6 +84,6 @@ public final class MachineAddress {
   }
 
   private static String host(String address) {
-    return address.replaceFirst(":\\d+$", "");
+    return !address.contains(":") ? address : address.replaceFirst(":\\d+$", "");
   }
 }
