@@ -1,5 +1,6 @@
 package dev.swarmsim.server.classroom;
 
+import java.util.concurrent.TimeUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,9 +22,12 @@ final class SeatWatchdog {
   /** Processor seconds beyond that share after which it is stopped. */
   private static final double STOP_SECONDS = 20;
 
-  private final ResourceProbe probe;
+  /** Time for the threads of a stopped swarm to end and release its memory. */
+private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+private final ResourceProbe probe;
   private final LongSupplier clock;
-  private final Map<SeatSwarm, SwarmUsage> usages = new HashMap<>();
+  private final Map<SeatSwarm, SwarmUsage> usages = new HashMap<>(); private long nextHeapCheckNanos;
 
   private final class SwarmUsage {
     private final TokenBucket fast = new TokenBucket(SLOW_DOWN_SECONDS, CORE_SHARE, clock);
@@ -45,7 +49,7 @@ final class SeatWatchdog {
 
   SeatWatchdog(ResourceProbe probe, LongSupplier clock) {
     this.probe = probe;
-    this.clock = clock;
+    this.clock = clock; this.nextHeapCheckNanos = clock.getAsLong();
   }
 
   /** Checks all seats. Call it several times a second. */
@@ -63,8 +67,9 @@ final class SeatWatchdog {
       }
       swarm.stopIfFailed();
     }
-    if (probe.isHeapShort()) {
-      // The JVM does not know which thread retains an object, only which one allocated it.
+    if (clock.getAsLong() - nextHeapCheckNanos >= 0 && probe.isHeapShort()) {
+      nextHeapCheckNanos = clock.getAsLong() + RELEASE_NANOS;
+// The JVM does not know which thread retains an object, only which one allocated it.
       swarms.stream()
           .max(
               Comparator.comparingLong(

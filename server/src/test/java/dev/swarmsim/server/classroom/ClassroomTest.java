@@ -282,7 +282,7 @@ class ClassroomTest {
     server.supervise();
     costs.put(measured.getLast(), 1L);
 
-    heapShort = true;
+    heapShort = true; server.supervise();
     server.supervise();
 
     assertContains("out of memory", second.get("nodes").body());
