@@ -120,6 +120,8 @@ class SessionCommandsTest {
     Shell.Said frame =
         shell.type("report", session.toString(), "--frame", "20s", "-o", folder + "/ring.svg");
 
+    String compared = shell.type("compare", session.toString()).out();
+    assertTrue(compared.contains("+373 s  Kubernetes  new pods replace those on m1"), compared);
     assertEquals(0, report.exitCode(), report.err());
     assertTrue(report.out().startsWith(page + ": serve held, seed 42, trace "), report.out());
     String text = Files.readString(page);

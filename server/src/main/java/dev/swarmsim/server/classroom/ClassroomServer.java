@@ -127,9 +127,11 @@ public final class ClassroomServer implements AutoCloseable {
    * thread.
    */
   public void supervise() {
-    try { watchdog.check(classroom.seats()); } catch (OutOfMemoryError full) {
-// One seat must not end the class. Its own thread fails too, and the next call stops it.
-}
+    try {
+      watchdog.check(classroom.seats());
+    } catch (OutOfMemoryError full) {
+      // One seat must not end the class. Its own thread fails too, and the next call stops it.
+    }
   }
 
   /** Returns the URLs of the join page. */

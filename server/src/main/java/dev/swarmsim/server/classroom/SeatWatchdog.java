@@ -1,11 +1,11 @@
 package dev.swarmsim.server.classroom;
 
-import java.util.concurrent.TimeUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,11 +23,12 @@ final class SeatWatchdog {
   private static final double STOP_SECONDS = 20;
 
   /** Time for the threads of a stopped swarm to end and release its memory. */
-private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-private final ResourceProbe probe;
+  private final ResourceProbe probe;
   private final LongSupplier clock;
-  private final Map<SeatSwarm, SwarmUsage> usages = new HashMap<>(); private long nextHeapCheckNanos;
+  private final Map<SeatSwarm, SwarmUsage> usages = new HashMap<>();
+  private long nextHeapCheckNanos;
 
   private final class SwarmUsage {
     private final TokenBucket fast = new TokenBucket(SLOW_DOWN_SECONDS, CORE_SHARE, clock);
@@ -49,7 +50,8 @@ private final ResourceProbe probe;
 
   SeatWatchdog(ResourceProbe probe, LongSupplier clock) {
     this.probe = probe;
-    this.clock = clock; this.nextHeapCheckNanos = clock.getAsLong();
+    this.clock = clock;
+    this.nextHeapCheckNanos = clock.getAsLong();
   }
 
   /** Checks all seats. Call it several times a second. */
@@ -69,7 +71,7 @@ private final ResourceProbe probe;
     }
     if (clock.getAsLong() - nextHeapCheckNanos >= 0 && probe.isHeapShort()) {
       nextHeapCheckNanos = clock.getAsLong() + RELEASE_NANOS;
-// The JVM does not know which thread retains an object, only which one allocated it.
+      // The JVM does not know which thread retains an object, only which one allocated it.
       swarms.stream()
           .max(
               Comparator.comparingLong(

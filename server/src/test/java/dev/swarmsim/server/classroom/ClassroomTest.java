@@ -282,7 +282,8 @@ class ClassroomTest {
     server.supervise();
     costs.put(measured.getLast(), 1L);
 
-    heapShort = true; server.supervise();
+    heapShort = true;
+    server.supervise();
     server.supervise();
 
     assertContains("out of memory", second.get("nodes").body());

@@ -28,7 +28,7 @@ sealed interface ClusterEvent {
   record ContainerExited(String service, String replica, long ranNanos) implements ClusterEvent {}
 
   /** An attempt to get the image of a service ended. */
-  record ImagePulled(String service, boolean succeeded) implements ClusterEvent {}
+  record ImagePulled(String service, String image, boolean succeeded) implements ClusterEvent {}
 
   /** No node has enough resources for a replica. */
   record OutOfResources(String service) implements ClusterEvent {}

@@ -6,8 +6,8 @@ final class KubernetesModel {
   private final ComparisonLog log = new ComparisonLog(timers);
   private final ControlPlaneRules controlPlane = new ControlPlaneRules(timers, log);
   private final NodeRules nodes = new NodeRules(timers, log, controlPlane);
-  private final PodRules pods = new PodRules(timers, log);
   private final RolloutRules rollouts = new RolloutRules(timers, log);
+  private final PodRules pods = new PodRules(timers, log, rollouts::resume);
 
   void apply(long timeNanos, ClusterEvent event) {
     timers.advanceTo(timeNanos);
@@ -26,12 +26,8 @@ final class KubernetesModel {
       case ClusterEvent.ContainerKilled(var service, var replica) -> pods.killed(service, replica);
       case ClusterEvent.ContainerExited(var service, var replica, var ranNanos) ->
           pods.exited(service, replica, ranNanos);
-      case ClusterEvent.ImagePulled(var service, var succeeded) -> {
-        // Swarm's rollback pulls the old image, while Kubernetes would keep trying the new one.
-        if (!rollouts.isStuck(service)) {
-          pods.pulled(service, succeeded);
-        }
-      }
+      case ClusterEvent.ImagePulled(var service, var image, var succeeded) ->
+          pods.pulled(service, image, succeeded);
       case ClusterEvent.OutOfResources(var service) -> pods.outOfResources(service);
       case ClusterEvent.ResourcesFound(var service) -> pods.scheduled(service);
       case ClusterEvent.RolloutStarted(var service, var replicas) -> {
@@ -39,10 +35,7 @@ final class KubernetesModel {
         rollouts.start(service, replicas);
       }
       case ClusterEvent.RolloutFailed(var service) -> rollouts.fail(service);
-      case ClusterEvent.RolloutCompleted(var service) -> {
-        rollouts.end(service);
-        pods.pulled(service, true);
-      }
+      case ClusterEvent.RolloutCompleted(var service) -> rollouts.end(service);
       case ClusterEvent.ServiceRemoved(var service) -> {
         pods.delete(service);
         rollouts.end(service);

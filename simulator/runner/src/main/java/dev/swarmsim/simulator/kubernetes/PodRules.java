@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kubernetes;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The kubelet's back-off for crashed containers and failed image pulls. It needs no control plane.
@@ -22,16 +23,20 @@ final class PodRules {
     private boolean crashDue;
   }
 
+  private record Pull(String image, boolean succeeds) {}
+
   private final ModelTimers timers;
   private final ComparisonLog log;
+  private final Consumer<String> onPulled;
 
   /** Pods by service, then by replica. */
   private final Map<String, Map<String, Pod>> pods = new TreeMap<>();
 
-  /** For each service in ImagePullBackOff, whether the next pull succeeds. */
-  private final Map<String, Boolean> pulls = new TreeMap<>();
+  /** The next pull of each service in ImagePullBackOff. */
+  private final Map<String, Pull> pulls = new TreeMap<>();
 
-  PodRules(ModelTimers timers, ComparisonLog log) {
+  PodRules(ModelTimers timers, ComparisonLog log, Consumer<String> onPulled) {
+    this.onPulled = onPulled;
     this.timers = timers;
     this.log = log;
   }
@@ -81,17 +86,23 @@ final class PodRules {
                 "the kubelet restarts " + replica + " on the same node"));
   }
 
-  void pulled(String service, boolean succeeded) {
-    if (pulls.replace(service, succeeded) == null && !succeeded) {
-      pulls.put(service, false);
+  void pulled(String service, String image, boolean succeeded) {
+    Pull next = pulls.get(service);
+    // Swarm's rollback pulls the old image, while Kubernetes would keep trying the new one.
+    if (next != null && next.image().equals(image)) {
+      pulls.put(service, new Pull(image, succeeded));
+    } else if (next == null && !succeeded) {
+      pulls.put(service, new Pull(image, false));
       pull(service, FIRST_BACK_OFF_NANOS);
     }
   }
 
   private void pull(String service, long waitNanos) {
     String subject = "image/" + service;
-    if (pulls.remove(service, true)) {
+    if (pulls.get(service).succeeds()) {
+      pulls.remove(service);
       log.notice(subject, KubernetesPhase.RECOVERED, "the image of " + service + " is pulled");
+      onPulled.accept(service);
       return;
     }
     long retry = timers.nowNanos() + waitNanos;

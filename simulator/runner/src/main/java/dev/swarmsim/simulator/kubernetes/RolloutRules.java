@@ -68,8 +68,11 @@ final class RolloutRules {
                 rollout + " has exceeded its progress deadline; nothing rolls it back"));
   }
 
-  boolean isStuck(String service) {
-    return stuck.contains(service);
+  /** Continues a rollout that was stuck for lack of its image. */
+  void resume(String service) {
+    if (stuck.contains(service)) {
+      start(service, rolling.get(service));
+    }
   }
 
   void end(String service) {

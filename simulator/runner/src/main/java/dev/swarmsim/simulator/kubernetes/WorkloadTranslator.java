@@ -153,16 +153,17 @@ final class WorkloadTranslator {
     long time = commit.timeNanos();
     String name = task.getServiceAnnotations().getName();
     TaskState state = task.getStatus().getState();
+    String image = task.getSpec().getContainer().getImage();
     if (state == TaskState.STARTING || state == TaskState.RUNNING) {
       containers.computeIfAbsent(task.getId(), id -> started(time, commit.store(), task));
-      model.apply(time, new ClusterEvent.ImagePulled(name, true));
+      model.apply(time, new ClusterEvent.ImagePulled(name, image, true));
       if (state == TaskState.RUNNING) {
         model.logSwarm(time, "a new task of " + name + " runs");
       }
     } else if (state == TaskState.REJECTED) {
       model.logSwarm(time, "a task of " + name + " is rejected");
       if (PULL_ERROR.matcher(task.getStatus().getErr()).find()) {
-        model.apply(time, new ClusterEvent.ImagePulled(name, false));
+        model.apply(time, new ClusterEvent.ImagePulled(name, image, false));
       }
       failRollout(time, service, task);
     } else if (state == TaskState.FAILED || state == TaskState.COMPLETE) {

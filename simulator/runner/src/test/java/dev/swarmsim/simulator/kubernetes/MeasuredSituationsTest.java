@@ -171,6 +171,18 @@ class MeasuredSituationsTest {
   }
 
   @Test
+  void stuckRolloutContinuesWhenTheRegistryReturns() throws ScenarioException {
+    run(
+        3,
+        "at: 60s, registry: down, for: 20s",
+        "at: 61s, on: m1, docker: service update -d --image redis web",
+        "at: 3m, on: m1, docker: version");
+
+    assertTrue(
+        phases("rollout/web").matches(".*rollout-stuck, 3\\d rollout"), phases("rollout/web"));
+  }
+
+  @Test
   void manualRollbackEndsAStuckRollout() throws ScenarioException {
     run(
         3,
