@@ -1,6 +1,5 @@
 package dev.swarmsim.server.classroom;
 
-import io.netty.util.NetUtil;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,11 +18,14 @@ final class JoinUrls {
         bound.getAddress().isAnyLocalAddress() ? external() : List.of(bound.getAddress());
     return addresses.stream()
         .map(
-            address ->
-                (tls ? "https://" : "http://")
-                    + NetUtil.toSocketAddressString(new InetSocketAddress(address, bound.getPort()))
-                    + "/")
+            address -> (tls ? "https://" : "http://") + host(address) + ":" + bound.getPort() + "/")
         .toList();
+  }
+
+  private static String host(InetAddress address) {
+    return address instanceof Inet4Address
+        ? address.getHostAddress()
+        : "[" + address.getHostAddress() + "]";
   }
 
   private static List<InetAddress> external() throws SocketException {
