@@ -80,7 +80,7 @@ class DemoCommandTest {
   void choiceChangesTheOutcome() {
     run(typing("6\n1\n"), "demo", "crash-any-managers");
 
-    assertShows("Not what you guessed: There is no leader");
+    assertShows("Not what you guessed. Result: There is no leader");
   }
 
   @Test

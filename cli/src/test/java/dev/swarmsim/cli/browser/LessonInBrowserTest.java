@@ -33,7 +33,7 @@ class LessonInBrowserTest {
       finishStep(browser, "You guessed right");
       guess(browser, 2, "Neither");
       crashByMouse(page, "m3");
-      finishStep(browser, "Not what you guessed: Only the list");
+      finishStep(browser, "Not what you guessed. Result: Only the list");
       guess(browser, 3, "All 8");
       finishStep(browser, "The swarm does not have a leader");
       browser.awaitText(".stage-sentence", "No quorum");
@@ -63,7 +63,7 @@ class LessonInBrowserTest {
     try (Browser browser = open(lesson, seed, directory)) {
       browser.clickText("m2 and m3");
       guess(browser, 1, "Still m1");
-      awaitRecordedResult(browser, "Not what you guessed: There is no leader");
+      awaitRecordedResult(browser, "Not what you guessed. Result: There is no leader");
       browser.awaitText(".stage-sentence", "No quorum");
 
       browser.clickText("Try another choice");

@@ -48,6 +48,7 @@ class LiveLesson {
   #draw(state) {
     const {player} = this.#page, {phase} = state, nodes = phase === "task" ? state.task.nodes : [];
     if (player.automatic && !state.entries !== !this.#state.entries) player.pace = state.entries ? "entries" : "auto";
+    if (phase === "running" && this.#state.phase !== phase) player.stages.scrollIntoView({block: "nearest"});
     this.#state = state;
     if (this.#highlighted !== nodes.join()) player.stage.highlight(nodes);
     this.#highlighted = nodes.join();

@@ -18,7 +18,6 @@ steps:
       - It swaps the image inside the running containers
     task: Update web to `shop:2`.
     do: {on: m1, docker: "service update --detach --image shop:2 web"}
-    goal: running(web) == 3
     then:
       - wait: 9s
       - {on: m1, docker: "service ps web --filter desired-state=running --format '{{.Name}} {{.Image}}'"}

@@ -15,9 +15,9 @@ steps:
       - All on the first worker, until it is full
       - On the three workers only
       - {text: "One on each node, the manager included", if: running(web on m1) == 1 and running(web) == 4}
-    task: Create a service `web` with 4 replicas of nginx, and publish its port 80 as 8080.
-    do: {on: m1, docker: "service create --quiet --name web --replicas 4 -p 8080:80 nginx"}
-    goal: running(web) == 4 and answers(8080) == 4
+    task: Create a service `web` with 4 replicas of nginx.
+    do: {on: m1, docker: "service create --quiet --name web --replicas 4 nginx"}
+    goal: running(web) == 4
     then: {show: swarm}
     why: >-
       The manager creates a task for each replica and puts it on the node with the fewest tasks of that service.
@@ -34,9 +34,8 @@ steps:
     then:
       - wait: 60s
       - show: swarm
-      - {on: w1, request: 8080, times: 3}
     why: >-
-      Workers keep their containers running, and requests still reach them. But only a manager creates tasks,
+      Workers keep their containers running. But only a manager creates tasks,
       so nothing replaces the container that was on m1.
   - title: Ask a worker
     ask: Can you scale the service from w1 instead?

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.lesson.page;
 
+import java.util.Map;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.lesson.Lesson;
@@ -22,9 +23,7 @@ public final class LessonPage {
     Lesson lesson = rehearsal.lesson();
     var paths = new ArrayList<Object>();
     for (List<Integer> choices : rehearsal.paths()) {
-      var steps = new ArrayList<Object>();
-      rehearsal.play(choices, 0, stage -> new StepRecorder(stage, steps));
-      paths.add(steps);
+      var recorder = new StepRecorder(); rehearsal.play(choices, 0, recorder); paths.add(recorder.steps);
     }
     String data =
         Json.escaped(
@@ -78,32 +77,24 @@ public final class LessonPage {
     return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 
-  /** Records each step on its own, so that the page's timeline cannot give later steps away. */
-  private static final class StepRecorder implements LessonRehearsal.Listener {
-    private final WorldStage stage;
-    private final List<Object> steps;
-    private StageRecorder recorder;
-    private String before = "";
+/** Cuts the recording into one part per step, so that the timeline cannot give later steps away. */
+private static final class StepRecorder implements LessonRehearsal.Listener {
+private final List<Object> steps = new ArrayList<>();
+private final StageRecorder recorder = new StageRecorder(0);
+private long lastRow;
 
-    StepRecorder(WorldStage stage, List<Object> steps) {
-      this.stage = stage;
-      this.steps = steps;
-    }
+private Map<String, Object> before = Map.of();
 
-    @Override
-    public void entered(LessonPlay play) {
-      recorder = new StageRecorder(stage.beganNanos());
-      stage.watchedBy(recorder);
-      before = recorder.json();
-    }
+@Override public void opened(WorldStage stage) { stage.watchedBy(recorder); }
 
-    @Override
-    public void decided(LessonPlay play) {
-      steps.add(
-          LessonJson.of(play)
-              .put("before", new Json.Written(before))
-              .put("recording", new Json.Written(recorder.json()))
-              .build());
-    }
-  }
+@Override public void entered() { before = nextPart(); }
+
+@Override public void decided(LessonPlay play) { steps.add(LessonJson.of(play).put("parts", List.of(before, nextPart())).build()); }
+
+private Map<String, Object> nextPart() {
+Map<String, Object> part = recorder.after(lastRow).build();
+lastRow = ((Number) part.get("last")).longValue();
+return part;
+}
+}
 }

@@ -23,8 +23,11 @@ import java.util.stream.Stream;
 public final class LessonRehearsal {
   /** Observes the play of one combination. */
   public interface Listener {
+/** Called when the swarm has formed, before the setup. */
+default void opened(WorldStage stage) {}
+
     /** Called when a step waits for its first move, or runs by itself. */
-    default void entered(LessonPlay play) {}
+    default void entered() {}
 
     /** Called when a step has its result. */
     default void decided(LessonPlay play) {}
@@ -76,7 +79,7 @@ public final class LessonRehearsal {
     var problems = new TreeMap<Integer, LessonProblem>();
     for (long readingNanos : new long[] {0, TimeUnit.SECONDS.toNanos(30)}) {
       for (List<Integer> path : paths()) {
-        play(path, readingNanos, stage -> new Listener() {})
+        play(path, readingNanos, new Listener() {})
             .forEach(problem -> problems.putIfAbsent(problem.line(), problem));
       }
     }
@@ -87,12 +90,11 @@ public final class LessonRehearsal {
    * Plays one combination.
    *
    * @param readingNanos the virtual time that passes after each result
-   * @param listeners creates the listener for the new stage
    */
   public List<LessonProblem> play(
-      List<Integer> path, long readingNanos, Function<WorldStage, Listener> listeners) {
+      List<Integer> path, long readingNanos, Listener listener) {
     WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
-    Listener listener = listeners.apply(stage);
+    listener.opened(stage);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, cache);
     var problems = new ArrayList<LessonProblem>();
     var circumstances = new ArrayList<String>();
@@ -103,7 +105,7 @@ public final class LessonRehearsal {
       if (interrupted.getAsBoolean()) {
         throw new CancellationException();
       }
-      listener.entered(play);
+      listener.entered();
       List<LessonProblem> found = playStep(play, choice);
       listener.decided(play);
       play.chosen()

@@ -18,9 +18,15 @@ const path = () => paths.find(steps => progress.every(({chosen}, index) => chose
 const step = () => path()[progress.length - 1];
 const update = change => Object.assign(progress.at(-1), change);
 
+/** Joins the first parts of the recording. Each step has two: up to its start, and up to its result. */
+function recording(count) {
+  const parts = path().flatMap(one => one.parts).slice(0, count);
+  return {from: parts[0].from, end: parts.at(-1).end, rows: parts.flatMap(part => part.rows)};
+}
+
 function enter(index) {
   progress.splice(index, Infinity, {chosen: -1, guessed: -1});
-  player.load(step().before, {at: Infinity});
+  player.load(recording(2 * index + 1), {at: Infinity});
   advance();
 }
 
@@ -35,7 +41,7 @@ function advance() {
 
 function run() {
   update({phase: "running"});
-  player.load(step().recording, {play: true, entries: step().entries});
+  player.load(recording(2 * progress.length), {at: step().parts[0].end, play: true, entries: step().entries});
   player.stages.scrollIntoView({block: "nearest"});
 }
 

@@ -51,16 +51,17 @@ export class LessonPanel {
     this.#body.dataset.step = number;
     arrange(this.#element, [this.#body]);
     arrange(this.#body, [...parts.values()].filter(Boolean));
-    if (this.#position !== `${number} ${phase}`) this.#reveal(phase, focused);
-    this.#position = `${number} ${phase}`;
+    const position = [state.lesson, number, phase, state.evidence.length].join();
+    if (this.#position !== position) this.#reveal(phase, focused);
+    this.#position = position;
   }
 
+  /** On a phone, panel and stage do not fit on one screen: a question or result scrolls into view. */
   #reveal(phase, focused) {
     const begins = ["choose", "guess", "end"].includes(phase);
     this.#element.scrollTop = begins ? 0 : this.#element.scrollHeight;
-    if (!focused) return;
-    (this.#body.querySelector(".primary") ?? this.#body).focus({preventScroll: true});
-    if (begins) this.#body.firstChild.scrollIntoView({block: "nearest"});
+    if (focused) (this.#body.querySelector(".primary") ?? this.#body).focus({preventScroll: true});
+    if (phase !== "running") (begins ? this.#element : this.#body.lastChild).scrollIntoView({block: "nearest"});
   }
 
   #list(texts, move) {
@@ -93,7 +94,7 @@ function head({lesson, title, number, steps, phase}) {
   const ended = phase === "end";
   return html("div", {},
     html("div", {class: "lesson-progress"}, Array.from({length: steps}, (_, index) => html("i", {class: index < number && "reached"}))),
-    html("p", {class: "lesson-note"}, ended ? lesson : `Step ${number} of ${steps} · ${lesson}`),
+    html("p", {class: "lesson-note"}, ended ? lesson : [`Step ${number} of ${steps}`, html("span", {class: "lesson-name"}, ` · ${lesson}`)]),
     html("h2", {}, ended ? "What to remember" : title));
 }
 
@@ -108,7 +109,7 @@ function task({text, commands, goal}, manual) {
 
 function result({options, guessed, right, why, problems}) {
   const hit = right >= 0 && guessed === right;
-  const verdict = hit ? "You guessed right: " : guessed < 0 ? "Result: " : "Not what you guessed: ";
+  const verdict = hit ? "You guessed right: " : guessed < 0 ? "Result: " : "Not what you guessed. Result: ";
   return (right >= 0 || why || problems.length > 0) && html("div", {class: `lesson-box lesson-result tone-${hit ? "good" : right < 0 ? "none" : "tight"}`},
     problems.length > 0 && html("details", {class: "lesson-differs"},
       html("summary", {}, "Your swarm differs from what the lesson expects, so the explanation may not fit."), html("pre", {}, problems.join("\n"))),
