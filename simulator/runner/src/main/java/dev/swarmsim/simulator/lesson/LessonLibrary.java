@@ -25,7 +25,7 @@ public final class LessonLibrary {
           "more-managers",
           "lost-worker",
           "services-and-stacks",
-          "bad-update");
+          "bad-update", "commit-to-swarm");
 
   private LessonLibrary() {}
 

@@ -21,7 +21,7 @@ public final class StepSequence {
    */
   public StepSequence(WorldStage stage, ScenarioFiles files) {
     world = stage.world();
-    runner = new StepRunner(world, stage.observers(), ledger, stage.accounts(), files::open);
+    runner = new StepRunner(world, stage.observers(), ledger, stage.accounts(), new ScenarioWorkspace(files, (path, text) -> {}));
   }
 
   /** Schedules a step for the current time. */

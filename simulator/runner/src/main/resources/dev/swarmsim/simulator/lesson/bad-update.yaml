@@ -57,4 +57,4 @@ steps:
 remember:
   - By default a failed update pauses and leaves the broken tasks in place.
   - Set `--update-failure-action rollback`, and a delay that is longer than a bad version takes to fail.
-next: [demo]
+next: [demo commit-to-swarm]
