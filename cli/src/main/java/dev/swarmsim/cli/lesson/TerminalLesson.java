@@ -199,7 +199,9 @@ public final class TerminalLesson {
                   play.guessed().equals(result.right())
                       ? screen.prose("You guessed right: " + text, paint::good)
                       : screen.prose(
-                          (play.guessed().isPresent() ? "Not what you guessed. Result: " : "Result: ")
+                          (play.guessed().isPresent()
+                                  ? "Not what you guessed. Result: "
+                                  : "Result: ")
                               + text,
                           paint::strong));
             });

@@ -7,6 +7,7 @@ import {installLessonPicker} from "./lesson-picker.js";
 const POLL_MILLIS = {running: 300, task: 1000};
 /** A picture that trails the swarm by more is still showing what led to the result. */
 const MAX_LAG = 1.5 * SECOND;
+const SLOW_MILLIS = 700;
 
 class LiveLesson {
   #page;
@@ -64,8 +65,11 @@ class LiveLesson {
     if (name === "pick") return this.picker.showModal();
     if (this.#moving) return;
     this.#moving = true;
+    // A move that starts an experiment takes some seconds.
+    const slow = setTimeout(() => this.#page.notify("Simulating…"), SLOW_MILLIS);
     const page = this.#page, {ok, text} = await page.post(index === undefined ? `lesson/${name}` : `lesson/${name}?n=${index}`);
-    if (!ok) page.notify(text);
+    clearTimeout(slow);
+    page.notify(ok ? "" : text);
     if (name === "skip") await page.player.feed.refresh();
     page.player.returnToNow();
     this.#moving = false;

@@ -25,7 +25,8 @@ public final class LessonLibrary {
           "more-managers",
           "lost-worker",
           "services-and-stacks",
-          "bad-update", "commit-to-swarm");
+          "bad-update",
+          "commit-to-swarm");
 
   private LessonLibrary() {}
 

@@ -21,7 +21,13 @@ public final class StepSequence {
    */
   public StepSequence(WorldStage stage, ScenarioFiles files) {
     world = stage.world();
-    runner = new StepRunner(world, stage.observers(), ledger, stage.accounts(), new ScenarioWorkspace(files, (path, text) -> {}));
+    runner =
+        new StepRunner(
+            world,
+            stage.observers(),
+            ledger,
+            stage.accounts(),
+            new ScenarioWorkspace(files, (path, text) -> {}));
   }
 
   /** Schedules a step for the current time. */

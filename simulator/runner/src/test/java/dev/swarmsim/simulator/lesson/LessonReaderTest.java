@@ -50,7 +50,8 @@ class LessonReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "[]", "scenario: 1\nname: x\ncluster: {managers: 1}"})
+  @ValueSource(
+      strings = {"", "# only a comment", "[]", "scenario: 1\nname: x\ncluster: {managers: 1}"})
   void otherFilesAreNotLessons(String text) {
     assertEquals(
         "this is not a lesson; a lesson begins with \"lesson: 1\"",

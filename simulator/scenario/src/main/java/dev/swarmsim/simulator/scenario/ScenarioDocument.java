@@ -51,7 +51,9 @@ public final class ScenarioDocument {
       throws ScenarioException {
     problems = new Problems(file, text);
     Optional<Node> tree =
-        text.isBlank() ? Optional.empty() : YamlTree.compose(file, text, problems);
+        text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))
+            ? Optional.empty()
+            : YamlTree.compose(file, text, problems);
     if (tree.flatMap(node -> Section.open(node, format, new Problems(file, "")))
         .filter(keys -> keys.has(format))
         .isEmpty()) {

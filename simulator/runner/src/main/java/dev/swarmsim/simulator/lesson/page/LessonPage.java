@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import java.util.Map;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.lesson.Lesson;
@@ -11,6 +10,7 @@ import dev.swarmsim.simulator.picture.StageRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Builds a self-contained page with a recorded run for every combination of a lesson's choices. */
@@ -23,7 +23,9 @@ public final class LessonPage {
     Lesson lesson = rehearsal.lesson();
     var paths = new ArrayList<Object>();
     for (List<Integer> choices : rehearsal.paths()) {
-      var recorder = new StepRecorder(); rehearsal.play(choices, 0, recorder); paths.add(recorder.steps);
+      var recorder = new StepRecorder();
+      rehearsal.play(choices, 0, recorder);
+      paths.add(recorder.steps);
     }
     String data =
         Json.escaped(
@@ -77,24 +79,35 @@ public final class LessonPage {
     return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 
-/** Cuts the recording into one part per step, so that the timeline cannot give later steps away. */
-private static final class StepRecorder implements LessonRehearsal.Listener {
-private final List<Object> steps = new ArrayList<>();
-private final StageRecorder recorder = new StageRecorder(0);
-private long lastRow;
+  /**
+   * Cuts the recording into one part per step, so that the timeline cannot give later steps away.
+   */
+  private static final class StepRecorder implements LessonRehearsal.Listener {
+    private final List<Object> steps = new ArrayList<>();
+    private final StageRecorder recorder = new StageRecorder(0);
+    private long lastRow;
 
-private Map<String, Object> before = Map.of();
+    private Map<String, Object> before = Map.of();
 
-@Override public void opened(WorldStage stage) { stage.watchedBy(recorder); }
+    @Override
+    public void opened(WorldStage stage) {
+      stage.watchedBy(recorder);
+    }
 
-@Override public void entered() { before = nextPart(); }
+    @Override
+    public void entered() {
+      before = nextPart();
+    }
 
-@Override public void decided(LessonPlay play) { steps.add(LessonJson.of(play).put("parts", List.of(before, nextPart())).build()); }
+    @Override
+    public void decided(LessonPlay play) {
+      steps.add(LessonJson.of(play).put("parts", List.of(before, nextPart())).build());
+    }
 
-private Map<String, Object> nextPart() {
-Map<String, Object> part = recorder.after(lastRow).build();
-lastRow = ((Number) part.get("last")).longValue();
-return part;
-}
-}
+    private Map<String, Object> nextPart() {
+      Map<String, Object> part = recorder.after(lastRow).build();
+      lastRow = ((Number) part.get("last")).longValue();
+      return part;
+    }
+  }
 }

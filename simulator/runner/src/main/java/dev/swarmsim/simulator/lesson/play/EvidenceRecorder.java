@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /** Observes a stage and turns what happened into {@link Evidence}. */
 final class EvidenceRecorder implements Observer {
   /** Progress lines, which docker overwrites on a terminal. */
-  private static final Pattern PROGRESS = Pattern.compile("(overall progress|verify|rollback|[0-9a-f]{12}):.*");
+  private static final Pattern PROGRESS =
+      Pattern.compile("(overall progress|verify|rollback|[0-9a-f]{12}):.*");
 
   private static final Pattern TASK_PROGRESS = Pattern.compile("[0-9]+/[0-9]+:.*");
 

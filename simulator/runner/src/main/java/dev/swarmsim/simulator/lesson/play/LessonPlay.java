@@ -107,7 +107,9 @@ public final class LessonPlay {
                         "the check " + violation.check() + " failed: " + violation.text()));
               }
             });
-    play.settle();
+    while (play.stepNumber == 0) {
+      stage.runTo(stage.nextNanos());
+    }
     return play;
   }
 

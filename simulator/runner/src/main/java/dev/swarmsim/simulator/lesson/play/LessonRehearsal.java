@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,8 +22,8 @@ import java.util.stream.Stream;
 public final class LessonRehearsal {
   /** Observes the play of one combination. */
   public interface Listener {
-/** Called when the swarm has formed, before the setup. */
-default void opened(WorldStage stage) {}
+    /** Called when the swarm has formed, before the setup. */
+    default void opened(WorldStage stage) {}
 
     /** Called when a step waits for its first move, or runs by itself. */
     default void entered() {}
@@ -91,8 +90,7 @@ default void opened(WorldStage stage) {}
    *
    * @param readingNanos the virtual time that passes after each result
    */
-  public List<LessonProblem> play(
-      List<Integer> path, long readingNanos, Listener listener) {
+  public List<LessonProblem> play(List<Integer> path, long readingNanos, Listener listener) {
     WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
     listener.opened(stage);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, cache);
