@@ -151,6 +151,26 @@ class LiveStageTest {
     }
   }
 
+  @Test
+  void stageFollowsAForcedNewClusterAndASwarmThatEnds() throws Exception {
+    try (var page = new ServedPage("managers: 1", SEED, Browser.WIDE)) {
+      page.createService(2);
+      page.post("/docker", "swarm init --force-new-cluster");
+      page.pass(1, 40);
+      assertEquals(actual(page.world), drawn(page.browser, 0));
+
+      page.post("/docker", "swarm leave --force");
+      page.pass(1, 20);
+      page.browser.awaitText(SENTENCE, "No swarm yet.");
+
+      page.post("/docker", "swarm init");
+      page.pass(1, 20);
+      page.browser.awaitText(SENTENCE, "Healthy.");
+      assertEquals("", page.browser.text(".stage-services"));
+      assertEquals(List.of(), page.browser.problems());
+    }
+  }
+
   private static void crash(Browser browser, Device device, String node) {
     activate(browser, device, "[data-node=" + node + "]");
     browser.awaitText("[role=menuitem]:first-child", "Crash");

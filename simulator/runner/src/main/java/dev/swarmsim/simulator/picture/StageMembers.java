@@ -37,6 +37,7 @@ final class StageMembers {
   private final Map<String, Written> written = new TreeMap<>();
   private final Map<MemberId, String> hosts = new TreeMap<>();
   private final MessageMatcher<Long> inFlight = new MessageMatcher<>(MAX_IN_FLIGHT);
+  private final Map<String, Long> groups = new TreeMap<>();
   private long messages;
 
   StageMembers(StageRows rows) {
@@ -91,6 +92,7 @@ final class StageMembers {
             .put("need", raft.config().quorumRule().quorum(Math.max(1, voters.size())))
             .build());
     rows.set("member", node, true);
+    groups.put(node, group(node));
   }
 
   private void writeLog(String node, LogView log) {
@@ -106,6 +108,8 @@ final class StageMembers {
   void removeStopped(StageLook look) {
     written.keySet().removeIf(node -> look.objects(node).isEmpty());
     rows.retain("member", written.keySet());
+    groups.keySet().removeIf(node -> !written.containsKey(node) && !look.isManager(node));
+    rows.retain("raft", groups.keySet());
   }
 
   /** Returns the number of a member's Raft group; a forced new cluster has a higher one. */
@@ -169,5 +173,10 @@ final class StageMembers {
 
   private String host(MemberId id) {
     return hosts.getOrDefault(id, "");
+  }
+
+  /** Returns whether a Raft group still has a manager, running or not. */
+  boolean exists(long group) {
+    return groups.containsValue(group);
   }
 }

@@ -28,8 +28,9 @@ final class StageObjects {
     this.rows = rows;
   }
 
-  boolean isLoaded() {
-    return group >= 0;
+  /** Returns the Raft group whose objects are recorded; -1 for none. */
+  long group() {
+    return group;
   }
 
   /** Replaces all objects with those of a store. */

@@ -57,6 +57,10 @@ public final class StageRecorder implements Observer {
   public JsonObject after(long last) {
     if (look != null) {
       rows.advanceTo(look.nowNanos());
+      // A world without a swarm has no events that would start a poll.
+      if (machines.isPollDue(look.nowNanos())) {
+        poll();
+      }
     }
     return rows.after(last);
   }
@@ -78,7 +82,7 @@ public final class StageRecorder implements Observer {
     rows.advanceTo(look.nowNanos());
     machines.poll();
     members.removeStopped(look);
-    if (!objects.isLoaded()) {
+    if (!members.exists(objects.group())) {
       members
           .newest()
           .ifPresent(node -> objects.load(look.objects(node).orElseThrow(), members.group(node)));

@@ -24,8 +24,8 @@ function stateAt(recording, t) {
   const quorum = quorumAt(recording, t);
   const nodes = nodesAt(recording, quorum, t);
   markSides(nodes, connections(recording, t));
-  const services = servicesAt(recording, t);
-  const unplaced = placeTasks(recording, nodes, services, t);
+  const services = quorum ? servicesAt(recording, t) : new Map();
+  const unplaced = quorum ? placeTasks(recording, nodes, services, t) : [];
   return {quorum, nodes, services: [...services.values()], unplaced};
 }
 
@@ -35,7 +35,7 @@ function nodesAt(recording, quorum, t) {
     const raft = recording.value("member", name, t) && recording.value("raft", name, t);
     const [commit, last, terms] = recording.value("log", name, t) ?? [0, 0, []];
     return {
-      ...stored.get(name), name, raft,
+      ...quorum && stored.get(name), name, raft,
       machine: recording.value("machine", name, t),
       manager: !!raft || !!quorum?.voters.includes(name),
       stale: !!quorum?.stale.includes(name),

@@ -47,6 +47,7 @@ function serviceTrouble(frame) {
   const paused = frame.services.find(service => service.update.endsWith("paused"));
   if (short.length > 1) return `Tasks are missing in ${short.length} services.`;
   if (short.length) return `Tasks are missing: ${short[0].name} runs ${short[0].running} of ${short[0].desired}.`;
+  if (frame.unplaced.length) return `${plural(frame.unplaced.length, "task")} ${isAre(frame.unplaced.length)} waiting for a node.`;
   if (changing) return `${changing.name} is being ${changing.update === "updating" ? "updated" : "rolled back"}.`;
   return paused ? `The update of ${paused.name} is paused.` : "";
 }
