@@ -22,11 +22,13 @@ final class CommandTable {
               new Row("quorum", QuorumCommand::new)),
           group(
               "Your own swarm",
+              new Row("import", (simulator, context) -> new ImportCommand(context)),
               new Row("plan", PlanCommand::new),
               new Row("survive", SurviveCommand::new),
               new Row("safe", SafeCommand::new),
               new Row("reboots", RebootsCommand::new),
-              new Row("rebalance", RebalanceCommand::new)),
+              new Row("rebalance", RebalanceCommand::new),
+              new Row("recover", RecoverCommand::new)),
           group(
               "Test",
               new Row("run", RunCommand::new),

@@ -185,7 +185,9 @@ final class FuzzCommand extends CliCommand {
           ExitCode.USAGE, "--failures must be at least 1 and --time longer than 0s");
     }
     List<Path> files =
-        named.isEmpty() ? List.of(Path.of(DefaultCampaign.NAME)) : ScenarioLoader.files(named);
+        named.isEmpty()
+            ? List.of(Path.of(DefaultCampaign.NAME))
+            : ScenarioLoader.files(named).stream().map(SwarmWithFaults::nameFor).toList();
     var progress =
         new FuzzProgress(context.errorsAreTerminal(), this::printError, System::nanoTime);
     var runner =

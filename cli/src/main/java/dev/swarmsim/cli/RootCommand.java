@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
           + " interrupted",
       "More help:   swarmsim help COMMAND",
       "",
-      "Every swarm is simulated: no command touches a real Docker daemon."
+      "Every swarm is simulated: no command changes a real Docker daemon; import reads one."
     })
 final class RootCommand implements Callable<Integer> {
   @Option(

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -79,6 +80,10 @@ final class ScenarioLoader {
    * @throws ScenarioException if it is not a scenario
    */
   Scenario read(Path file) throws ScenarioException {
+    Optional<Path> swarm = SwarmWithFaults.swarmFile(file);
+    if (swarm.isPresent()) {
+      return SwarmWithFaults.of(read(swarm.get()), reader);
+    }
     if (isBuiltIn(file)) {
       return reader.read(file.toString(), BuiltInScenarios.text(file.toString()).orElseThrow());
     }
@@ -119,7 +124,9 @@ final class ScenarioLoader {
 
   /** Returns whether the path means a built-in scenario; a file of that name takes precedence. */
   static boolean isBuiltIn(Path path) {
-    return !Files.exists(path) && BuiltInScenarios.text(path.toString()).isPresent();
+    return !Files.exists(path)
+        && (BuiltInScenarios.text(path.toString()).isPresent()
+            || SwarmWithFaults.swarmFile(path).isPresent());
   }
 
   private static List<Path> inDirectory(Path directory) {

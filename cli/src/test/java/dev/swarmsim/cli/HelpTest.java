@@ -121,6 +121,6 @@ class HelpTest {
 
     assertEquals(0, said.exitCode());
     assertEquals(shell.type("help").out(), said.out());
-    assertTrue(said.out().contains("no command touches a real Docker"), said.out());
+    assertTrue(said.out().contains("no command changes a real Docker"), said.out());
   }
 }

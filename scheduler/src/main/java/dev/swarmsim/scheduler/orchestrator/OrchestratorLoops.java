@@ -1,6 +1,7 @@
 package dev.swarmsim.scheduler.orchestrator;
 
 import dev.swarmsim.scheduler.allocator.Allocator;
+import dev.swarmsim.scheduler.leader.ControlLoop;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.placement.Placed;
 import dev.swarmsim.scheduler.placement.SchedulerLoop;
@@ -31,5 +32,10 @@ public final class OrchestratorLoops {
         (transactor, random) -> new TaskReaper(transactor),
         (transactor, random) -> new SchedulerLoop(transactor, placements),
         (transactor, random) -> new Allocator(transactor));
+  }
+
+  /** Returns whether a loop creates and replaces the tasks of services. */
+  public static boolean isOrchestrator(ControlLoop loop) {
+    return loop instanceof Orchestrator;
   }
 }

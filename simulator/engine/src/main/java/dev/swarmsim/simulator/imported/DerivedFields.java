@@ -44,7 +44,8 @@ final class DerivedFields {
     var tasks = new ArrayList<Task>();
     all.getServicesBuilderList().forEach(service -> tasks.addAll(numberSpecs(service)));
     tasks.sort(Comparator.comparing(Task::getId));
-    return all.addAllTasks(tasks).build();
+    BalancerAddresses.addTo(all.addAllTasks(tasks));
+    return all.build();
   }
 
   /**

@@ -61,6 +61,9 @@ public record HiddenValues(String key) {
         owner ->
             new PrivateFields(
                 (kind, name, value) -> {
+                  if (isHidden(value.toStringUtf8())) {
+                    return Optional.empty();
+                  }
                   String placeholder = placeholder(owner, name, value);
                   hidden.computeIfAbsent(kind, unused -> new HashSet<>()).add(placeholder);
                   return Optional.of(placeholder);

@@ -37,13 +37,17 @@ final class ImportedMachines {
   }
 
   /**
-   * Returns the machines by node id. Of two nodes with one name or address, the live one keeps it.
+   * Returns the machines by node id. Of two nodes with one name or address, the newest live one
+   * keeps it.
    */
   static SortedMap<String, NodePlan> of(List<Node> nodes) {
     var machines = new ImportedMachines();
     var byId = new TreeMap<String, NodePlan>();
     nodes.stream()
-        .sorted(Comparator.comparing(node -> node.getStatus().getState() == NodeStatus.State.DOWN))
+        .sorted(
+            Comparator.comparing(
+                    (Node node) -> node.getStatus().getState() == NodeStatus.State.DOWN)
+                .thenComparingLong(node -> -node.getMeta().getCreatedAt()))
         .forEachOrdered(node -> byId.put(node.getId(), machines.plan(node)));
     return byId;
   }

@@ -51,6 +51,7 @@ final class ObservedBehaviours {
 
   // All are looked up only, never iterated.
   private final Map<Key, Ending> endings = new HashMap<>();
+  private final Map<String, Long> jobNanos = new HashMap<>();
   private final Set<String> missingImages = new HashSet<>();
   private final Set<HealthCheck> passingChecks = new HashSet<>();
   private final SortedSet<String> notes = new TreeSet<>();
@@ -75,6 +76,9 @@ final class ObservedBehaviours {
 
   private void add(Key key, Task newest, Ending ending) {
     endings.put(key, ending);
+    if (ending.status().getState() == TaskState.COMPLETE) {
+      jobNanos.put(key.serviceId(), ending.afterNanos());
+    }
     String error = ending.status().getErr();
     if (error.startsWith("No such image")) {
       missingImages.add(key.spec().getImage());
@@ -129,7 +133,7 @@ final class ObservedBehaviours {
         && !NODE_ERROR.matcher(task.getStatus().getErr()).matches();
   }
 
-  private static String slot(Task task) {
+  static String slot(Task task) {
     return task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot());
   }
 
@@ -166,7 +170,10 @@ final class ObservedBehaviours {
       boolean hidden =
           Stream.concat(spec.getCommandList().stream(), spec.getArgsList().stream())
               .anyMatch(HiddenValues::isHidden);
-      exits = task.hasJobIteration() && hidden ? exit(JOB_NANOS, 0) : exits;
+      exits =
+          task.hasJobIteration() && hidden
+              ? exit(jobNanos.getOrDefault(task.getServiceId(), JOB_NANOS), 0)
+              : exits;
     } else if (ending.status().getState() == TaskState.REJECTED) {
       creation = always(ending.status().getErr());
     } else if (ending.status().getErr().endsWith("unhealthy container")) {

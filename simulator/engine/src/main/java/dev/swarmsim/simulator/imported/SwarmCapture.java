@@ -23,4 +23,16 @@ public record SwarmCapture(
     return new SwarmCapture(
         changed, capturedNanos, hidden, Stream.concat(notes.stream(), more.stream()).toList());
   }
+
+  /** Returns this capture without the key of its placeholders. */
+  public SwarmCapture withoutKey() {
+    return hidden.canCompare()
+        ? new SwarmCapture(objects, capturedNanos, HiddenValues.NONE, notes)
+            .with(
+                objects,
+                List.of(
+                    "left out: the hash key, so each hidden value that is deployed again counts as"
+                        + " changed"))
+        : this;
+  }
 }

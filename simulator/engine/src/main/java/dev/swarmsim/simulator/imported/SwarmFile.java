@@ -37,6 +37,7 @@ public final class SwarmFile implements ImportedCluster {
   private final SortedMap<String, Node> nodesByMachine = new TreeMap<>(NaturalOrder.INSTANCE);
   private final Map<NodePlan.Part, List<NodePlan>> plansByPart;
   private final ObservedBehaviours behaviours;
+  private final ObservedTimings timings;
   private final UnchangedValues unchanged;
 
   private SwarmFile(String text) {
@@ -51,6 +52,7 @@ public final class SwarmFile implements ImportedCluster {
             .map(node -> plansById.get(node.getId()))
             .collect(Collectors.groupingBy(NodePlan::part, Collectors.toUnmodifiableList()));
     this.behaviours = new ObservedBehaviours(objects, capture.capturedNanos());
+    this.timings = new ObservedTimings(objects);
     this.unchanged = new UnchangedValues(objects, capture.hidden(), text);
   }
 
@@ -82,11 +84,6 @@ public final class SwarmFile implements ImportedCluster {
   /** Returns the file that a scenario's cluster comes from, if any. */
   public static Optional<SwarmFile> of(Scenario scenario) {
     return scenario.cluster().imported().map(SwarmFile.class::cast);
-  }
-
-  /** Returns a scenario on this swarm, without steps. */
-  public Scenario scenario(String name) {
-    return Scenario.on(ClusterPlan.of(this), name).build();
   }
 
   @Override
@@ -175,6 +172,7 @@ public final class SwarmFile implements ImportedCluster {
           }
         });
     notes.addAll(behaviours.notes());
+    notes.addAll(timings.notes());
     return notes;
   }
 
@@ -213,7 +211,7 @@ public final class SwarmFile implements ImportedCluster {
 
   /** Returns a behaviour, changed by what the task history shows about this task's container. */
   public Behaviour observed(Behaviour usual, Task task) {
-    return behaviours.applyTo(usual, task);
+    return behaviours.applyTo(timings.applyTo(usual, task), task);
   }
 
   /** Returns a request in which each value that equals a hidden one is its placeholder again. */

@@ -4,8 +4,8 @@
  *
  * <p>{@code SwarmFileFormat} reads and writes the text. {@code DerivedFields} adds what the Engine
  * API does not show, {@code ImportedMachines} turns nodes into machines, and {@code
- * ObservedBehaviours} infers how containers behave. {@code HiddenValues} replaces the {@code
- * PrivateFields} with placeholders, and {@code UnchangedValues} recognizes them in later requests.
- * Nothing here does I/O.
+ * ObservedBehaviours} and {@code ObservedTimings} infer how containers behave. {@code HiddenValues}
+ * replaces the {@code PrivateFields} with placeholders, and {@code UnchangedValues} recognizes them
+ * in later requests. Nothing here does I/O.
  */
 package dev.swarmsim.simulator.imported;

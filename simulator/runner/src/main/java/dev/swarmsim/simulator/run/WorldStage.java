@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -22,6 +23,7 @@ import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
+import dev.swarmsim.simulator.world.WorldCapture;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
 import dev.swarmsim.simulator.world.node.ControlQuota;
@@ -86,7 +88,7 @@ public final class WorldStage implements Stage {
                 options.seed().orElse(scenario.seed()),
                 nodes,
                 options.wire().orElse(scenario.network().wire()),
-                new ScenarioWorkload(scenario.containers()),
+                new ScenarioWorkload(scenario.containers(), SwarmFile.of(scenario)),
                 options.members(),
                 options.loops().orElseGet(() -> loops(explains))),
             checks,
@@ -136,6 +138,13 @@ public final class WorldStage implements Stage {
     var stage = poweredOff(scenario, scenario.cluster().nodes(), options, log);
     stage.world.queue().advanceTo(beginsNanos);
     stage.beganNanos = beginsNanos;
+    Optional<SwarmFile> imported = SwarmFile.of(scenario);
+    if (imported.isPresent()) {
+      stage.await(
+          ImportedSwarm.start(stage.world, stage.observers, imported.get()),
+          ImportedSwarm.MAX_WAIT_NANOS);
+      return stage;
+    }
     stage.world.boot();
     if (scenario.cluster().managers().count() == 0) {
       return stage;
@@ -168,6 +177,11 @@ public final class WorldStage implements Stage {
   /** Limits the control requests of all Engines. A replay needs the same limit. */
   public void limitRequests(ControlQuota quota) {
     world.limitRequests(quota);
+  }
+
+  /** Returns the current state of the swarm as a swarm file. A manager must be running. */
+  public SwarmFile capture() {
+    return WorldCapture.of(world);
   }
 
   /** Returns the fault injector. */

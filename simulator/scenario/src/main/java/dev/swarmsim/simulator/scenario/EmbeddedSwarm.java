@@ -47,7 +47,7 @@ public final class EmbeddedSwarm {
     }
     try (var in =
         new GZIPInputStream(new ByteArrayInputStream(Base64.getMimeDecoder().decode(value)))) {
-      return new String(FileLimit.SWARM.read(in), StandardCharsets.UTF_8);
+      return new String(FileLimit.SWARM.readAll(in), StandardCharsets.UTF_8);
     }
   }
 }

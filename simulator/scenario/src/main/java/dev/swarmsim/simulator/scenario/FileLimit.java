@@ -13,7 +13,10 @@ public enum FileLimit {
   COMMAND_INPUT(4, "the input of a docker command"),
 
   /** The files that {@code swarmsim import} writes. */
-  SWARM(64, "a swarm file");
+  SWARM(64, "a swarm file"),
+
+  /** Saved output of the docker command, for {@code swarmsim import}. */
+  DOCKER_OUTPUT(256, "the input of import");
 
   private final int mebibytes;
   private final String subject;
@@ -35,7 +38,7 @@ public enum FileLimit {
    */
   public byte[] read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return read(in);
+      return readAll(in);
     }
   }
 
@@ -44,12 +47,17 @@ public enum FileLimit {
     return file.toString().endsWith(".swarm") ? SWARM : SCENARIO;
   }
 
-  byte[] read(InputStream in) throws IOException {
+  byte[] readAll(InputStream in) throws IOException {
     byte[] bytes = in.readNBytes(maxBytes() + 1);
     if (bytes.length > maxBytes()) {
       throw exceeded();
     }
     return bytes;
+  }
+
+  /** Reads a file in UTF-8, or in UTF-16 with a byte order mark. */
+  public String readText(Path file) throws IOException {
+    return ScenarioReader.decoded(read(file));
   }
 
   /** Returns the error for input that is too large. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A swarm file, as far as the scenario language needs it. Equal texts give equal instances. */
 public interface ImportedCluster {
@@ -12,6 +13,11 @@ public interface ImportedCluster {
 
   /** Returns the names of the services. */
   List<String> serviceNames();
+
+  /** Returns a scenario in which this swarm runs for a minute, without steps. */
+  default Scenario scenario(String name) {
+    return Scenario.on(ClusterPlan.of(this), name).endsNanos(TimeUnit.MINUTES.toNanos(1)).build();
+  }
 
   /** Parser of swarm files. */
   @FunctionalInterface

@@ -40,10 +40,9 @@ record SwarmFileReader(
             .replaceAll("[^a-z0-9]+", "-")
             .replaceAll("^-|-$", "");
     try {
-      return Scenario.on(
-              ClusterPlan.of(parser.parse(text)),
-              name.isEmpty() || name.length() > MAX_NAME_LENGTH ? EMBEDDED : name)
-          .build();
+      return parser
+          .parse(text)
+          .scenario(name.isEmpty() || name.length() > MAX_NAME_LENGTH ? EMBEDDED : name);
     } catch (IllegalArgumentException invalid) {
       var problems = new Problems(file, text);
       problems.add(1, 1, 1, invalid.getMessage(), Optional.empty());
@@ -75,6 +74,6 @@ record SwarmFileReader(
     Path base =
         directory.orElseThrow(
             () -> new IOException("only a scenario that is read from a file can name other files"));
-    return ScenarioReader.decoded(FileLimit.SWARM.read(base.resolve(path)));
+    return FileLimit.SWARM.readText(base.resolve(path));
   }
 }

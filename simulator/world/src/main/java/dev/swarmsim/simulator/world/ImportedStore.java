@@ -45,6 +45,15 @@ final class ImportedStore {
     return all.build();
   }
 
+  /**
+   * Returns a number to add to the seed. A swarm imported from a simulation with the same seed
+   * would otherwise draw its existing ids again.
+   */
+  static long seedOffset(SwarmFile file) {
+    return metas(file.objects().toBuilder()).mapToLong(Meta.Builder::getVersion).sum()
+        << Integer.SIZE;
+  }
+
   /** Returns a log index above the version of every object. */
   static long index(StoreSnapshot objects) {
     return 1 + metas(objects.toBuilder()).mapToLong(Meta.Builder::getVersion).max().orElseThrow();

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.LocalNetworks;
 import dev.swarmsim.simulator.host.MachinePlatform;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.net.DatagramModel;
 import dev.swarmsim.simulator.net.DatagramWires;
 import dev.swarmsim.simulator.net.DirectWires;
@@ -107,7 +108,7 @@ public record WorldPlan(
       MemberFactory members,
       List<LoopFactory> loops) {
     return new WorldPlan(
-        seed,
+        seed + SwarmFile.of(scenario).map(ImportedStore::seedOffset).orElse(0L),
         nodes,
         scenario.settings(),
         scenario.network().delay(),
@@ -120,7 +121,9 @@ public record WorldPlan(
             .datagrams()
             .map(given -> new DatagramModel(given.loss(), given.duplicate(), given.reorder())),
         members,
-        loops);
+        SwarmFile.of(scenario).isPresent()
+            ? loops.stream().map(ImportedOrchestrator::wrapping).toList()
+            : loops);
   }
 
   /** Builds one of the machines, powered off. */

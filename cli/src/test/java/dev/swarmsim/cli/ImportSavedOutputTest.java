@@ -1,0 +1,124 @@
+package dev.swarmsim.cli;
+
+import static dev.swarmsim.cli.ImportFixtures.MINUTE_NANOS;
+import static dev.swarmsim.cli.ImportFixtures.SHOP;
+import static dev.swarmsim.cli.ImportFixtures.assertContains;
+import static dev.swarmsim.cli.ImportFixtures.assertRejected;
+import static dev.swarmsim.cli.ImportFixtures.docker;
+import static dev.swarmsim.cli.ImportFixtures.imported;
+import static dev.swarmsim.cli.ImportFixtures.open;
+import static dev.swarmsim.cli.ImportFixtures.running;
+import static dev.swarmsim.cli.ImportFixtures.runningLater;
+import static dev.swarmsim.cli.ImportFixtures.shell;
+import static dev.swarmsim.cli.ImportFixtures.shop;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.run.WorldStage;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ImportSavedOutputTest {
+  private static final String TICKET =
+      """
+      Since this morning:
+      [root@m1 ~]# docker node ls
+      ID                            HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION
+      6i6ilrhbhnkfxasccj8kh512u *   alpha      Ready     Active         Leader           27.3.1
+      z7x4n1m2lldy42tklh2nks2og     beta       Ready     Active                          27.3.1
+      csuzzle36c1u9cl4xjtl067zx     beta       Down      Active                          20.10.7
+      zl4npb2xnt6qs6b3k8trocamz     leader     Ready     Drain                           27.3.1
+      $ docker service ls
+      ID             NAME      MODE         REPLICAS               IMAGE        PORTS
+      6yyyj8bhm9sd   a_agent   global       2/2                    agent:1
+      taxgkyvm4xv6   a_web     replicated   2/3 (max 1 per node)   nginx:1.27   *:80-81->80-81/tcp
+      """;
+
+  @TempDir Path home;
+
+  static Stream<String> tickets() {
+    return Stream.of(
+        TICKET,
+        TICKET.replace("\n", "\r\n"),
+        TICKET.replaceAll(" +", " "),
+        TICKET.replaceAll("  +", "\t"),
+        TICKET.replace(' ', '\u00a0'),
+        TICKET.replace("\n", "\n> "));
+  }
+
+  @ParameterizedTest
+  @MethodSource("tickets")
+  void pastedTablesComeBackFromTheSimulation(String ticket) throws Exception {
+    SwarmFile file =
+        imported(
+            shell(home),
+            Files.writeString(home.resolve("t.txt"), ticket, StandardCharsets.UTF_16).toString());
+    WorldStage stage = open(file);
+
+    (docker(stage, "node ls") + docker(stage, "service ls"))
+        .lines()
+        .forEach(line -> assertContains(line.strip(), TICKET));
+    assertEquals(List.of("alpha", "beta", "beta-csuzzl", "leader-zl4npb"), stage.names());
+    assertContains("4 CPUs, 8 GiB", file.notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void inspectOutputIsUnchangedByTheSameStack(boolean withTasks) throws Exception {
+    WorldStage real = open(shop());
+    docker(real, "stack rm shop");
+    real.runFor(MINUTE_NANOS);
+    docker(real, "stack deploy -c shop-stack.yml shop");
+    String tasks = docker(real, "inspect " + String.join(" ", runningLater(real)));
+    var saved = new StringBuilder(withTasks ? tasks : "");
+    for (String kind :
+        withTasks ? List.of("node", "service") : List.of("node", "service", "network")) {
+      saved.append(
+          docker(real, kind + " inspect " + docker(real, kind + " ls -q").replace('\n', ' ')));
+    }
+
+    SwarmFile file = imported(shell(home).typing(saved.toString()), "-");
+    WorldStage copy = open(file);
+    docker(copy, "stack deploy -c shop-stack.yml shop");
+
+    assertEquals(withTasks, running(real.capture()).equals(running(file)));
+    assertFalse(running(file).isEmpty());
+    assertEquals(running(file), runningLater(copy));
+    assertEquals(specs(file), specs(copy.capture()));
+  }
+
+  private static List<ServiceSpec> specs(SwarmFile file) {
+    return file.objects().getServicesList().stream().map(Service::getSpec).toList();
+  }
+
+  @Test
+  void unusableInputIsNamed() {
+    Map.of(
+            "hello",
+            "found no swarm objects",
+            "",
+            "has no manager",
+            "\n[{\"ID\": ",
+            "input:2: the JSON that starts here is damaged",
+            TICKET.replace("Down ", "\nDown"),
+            "input:6: not a whole row",
+            TICKET.replace("2/3", "2/99999999999"),
+            "expected replicas")
+        .forEach(
+            (input, message) ->
+                assertRejected(message, shell(home).typing(input).type("import", "-", "-o", "-")));
+    assertRejected("already a swarm file", shell(home).type("import", SHOP.toString()));
+  }
+}

@@ -1,0 +1,123 @@
+package dev.swarmsim.simulator.imported;
+
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.model.TaskStatus;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.Distribution;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Infers from the task history which services start slowly or ignore SIGTERM. Both decide how long
+ * an update takes.
+ */
+final class ObservedTimings {
+  /** Below this, the default fits. */
+  private static final long MIN_START_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Above this, the task has more likely waited for a node. */
+  private static final long MAX_START_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  private static final int KILLED = 137;
+
+  // By service id; looked up only, never iterated.
+  private final Map<String, Long> startNanos = new HashMap<>();
+  private final Set<String> ignoringSigterm = new HashSet<>();
+  private final List<String> notes = new ArrayList<>();
+
+  ObservedTimings(StoreSnapshot objects) {
+    var slow = new TreeSet<String>();
+    var killed = new TreeSet<String>();
+    objects.getTasksList().stream()
+        .collect(Collectors.groupingBy(Task::getServiceId))
+        .forEach(
+            (id, tasks) -> {
+              String name = tasks.getFirst().getServiceAnnotations().getName();
+              fastestStartNanos(tasks)
+                  .filter(nanos -> nanos >= MIN_START_NANOS && nanos <= MAX_START_NANOS)
+                  .ifPresent(
+                      nanos -> {
+                        startNanos.put(id, nanos);
+                        slow.add(name + " " + TimeUnit.NANOSECONDS.toSeconds(nanos) + "s");
+                      });
+              if (tasks.stream()
+                  .map(Task::getStatus)
+                  .filter(status -> status.getState() == TaskState.SHUTDOWN)
+                  .max(Comparator.comparingLong(TaskStatus::getTimestamp))
+                  .filter(status -> status.getExitCode() == KILLED)
+                  .isPresent()) {
+                ignoringSigterm.add(id);
+                killed.add(name);
+              }
+            });
+    if (!slow.isEmpty()) {
+      notes.add("measured: time to start a task: " + ImportSummary.names(slow));
+    }
+    if (!killed.isEmpty()) {
+      notes.add("measured: a stop takes the whole grace period: " + ImportSummary.names(killed));
+    }
+  }
+
+  /** Leaves out tasks whose spec has a health check, because the simulation adds its interval. */
+  private static Optional<Long> fastestStartNanos(List<Task> tasks) {
+    return tasks.stream().collect(Collectors.groupingBy(ObservedBehaviours::slot)).values().stream()
+        .flatMap(
+            slot ->
+                slot.stream()
+                    .filter(
+                        task ->
+                            task.getStatus().getState() == TaskState.RUNNING
+                                && task.getSpec().getContainer().getHealthCheck().getTestCount()
+                                    == 0)
+                    .map(task -> startNanos(task, slot)))
+        .min(Comparator.naturalOrder());
+  }
+
+  /** A replacement first waits for the old task's end and, at most, the restart delay. */
+  private static long startNanos(Task task, List<Task> slot) {
+    long running = task.getStatus().getTimestamp();
+    long released =
+        slot.stream()
+            .mapToLong(other -> other.getStatus().getTimestamp())
+            .filter(time -> time < running)
+            .reduce(task.getMeta().getCreatedAt(), Math::max);
+    long delayed =
+        task.getMeta().getCreatedAt()
+            + (slot.size() > 1 ? Defaults.restartDelayNanos(task.getSpec()) : 0);
+    return running - Math.max(released, delayed);
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  Behaviour applyTo(Behaviour usual, Task task) {
+    Long measured = startNanos.get(task.getServiceId());
+    Behaviour.Stop stop =
+        ignoringSigterm.contains(task.getServiceId())
+            ? new Behaviour.Stop(usual.stop().takes(), Optional.of(true), usual.stop().killing())
+            : usual.stop();
+    return new Behaviour(
+        usual.image(),
+        usual.creation(),
+        measured == null ? usual.start() : new Distribution.Fixed(measured),
+        usual.starting(),
+        stop,
+        usual.exits(),
+        usual.memory(),
+        usual.health(),
+        usual.logs());
+  }
+}

@@ -1,0 +1,158 @@
+package dev.swarmsim.simulator.imported.source;
+
+import dev.swarmsim.scheduler.Ids;
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.scheduler.model.Annotations;
+import dev.swarmsim.scheduler.model.ConfigReference;
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Driver;
+import dev.swarmsim.scheduler.model.Meta;
+import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.scheduler.model.SecretReference;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.VirtualIp;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.imported.ImportSummary;
+import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Adds the objects that a swarm needs or its services refer to, and that the source did not
+ * contain.
+ */
+final class MissingObjects {
+  private final StoreSnapshot.Builder all;
+  private final Meta meta;
+  private final Set<String> ids = new HashSet<>();
+  private final SortedSet<String> inventedNetworks = new TreeSet<>();
+
+  /** Seeded, so that equal input gives an equal file. */
+  private final RandomGenerator random = new RandomStreams(0).stream("missing-objects");
+
+  private MissingObjects(StoreSnapshot.Builder all, long nowNanos) {
+    this.all = all;
+    this.meta = meta(nowNanos);
+    all.getNetworksList().forEach(network -> ids.add(network.getId()));
+    all.getSecretsList().forEach(secret -> ids.add(secret.getId()));
+    all.getConfigsList().forEach(config -> ids.add(config.getId()));
+  }
+
+  /** Returns the version and times of an object whose real ones are unknown. */
+  static Meta meta(long nowNanos) {
+    return Meta.newBuilder().setVersion(1).setCreatedAt(nowNanos).setUpdatedAt(nowNanos).build();
+  }
+
+  static void addTo(StoreSnapshot.Builder all, long nowNanos, Consumer<String> notes) {
+    new MissingObjects(all, nowNanos).add(notes);
+  }
+
+  private void add(Consumer<String> notes) {
+    boolean partial = all.getClustersCount() == 0;
+    if (partial) {
+      all.addClustersBuilder().setId(Ids.next(random)).setMeta(meta);
+      notes.accept("assumed: Docker's default swarm settings");
+    }
+    int configs = all.getConfigsCount();
+    for (Service service : all.getServicesList()) {
+      payloads(service.getSpec().getTask().getContainer());
+      networks(service);
+    }
+    for (Network usual : Networks.first(random)) {
+      // The ingress network can be removed on purpose.
+      boolean missing =
+          Networks.isIngress(usual)
+              ? partial && all.getNetworksList().stream().noneMatch(Networks::isIngress)
+              : all.getNetworksList().stream()
+                  .map(ObjectKind.NETWORK::name)
+                  .noneMatch(ObjectKind.NETWORK.name(usual)::equals);
+      if (missing) {
+        all.addNetworks(usual.toBuilder().setMeta(meta));
+      }
+    }
+    if (all.getConfigsCount() > configs) {
+      notes.accept(
+          "assumed: a deployment does not change the data of "
+              + ImportSummary.count(all.getConfigsCount() - configs, "config")
+              + " that could not be read");
+    }
+    if (!inventedNetworks.isEmpty()) {
+      notes.accept(
+          "assumed: names of networks, so a stack deploy replaces their tasks: "
+              + ImportSummary.names(inventedNetworks));
+    }
+  }
+
+  private void payloads(ContainerSpec spec) {
+    for (SecretReference secret : spec.getSecretsList()) {
+      if (ids.add(secret.getSecretId())) {
+        all.addSecretsBuilder()
+            .setId(secret.getSecretId())
+            .setMeta(meta)
+            .getSpecBuilder()
+            .getAnnotationsBuilder()
+            .setName(secret.getSecretName());
+      }
+    }
+    for (ConfigReference config : spec.getConfigsList()) {
+      if (ids.add(config.getConfigId())) {
+        all.addConfigsBuilder()
+            .setId(config.getConfigId())
+            .setMeta(meta)
+            .getSpecBuilder()
+            .getAnnotationsBuilder()
+            .setName(config.getConfigName());
+      }
+    }
+  }
+
+  private void networks(Service service) {
+    List<String> targets = Networks.targets(service.getSpec());
+    for (VirtualIp ip : service.getEndpoint().getVirtualIpsList()) {
+      if (ids.add(ip.getNetworkId())) {
+        Network.Builder network = overlay(ip.getNetworkId(), !targets.contains(ip.getNetworkId()));
+        subnet(ip.getAddress())
+            .ifPresent(
+                subnet ->
+                    network
+                        .setDriverState(network.getSpec().getDriver())
+                        .getIpamBuilder()
+                        .addConfigsBuilder()
+                        .setSubnet(subnet));
+      }
+    }
+    for (String target : targets) {
+      if (ids.add(target)) {
+        overlay(target, false);
+      }
+    }
+  }
+
+  private Network.Builder overlay(String id, boolean ingress) {
+    String name = ingress ? "ingress" : "network-" + id;
+    if (!ingress) {
+      inventedNetworks.add(name);
+    }
+    return all.addNetworksBuilder()
+        .setId(id)
+        .setMeta(meta)
+        .setSpec(
+            NetworkSpec.newBuilder()
+                .setIngress(ingress)
+                .setAnnotations(Annotations.newBuilder().setName(name))
+                .setDriver(Driver.newBuilder().setName(Networks.OVERLAY)));
+  }
+
+  private static Optional<String> subnet(String address) {
+    return Subnet.parse(address).map(Subnet::toString);
+  }
+}

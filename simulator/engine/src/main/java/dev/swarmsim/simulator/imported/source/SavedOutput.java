@@ -1,0 +1,118 @@
+package dev.swarmsim.simulator.imported.source;
+
+import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.JsonTree;
+import dev.swarmsim.simulator.imported.SwarmCapture;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads saved output of the docker command: any mix of JSON documents, tables and the prompts
+ * between them.
+ */
+public final class SavedOutput {
+  /** The start of a JSON document; a prompt such as {@code [root@m1 ~]#} is none. */
+  private static final Pattern JSON = Pattern.compile("[\\h\ufeff]*+(\\{\\s*+\"|\\[\\s*+[{\\]])");
+
+  private final SwarmCollector collector = new SwarmCollector();
+  private final List<JsonTree> rows = new ArrayList<>();
+
+  /**
+   * Reads one file.
+   *
+   * @throws ImportException with file and line, if it is damaged or has nothing to import
+   */
+  public void read(String file, String content) {
+    String text = content.replaceAll("\\r+\\n?", "\n") + "\n";
+    Matcher json = JSON.matcher(text);
+    boolean found = text.isBlank();
+    int at = 0;
+    try {
+      while (at < text.length()) {
+        if (json.region(at, text.length()).lookingAt()) {
+          int end = endOfJson(text, json.start(1));
+          found |= addJson(new JsonTree(Json.parseWhole(text.substring(json.start(1), end))));
+          at = end;
+        } else {
+          int end = text.indexOf('\n', at);
+          String line = text.substring(at, end);
+          found |= PastedTable.row(line).map(rows::add).orElse(line.contains("REPLICAS"));
+          at = end + 1;
+        }
+      }
+    } catch (JsonException | ImportException invalid) {
+      long line = 1 + text.chars().limit(at).filter(sign -> sign == '\n').count();
+      throw new ImportException(
+          file
+              + ":"
+              + line
+              + ": "
+              + (invalid instanceof JsonException ? "the JSON that starts here is damaged: " : "")
+              + invalid.getMessage());
+    }
+    if (!found) {
+      throw new ImportException(
+          file
+              + ": found no swarm objects; expected the JSON of docker inspect, or the tables of"
+              + " docker node ls and docker service ls");
+    }
+  }
+
+  private boolean addJson(JsonTree document) {
+    if (document.text("format").startsWith("swarmsim swarm")) {
+      throw new ImportException(
+          "this is already a swarm file; the other commands take it as it is");
+    }
+    List<JsonTree> objects =
+        document.value() instanceof List<?> ? document.items() : List.of(document);
+    boolean found = objects.isEmpty();
+    for (JsonTree object : objects) {
+      found |= ListedObjects.isRow(object) ? rows.add(object) : collector.add(object);
+    }
+    return found;
+  }
+
+  /** Returns the index after the matching bracket, or the end of the text. */
+  private static int endOfJson(String text, int start) {
+    int depth = 0;
+    boolean quoted = false;
+    for (int at = start; at < text.length(); at++) {
+      char sign = text.charAt(at);
+      if (sign == '\\') {
+        at++;
+      } else if (sign == '"') {
+        quoted = !quoted;
+      } else if (!quoted && (sign == '{' || sign == '[')) {
+        depth++;
+      } else if (!quoted && (sign == '}' || sign == ']') && --depth == 0) {
+        return at + 1;
+      }
+    }
+    return text.length() - 1;
+  }
+
+  /**
+   * Returns the swarm of all files, with all private values.
+   *
+   * @param savedNanos when the output was saved
+   */
+  public SwarmCapture capture(long savedNanos) {
+    collector.removeInsertedDefaults();
+    try {
+      rows.forEach(new ListedObjects(collector, savedNanos)::add);
+    } catch (JsonException invalid) {
+      throw new ImportException(invalid.getMessage());
+    }
+    SwarmCapture capture = collector.capture(savedNanos);
+    // The clock of the swarm may be ahead of the one that dated the files.
+    long newest =
+        capture.objects().getTasksList().stream()
+            .mapToLong(task -> task.getMeta().getUpdatedAt())
+            .reduce(savedNanos, Math::max);
+    return new SwarmCapture(capture.objects(), newest, capture.hidden(), capture.notes());
+  }
+}

@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.run;
+
+import dev.swarmsim.simulator.imported.SwarmCapture;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.world.WorldCapture;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Gives tasks to services that were imported without any, by running the swarm. */
+public final class AssumedTasks {
+  private static final long RUN_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  private AssumedTasks() {}
+
+  /**
+   * Returns the swarm with the tasks that its scheduler creates; unchanged if it has tasks or no
+   * quorum.
+   */
+  public static SwarmFile addTo(SwarmFile file) {
+    if (file.objects().getTasksCount() > 0
+        || file.objects().getServicesCount() == 0
+        || !file.hasQuorum()) {
+      return file;
+    }
+    long begins = Math.max(0, file.capture().capturedNanos() - RUN_NANOS);
+    WorldStage stage =
+        WorldStage.open(file.scenario("import"), RunOptions.DEFAULT, begins, line -> {});
+    stage.runTo(begins + RUN_NANOS);
+    var placed =
+        new SwarmCapture(file.objects(), stage.nowNanos(), file.hidden(), file.capture().notes());
+    return SwarmFile.of(
+        placed.with(
+            WorldCapture.of(stage.world()).objects(),
+            List.of("assumed: tasks run where the scheduler would place them now")));
+  }
+}

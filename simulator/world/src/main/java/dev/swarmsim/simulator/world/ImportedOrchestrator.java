@@ -1,0 +1,70 @@
+package dev.swarmsim.simulator.world;
+
+import dev.swarmsim.scheduler.leader.ControlLoop;
+import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An orchestrator that ignores the first registration of imported nodes, which does not happen in
+ * the real swarm. As in SwarmKit, any node event replaces the node's outdated global tasks, so an
+ * update that is paused or half done would otherwise complete at the start.
+ */
+record ImportedOrchestrator(ControlLoop loop) implements ControlLoop {
+  /** Wraps the factory's loops if they are orchestrators. */
+  static LoopFactory wrapping(LoopFactory factory) {
+    return (transactor, random) -> {
+      ControlLoop loop = factory.make(transactor, random);
+      return OrchestratorLoops.isOrchestrator(loop) ? new ImportedOrchestrator(loop) : loop;
+    };
+  }
+
+  /** An imported node has no root digest until its agent has registered. */
+  private static boolean isFirstRegistration(StoreEvent<Node> event) {
+    Optional<Node> before =
+        event
+            .before()
+            .filter(
+                node -> node.hasDescription() && node.getDescription().getRootDigest().isEmpty());
+    return before.isPresent()
+        && event.after().isPresent()
+        && before.get().getSpec().equals(event.after().get().getSpec())
+        && Stream.of(before.get(), event.after().get())
+            .noneMatch(node -> node.getStatus().getState() == NodeStatus.State.DOWN);
+  }
+
+  @Override
+  public void committed(long nowNanos, List<StoreEvent<?>> events) {
+    loop.committed(
+        nowNanos,
+        events.stream()
+            .filter(
+                event ->
+                    event
+                        .about(ObjectKind.NODE)
+                        .filter(ImportedOrchestrator::isFirstRegistration)
+                        .isEmpty())
+            .toList());
+  }
+
+  @Override
+  public void start(long nowNanos) {
+    loop.start(nowNanos);
+  }
+
+  @Override
+  public void wake(long nowNanos) {
+    loop.wake(nowNanos);
+  }
+
+  @Override
+  public long deadlineNanos() {
+    return loop.deadlineNanos();
+  }
+}
