@@ -17,6 +17,7 @@ public final class LessonLibrary {
           "quorum-loss",
           "crash-any-managers",
           "four-managers",
+          "half-is-not-a-majority",
           "five-in-zones",
           "network-partition",
           "force-new-cluster",

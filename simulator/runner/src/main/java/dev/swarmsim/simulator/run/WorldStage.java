@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
@@ -149,6 +150,11 @@ public final class WorldStage implements Stage {
     if (scenario.cluster().managers().count() == 0) {
       return stage;
     }
+    if (!scenario.settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
+      // An unsafe rule breaks a check as soon as the second manager joins, before a caller can
+      // listen.
+      stage.breaches.listen(expected -> {});
+    }
     var formation = new InitialSwarm(stage.world, scenario.settings(), scenario.cluster().nodes());
     CompletableFuture<Void> formed = formation.form().thenCompose(done -> formation.ready());
     if (!stage.await(formed, formation.timeoutNanos())) {
@@ -159,6 +165,7 @@ public final class WorldStage implements Stage {
       throw unformed;
     }
     formed.join();
+    stage.breaches.throwing();
     return stage;
   }
 
