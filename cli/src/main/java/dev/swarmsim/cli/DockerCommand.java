@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 final class DockerCommand extends CliCommand {
   /** Arguments that make docker read standard input. */
   private static final Set<String> READING =
-      Set.of("-", "-c-", "--compose-file=-", "-i", "--interactive", "unlock");
+      Set.of("-", "-c-", "--compose-file=-", "-i", "--interactive", "--password-stdin", "unlock");
 
   @Option(
       names = "--on",
@@ -81,6 +81,11 @@ final class DockerCommand extends CliCommand {
         .filter(word -> isLocalFile(word, err))
         .findFirst()
         .ifPresent(this::suggestStandardInput);
+    if (err.startsWith("unable to prepare context") || err.startsWith("lstat ")) {
+      printError(
+          "the served swarm cannot read local files; use the real docker command, or build - <"
+              + " Dockerfile");
+    }
     return ((Long) printed.get("exit")).intValue();
   }
 

@@ -141,7 +141,7 @@ class DockerJavaTest {
     }
   }
 
-  private static DockerClient client(Served swarm, String node) {
+  static DockerClient client(Served swarm, String node) {
     String host = "tcp://127.0.0.1:" + swarm.address(node).getPort();
     var config =
         DefaultDockerClientConfig.createDefaultConfigBuilder()

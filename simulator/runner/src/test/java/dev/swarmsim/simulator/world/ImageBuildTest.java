@@ -59,6 +59,7 @@ class ImageBuildTest {
             "# A task\nprint(\"it's 42\")\n");
     assertTrue(output.contains("swarmsim does not run apk; assumed to succeed"), output);
     assertEquals("it's 42", docker("run app"));
+    assertEquals("it's 42", docker("run --entrypoint sh app -c 'python3 -u /root/script.py'"));
   }
 
   @Test

@@ -171,4 +171,18 @@ class OwnRegistryTest {
     docker("push team/app");
     swarm.docker("w1", "pull team/app");
   }
+
+  @Test
+  void aNewRegistryContainerIsEmpty() {
+    docker(REGISTRY + "registry:2");
+    docker(ON_WORKER + APP);
+    assertTasks("No such image");
+  }
+
+  @Test
+  void aPullReplacesABuildThatTookAPublicName() {
+    docker("build -t nginx .");
+    swarm.shows("m1", "pull nginx", "Downloaded newer image");
+    docker("run nginx test ! -f /version");
+  }
 }

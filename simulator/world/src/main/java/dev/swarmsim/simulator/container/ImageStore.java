@@ -73,7 +73,7 @@ public final class ImageStore {
   }
 
   /** Adds an image from a registry. One that was pulled by digest gets no tag. */
-  void addPulled(Image image, ImageName name, String digest, long nowNanos) {
+  public void addPulled(Image image, ImageName name, String digest, long nowNanos) {
     add(image, "", nowNanos);
     name(image.id(), name.repository() + "@" + digest);
     name(image.id(), name.pinnedOrTagged());

@@ -24,6 +24,11 @@ final class PythonScripts {
   /** Returns the equivalent of {@code python FILE}; empty for any other command or script. */
   static Optional<List<String>> asShell(
       List<String> words, Map<String, String> files, String directory) {
+    if (words.size() == 3
+        && words.getFirst().endsWith("sh")
+        && words.get(2).matches("python[\\w./ -]+")) {
+      return asShell(List.of(words.get(2).split(" +", -1)), files, directory);
+    }
     if (words.size() < 2 || !PYTHON.matcher(words.getFirst()).matches()) {
       return Optional.empty();
     }

@@ -49,14 +49,19 @@ public final class RegistryProcess {
       } catch (EngineException readOnly) {
         return RegistryServer.internalError(readOnly.getMessage());
       }
-      container
-          .container()
-          .orElseThrow()
-          .task()
-          .getEndpoint()
-          .getPortsList()
-          .forEach(port -> directory.requirePush(port.getPublishedPort()));
+      requirePushes();
     }
     return response;
+  }
+
+  /** From now on, the registry's published ports offer only what was pushed. */
+  public void requirePushes() {
+    container
+        .container()
+        .orElseThrow()
+        .task()
+        .getEndpoint()
+        .getPortsList()
+        .forEach(port -> container.host().registries().requirePush(port.getPublishedPort()));
   }
 }

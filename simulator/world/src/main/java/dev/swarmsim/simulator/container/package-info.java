@@ -7,6 +7,10 @@
  * <ul>
  *   <li>{@link ContainerStartup}, {@link CreateChecks}, {@link ImageStore}: pull, create and start,
  *       and how they fail.
+ *   <li>{@link ImageProgram}: what a container of an image runs. {@link BuildShell}: RUN
+ *       instructions. {@link ContainerFiles}: files for cp and commit.
+ *   <li>{@link RegistryDirectory}: which images need a push. {@link RegistryAccess} and {@link
+ *       RegistryProcess}: the daemon's and the container's end of a registry request.
  *   <li>{@link PlannedExit}: when a container exits, and why running out of memory gives exit code
  *       137.
  *   <li>{@link StopReaction}: the reaction to SIGTERM.

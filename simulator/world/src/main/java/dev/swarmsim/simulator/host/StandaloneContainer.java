@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
+import dev.swarmsim.simulator.container.RegistryProcess;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineException;
@@ -154,6 +155,7 @@ public final class StandaloneContainer implements HostContainer {
   }
 
   private void running() {
+    RegistryProcess.of(lifecycle).ifPresent(RegistryProcess::requirePushes);
 
     starting.complete(null);
   }

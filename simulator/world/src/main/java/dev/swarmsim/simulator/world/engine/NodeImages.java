@@ -72,6 +72,7 @@ public final class NodeImages implements EngineImages {
     Image image = require(source).image();
     ImageName name = ImageName.of(target);
     store().name(image.id(), name.tagged());
+    host.containers().platform().registryAccess().discover(name);
     if (!image.isPublic()) {
       registries.requirePush(name);
     }

@@ -98,7 +98,9 @@ public final class NodeRegistries implements EngineRegistries {
   private RegistryAccess.Download pullPublic(
       ImageName name, Behaviour.Image behaviour, RandomGenerator random) {
     long now = host.nowNanos();
-    boolean here = store().find(name.tagged(), now).isPresent();
+    Optional<Image> local = store().find(name.tagged(), now).map(ImageStore.StoredImage::image);
+    boolean here = local.isPresent();
+    boolean upToDate = here && local.get().isPublic();
     ImageStore.Pull pull =
         here
             ? new ImageStore.Pull(
@@ -108,13 +110,16 @@ public final class NodeRegistries implements EngineRegistries {
         pull.succeeds() ? Optional.empty() : Optional.of(error(name, behaviour));
     return new RegistryAccess.Download(
         error,
-        here,
+        upToDate,
         name.manifestDigest(),
-        here ? List.of() : new PublicImage(name).layers().stream().map(Layer::digest).toList(),
+        upToDate ? List.of() : new PublicImage(name).layers().stream().map(Layer::digest).toList(),
         Math.max(0, pull.readyNanos() - now),
         () -> {
           if (error.isPresent()) {
             throw error.get();
+          }
+          if (here && !upToDate) {
+            store().addPulled(new PublicImage(name), name, name.manifestDigest(), host.nowNanos());
           }
         });
   }
