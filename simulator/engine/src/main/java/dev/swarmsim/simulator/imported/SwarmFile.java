@@ -49,6 +49,7 @@ public final class SwarmFile implements ImportedCluster {
     objects.getNodesList().forEach(node -> nodesByMachine.put(machine(node.getId()), node));
     this.plansByPart =
         nodesByMachine.values().stream()
+            .sorted(Comparator.comparing(node -> !isUp(node)))
             .map(node -> plansById.get(node.getId()))
             .collect(Collectors.groupingBy(NodePlan::part, Collectors.toUnmodifiableList()));
     this.behaviours = new ObservedBehaviours(objects, capture.capturedNanos());

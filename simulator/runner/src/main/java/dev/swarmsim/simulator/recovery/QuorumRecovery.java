@@ -135,8 +135,9 @@ public final class QuorumRecovery {
     }
     int needed = -state.spareManagers();
     return "Start "
-        + (needed < down.size() ? needed + " of " : "")
-        + Prose.list(down)
+        + (needed == 1
+            ? String.join(" or ", down)
+            : (needed < down.size() ? needed + " of " : "") + Prose.list(down))
         + "."
         + (ways.size() > 1 && ways.getLast().works()
             ? " Only if that is impossible, force a new cluster on " + state.name(base) + "."

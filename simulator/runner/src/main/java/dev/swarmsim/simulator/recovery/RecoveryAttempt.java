@@ -108,6 +108,27 @@ final class RecoveryAttempt {
   Result finish(String name, String heading) {
     watch.close();
     SwarmState after = state();
+    List<String> late =
+        watch.markedDown().stream()
+            .flatMap(List::stream)
+            .map(before::name)
+            .distinct()
+            .filter(
+                before.nodes().stream()
+                        .filter(before::isUp)
+                        .filter(after::isUp)
+                        .map(before::name)
+                        .toList()
+                    ::contains)
+            .toList();
+    if (!late.isEmpty()) {
+      lose(
+          Tone.WARNING,
+          "Nodes that try lost managers first can reconnect too late, and their tasks are replaced."
+              + " In this run: "
+              + Prose.list(late)
+              + ".");
+    }
     List<Impact> impacts =
         watch.impacts().stream().filter(impact -> before.isSteady(impact.service())).toList();
     impacts.stream()

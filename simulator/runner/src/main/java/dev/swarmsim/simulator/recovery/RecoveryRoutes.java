@@ -60,6 +60,7 @@ final class RecoveryRoutes {
         "Changes that had not reached "
             + name
             + " are lost; Docker does not show whether there are any.");
+    attempt.lose(Tone.WARNING, "The tasks on " + name + " restart.");
     attempt.lose(
         Tone.WARNING,
         "A lost manager that returns must run docker swarm leave --force and join again.");
@@ -114,6 +115,13 @@ final class RecoveryRoutes {
                   .thenComparingLong(node -> boundTasks(state, node)));
       workers.remove(next);
       managers.add(next);
+      long evicted = boundTasks(state, next);
+      if (evicted > 0) {
+        attempt.lose(
+            Tone.WARNING,
+            "Promoting %s evicts %s with a constraint on node.role."
+                .formatted(state.name(next), Prose.count(evicted, "task")));
+      }
       attempt.docker(
           survivor,
           "promotes " + state.name(next) + "; or join a new machine",

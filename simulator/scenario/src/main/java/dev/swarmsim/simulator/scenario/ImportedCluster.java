@@ -8,7 +8,7 @@ public interface ImportedCluster {
   /** Returns the content of the file. */
   String text();
 
-  /** Returns the machines with this role, sorted by name. */
+  /** Returns the machines with this role: those that are up first, and then by name. */
   List<NodePlan> machines(NodePlan.Part part);
 
   /** Returns the names of the services. */
