@@ -30,10 +30,8 @@ public final class Prose {
 
   /** Joins names in their order; a long list ends with "and 7 more". */
   public static String list(Collection<String> names) {
-    String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-    return names.size() > MAX_NAMES
-        ? first + " and " + (names.size() - MAX_NAMES) + " more"
-        : first;
+    if (names.size() <= MAX_NAMES + 1) { return String.join(", ", names); }
+return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")) + " and " + (names.size() - MAX_NAMES) + " more";
   }
 
   /** Spells a constant as Docker does: {@code START_FIRST} is "start-first". */

@@ -23,7 +23,7 @@ public final class ImpactWatch {
   private final SwarmProbe probe;
   private final long startNanos;
   private final Map<String, Gauge> gauges = new TreeMap<>();
-  private final List<List<String>> markedDown = new ArrayList<>();
+  private final Map<String, Long> markedDown = new TreeMap<>();
   private boolean closed;
 
   ImpactWatch(SwarmProbe probe, long startNanos) {
@@ -48,9 +48,8 @@ public final class ImpactWatch {
         .toList();
   }
 
-  /** Returns the ids of the nodes that were marked down, in order, grouped by transaction. */
-  public List<List<String>> markedDown() {
-    return List.copyOf(markedDown);
+  /** Returns when nodes were first marked down, in virtual nanoseconds by node id. */
+public Map<String, Long> markedDown() { return new TreeMap<>(markedDown);
   }
 
   /** Stops measuring. */
@@ -64,7 +63,7 @@ public final class ImpactWatch {
 
   void committed(StoreCommit commit) {
     var touched = new LinkedHashSet<Gauge>();
-    var down = new ArrayList<String>();
+    
     for (StoreEvent<?> event : commit.events()) {
       if (event.object() instanceof Service service) {
         Gauge gauge = gauges.computeIfAbsent(service.getId(), id -> new Gauge(service, List.of()));
@@ -80,13 +79,11 @@ public final class ImpactWatch {
       } else if (event.object() instanceof Node node
           && isDown(node)
           && event.before().filter(old -> !isDown((Node) old)).isPresent()) {
-        down.add(node.getId());
+        markedDown.putIfAbsent(node.getId(), commit.timeNanos());
       }
     }
     touched.forEach(gauge -> gauge.sample(commit.timeNanos() - startNanos));
-    if (!down.isEmpty()) {
-      markedDown.add(down);
-    }
+    
   }
 
   private static boolean isDown(Node node) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Computes the outcome of one failure with the scheduler, without running the swarm.
  *
  * <p>Nodes that fail together are marked down seconds apart, each at its heartbeat timeout. When
- * room is scarce, that order decides which tasks get it, so the order is an input.
+ * room is scarce, that order decides which tasks get it, so the times are an input.
  */
 public final class LossModel {
   private final SwarmState state;
@@ -57,11 +57,10 @@ public final class LossModel {
   /**
    * Returns the outcome.
    *
-   * @param order the ids of the lost nodes in the order of detection; each list is detected
-   *     together
+   * @param detectedNanos when each lost node is marked down, by node id
    */
-  public LossOutcome outcome(List<List<String>> order) {
-    LossOutcome outcome = compute(order);
+  public LossOutcome outcome(Map<String, Long> detectedNanos) {
+    LossOutcome outcome = compute(detectedNanos);
     undo();
     return outcome;
   }
@@ -78,16 +77,22 @@ public final class LossModel {
    * Returns the outcomes if the nodes are detected in their order or in reverse, the worse first.
    */
   public List<LossOutcome> outcomes(List<Node> nodes) {
-    List<List<String>> order = nodes.stream().map(node -> List.of(node.getId())).toList();
-    return Stream.of(order, order.reversed())
-        .distinct()
+    
+    return Stream.of(nodes, nodes.reversed()).map(LossModel::detections).distinct()
         .map(this::outcome)
         .sorted(LossOutcome.BY_HARM.reversed())
         .toList();
   }
 
-  private LossOutcome compute(List<List<String>> order) {
-    order.forEach(lost::addAll);
+  /** Spreads the timeouts evenly over one heartbeat period. */
+private static Map<String, Long> detections(List<Node> order) {
+var nanos = new TreeMap<String, Long>();
+order.forEach(node -> nanos.put(node.getId(), Defaults.HEARTBEAT_PERIOD_NANOS * nanos.size() / order.size()));
+return nanos;
+}
+
+private LossOutcome compute(Map<String, Long> detectedNanos) {
+lost.addAll(detectedNanos.keySet());
     List<Node> managers =
         state.managers().stream().filter(node -> lost.contains(node.getId())).toList();
     boolean quorum = state.hasQuorum() && managers.size() <= state.spareManagers();
@@ -96,7 +101,7 @@ public final class LossModel {
       lost.forEach(id -> usages.put(id, state.usage(down(state.node(id)))));
     }
     if (quorum) {
-      reschedule(order);
+      reschedule(detectedNanos);
     }
     var outcome = new OutcomeBuilder(state);
     for (String serviceId : tasksOn(lost).stream().map(Task::getServiceId).distinct().toList()) {
@@ -119,24 +124,20 @@ public final class LossModel {
             .filter(usage -> state.isUp(usage.node()) && !lost.contains(usage.id())));
   }
 
-  private void reschedule(List<List<String>> order) {
-    // Tasks assigned to a lost node before its timeout move again after their restart delay.
-    var misplaced = new ArrayList<List<Task>>();
-    for (List<String> detected : order) {
-      for (String id : detected) {
-        var usage = new NodeUsage(down(usages.get(id).node()));
-        misplaced.stream()
-            .flatMap(List::stream)
-            .filter(task -> task.getNodeId().equals(id))
-            .forEach(usage::add);
-        usages.put(id, usage);
-      }
-      misplaced.add(replace(tasksOn(detected)));
-    }
-    for (List<Task> tasks : misplaced) {
-      tasks.forEach(task -> usages.get(task.getNodeId()).remove(task));
-      replace(tasks);
-    }
+  private void reschedule(Map<String, Long> detectedNanos) {
+var due = new TreeMap<Long, List<Task>>();
+detectedNanos.forEach((id, nanos) -> due.computeIfAbsent(nanos, key -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
+while (!due.isEmpty()) {
+long nowNanos = due.firstKey();
+lost.stream().filter(id -> detectedNanos.get(id) == nowNanos).forEach(id -> markDown(id, due.values()));
+List<Task> tasks = due.remove(nowNanos);
+tasks.forEach(task -> usages.get(task.getNodeId()).remove(task));
+// A task assigned to a lost node before its timeout moves again, but not within its restart delay.
+for (Task misplaced : replace(tasks)) {
+long againNanos = Math.max(detectedNanos.get(misplaced.getNodeId()), nowNanos + Defaults.restartDelayNanos(misplaced.getSpec()));
+due.computeIfAbsent(againNanos, key -> new ArrayList<>()).add(misplaced);
+}
+}
     // The scheduler retries pending tasks, so their reasons count all lost nodes.
     unplacedByService.forEach(
         (id, task) ->
@@ -144,7 +145,14 @@ public final class LossModel {
                 id, scheduler().place(List.of(task)).explanation().noSuitableNode()));
   }
 
-  /** Runs one scheduling pass for replacements, and returns those placed on lost nodes. */
+  /** The tasks that are yet to move stay on the node, where spread preferences count them. */
+private void markDown(String id, Collection<List<Task>> due) {
+var usage = new NodeUsage(down(usages.get(id).node()));
+due.stream().flatMap(List::stream).filter(task -> task.getNodeId().equals(id)).forEach(usage::add);
+usages.put(id, usage);
+}
+
+/** Runs one scheduling pass for replacements, and returns those placed on lost nodes. */
   private List<Task> replace(List<Task> tasks) {
     var groups = new TreeMap<String, List<Task>>();
     for (Task task : tasks) {
@@ -169,15 +177,11 @@ public final class LossModel {
         (serviceId, group) -> {
           Scheduler.Outcome outcome = scheduler.place(group);
           for (Placed placed : outcome.placements()) {
-            if (lost.contains(placed.nodeId())) {
-              misplaced.add(placed.task().toBuilder().setNodeId(placed.nodeId()).build());
+            Task task = placed.task().toBuilder().setNodeId(placed.nodeId()).addAllAssignedGeneric(placed.assignedGeneric()).build();
+if (lost.contains(placed.nodeId())) { misplaced.add(task);
             } else {
               replaced.add(placed.taskId());
-              assigned.add(
-                  placed.task().toBuilder()
-                      .setNodeId(placed.nodeId())
-                      .addAllAssignedGeneric(placed.assignedGeneric())
-                      .build());
+              assigned.add(task);
             }
           }
           if (!outcome.unplaced().isEmpty()) {

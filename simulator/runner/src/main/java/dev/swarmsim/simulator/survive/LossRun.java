@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.survive;
 
+import java.util.Map;
+import java.util.TreeMap;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
@@ -19,7 +21,7 @@ import java.util.List;
  * A full run of one failure.
  *
  * @param outcome what the run ended with
- * @param expected what the model computes for the order of detection in this run
+ * @param expected what the model computes for the times of detection in this run
  * @param bystanders live nodes that were marked down for a while, because they lost their manager
  * @param pictures the course of the run
  * @param scenario the scenario that repeats it
@@ -47,19 +49,15 @@ public record LossRun(
           () -> Shortfalls.reason(after, impact.service()));
     }
     List<String> lost = loss.nodes().stream().map(Node::getId).toList();
-    List<String> down = watch.markedDown().stream().flatMap(List::stream).distinct().toList();
-    List<List<String>> order =
-        down.containsAll(lost)
-            ? watch.markedDown().stream()
-                .map(ids -> ids.stream().filter(lost::contains).toList())
-                .toList()
-            : List.of(lost);
+    Map<String, Long> down = watch.markedDown();
+var detectedNanos = new TreeMap<String, Long>();
+lost.forEach(id -> detectedNanos.put(id, down.getOrDefault(id, 0L)));
     return new LossRun(
         outcome.build(
             after.hasQuorum(),
             after.store().all(ObjectKind.NODE).stream().filter(after::isUp).map(after::usage)),
-        new LossModel(before).outcome(order),
-        down.stream()
+        new LossModel(before).outcome(detectedNanos),
+        down.keySet().stream()
             .filter(id -> !lost.contains(id))
             .map(before::name)
             .sorted(NaturalOrder.INSTANCE)

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.survive;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Prose;
@@ -13,31 +16,22 @@ import java.util.List;
 final class WeakPoints {
   private WeakPoints() {}
 
-  /** Returns one sentence for each, beginning with the failure of the fewest nodes. */
+  /** Returns the sentences, beginning with the failure of the fewest nodes. */
   static List<String> of(SurvivalTable table) {
     SwarmState state = table.state();
-    var bySubject = new LinkedHashMap<String, String>();
-    for (SurvivalTable.Case one :
-        table.harmful().stream()
-            .sorted(Comparator.comparingInt(harmful -> harmful.loss().nodes().size()))
-            .toList()) {
-      if (one.outcome().quorum()) {
-        one.outcome()
-            .shortages()
-            .forEach(
-                shortage ->
-                    bySubject.computeIfAbsent(
-                        shortage.service(), name -> service(state, one.loss(), shortage)));
-      } else {
-        bySubject.computeIfAbsent(
-            one.loss().parts().size() == 1
-                ? "quorum by " + one.loss().unit()
-                : "quorum by " + Loss.NODE,
-            subject -> quorum(state, one.loss()));
-      }
-    }
-    return bySubject.values().stream().distinct().toList();
-  }
+    var subjects = new HashSet<String>();
+var sentences = new LinkedHashSet<String>();
+for (SurvivalTable.Case one : table.harmful().stream().sorted(Comparator.comparingInt(harmful -> harmful.loss().nodes().size())).toList()) {
+Loss loss = one.loss();
+if (one.outcome().quorum()) {
+sentences.addAll(services(state, loss, one.outcome().shortages().stream().filter(shortage -> !subjects.contains(shortage.service())).toList()));
+one.outcome().shortages().forEach(shortage -> subjects.add(shortage.service()));
+} else if (subjects.add("quorum by " + (loss.parts().size() == 1 ? loss.unit() : Loss.NODE))) {
+sentences.add(quorum(state, loss));
+}
+}
+return List.copyOf(sentences);
+}
 
   private static String quorum(SwarmState state, Loss loss) {
     if (!state.hasQuorum()) {
@@ -51,10 +45,16 @@ final class WeakPoints {
         .formatted(loss.name(), left, Prose.count(state.managers().size(), "manager"));
   }
 
-  private static String service(SwarmState state, Loss loss, LossOutcome.Shortage shortage) {
-    Service service = state.store().named(ObjectKind.SERVICE, shortage.service()).orElseThrow();
-    return Shortfalls.confinement(state, service, loss.nodes().stream().map(state::name).toList())
-        .orElseGet(
-            () -> "%s without %s: %s".formatted(shortage.brief(), loss.name(), shortage.reason()));
-  }
+  /** Services that are short for the same reason share a sentence. */
+private static List<String> services(SwarmState state, Loss loss, List<LossOutcome.Shortage> shortages) {
+var sentences = new ArrayList<String>();
+var byReason = new LinkedHashMap<String, List<String>>();
+for (LossOutcome.Shortage shortage : shortages) {
+Service service = state.store().named(ObjectKind.SERVICE, shortage.service()).orElseThrow();
+Shortfalls.confinement(state, service, loss.nodes().stream().map(state::name).toList())
+.ifPresentOrElse(sentences::add, () -> byReason.computeIfAbsent(shortage.reason(), reason -> new ArrayList<>()).add(shortage.brief()));
+}
+byReason.forEach((reason, names) -> sentences.add("losing %s leaves %s: %s".formatted(loss.name(), Prose.list(names), reason)));
+return sentences;
+}
 }
