@@ -81,7 +81,8 @@ final class AdvicePictures {
     }
     path.append("H" + CHART_WIDTH + "V" + CHART_HEIGHT);
     int first = points.getFirst().running();
-    String summary = first + " → " + points.getLast().running() + ", fewest " + range.getMin();
+    Tone ending = points.getLast().running() < first ? Tone.WARNING : Tone.GOOD;
+String summary = first + " → " + points.getLast().running() + ", fewest " + range.getMin();
     return """
     <div>%s<small>%s</small></div>
     <svg class="%s" viewBox="0 0 %s %s" preserveAspectRatio="none" aria-hidden="true"><path d="%s"/></svg>
@@ -89,7 +90,7 @@ final class AdvicePictures {
         .formatted(
             Markup.text(series.name()),
             summary,
-            Markup.style(first > 0 && range.getMin() == 0 ? Tone.BAD : Tone.GOOD),
+            Markup.style(first > 0 && range.getMin() == 0 ? Tone.BAD : ending),
             CHART_WIDTH,
             CHART_HEIGHT,
             path);

@@ -136,8 +136,9 @@ final class Quiescence {
   }
 
   private boolean isInTransition(Task task) {
-    return NodeUsage.isCharged(task)
-        && probe.isUp(task.getNodeId())
+    // A task on a lost node is replaced only when its own restart delay has ended.
+boolean progresses = probe.isUp(task.getNodeId()) || task.getDesiredState() == TaskState.PREPARED;
+return NodeUsage.isCharged(task) && progresses
         && !loops(task)
         && !probe.isRunning(task);
   }

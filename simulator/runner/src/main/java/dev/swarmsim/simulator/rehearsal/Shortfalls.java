@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.rehearsal;
 
+import java.util.stream.Collectors;
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
@@ -88,11 +89,13 @@ public final class Shortfalls {
                     "; on "
                         + state.name(node.nodeId())
                         + ": "
-                        + node.refusals().getFirst().detail())
+                        + details(node))
             .orElse("");
   }
 
-  /** Returns the names of the nodes that could run a service's next task if they had room. */
+  private static String details(NodeVerdict node) { return node.refusals().stream().map(NodeVerdict.Refusal::detail).collect(Collectors.joining("; ")); }
+
+/** Returns the names of the nodes that could run a service's next task if they had room. */
   public static List<String> eligibleNodes(SwarmState state, Service service) {
     Task next =
         SwarmState.replacement(service, Task.newBuilder().setServiceId(service.getId()).build());

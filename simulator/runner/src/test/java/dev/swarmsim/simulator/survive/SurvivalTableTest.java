@@ -29,7 +29,7 @@ class SurvivalTableTest {
 
     for (SurvivalTable.Case row : table.verified()) {
       LossRun run = row.run().orElseThrow();
-      System.out.println("STAT " + row.loss().nodes().size() + " by=" + !run.bystanders().isEmpty() + " agree=" + run.agrees() + " varies=" + row.varies()+ " q=" + run.outcome().quorum());
+      
       assertEquals(run.outcome().quorum(), run.expected().quorum(), row.loss().name());
       // The model does not know which manager a healthy node is connected to.
       if (run.bystanders().isEmpty()) { assertEquals(run.outcome().harm(), run.expected().harm(), row.loss().name()); }
