@@ -82,7 +82,7 @@ final class AdvicePictures {
     path.append("H" + CHART_WIDTH + "V" + CHART_HEIGHT);
     int first = points.getFirst().running();
     Tone ending = points.getLast().running() < first ? Tone.WARNING : Tone.GOOD;
-String summary = first + " → " + points.getLast().running() + ", fewest " + range.getMin();
+    String summary = first + " → " + points.getLast().running() + ", fewest " + range.getMin();
     return """
     <div>%s<small>%s</small></div>
     <svg class="%s" viewBox="0 0 %s %s" preserveAspectRatio="none" aria-hidden="true"><path d="%s"/></svg>

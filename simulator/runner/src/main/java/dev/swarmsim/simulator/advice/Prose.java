@@ -30,8 +30,13 @@ public final class Prose {
 
   /** Joins names in their order; a long list ends with "and 7 more". */
   public static String list(Collection<String> names) {
-    if (names.size() <= MAX_NAMES + 1) { return String.join(", ", names); }
-return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")) + " and " + (names.size() - MAX_NAMES) + " more";
+    if (names.size() <= MAX_NAMES + 1) {
+      return String.join(", ", names);
+    }
+    return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+        + " and "
+        + (names.size() - MAX_NAMES)
+        + " more";
   }
 
   /** Spells a constant as Docker does: {@code START_FIRST} is "start-first". */

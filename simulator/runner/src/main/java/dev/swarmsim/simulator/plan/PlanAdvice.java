@@ -1,12 +1,14 @@
 package dev.swarmsim.simulator.plan;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
@@ -168,7 +170,26 @@ public final class PlanAdvice {
     if (rollout.ending() != Rollout.Ending.CONVERGED) {
       effects.add(new Block.Paragraph(Tone.BAD, ending(rollout) + ": " + rollout.reason()));
     }
+    if (rollout.reason().contains("non-zero exit") && hasScript(rollout.impact().service())) {
+      effects.add(
+          new Block.Paragraph(
+              Tone.PLAIN,
+              "commands and health checks run in a simulated shell without the image's files; if"
+                  + " that is the cause, see docs/your-swarm.md"));
+    }
     return effects;
+  }
+
+  private static boolean hasScript(Service service) {
+    return Stream.of(service.getSpec(), service.getPreviousSpec())
+        .map(spec -> spec.getTask().getContainer())
+        .flatMap(
+            container ->
+                Stream.of(
+                    container.getCommandList(),
+                    container.getArgsList(),
+                    container.getHealthCheck().getTestList()))
+        .anyMatch(words -> !words.isEmpty() && words.stream().noneMatch(HiddenValues::isHidden));
   }
 
   private static String tasks(Rollout rollout, ObjectChange.Operation operation) {

@@ -49,7 +49,8 @@ public final class ImpactWatch {
   }
 
   /** Returns when nodes were first marked down, in virtual nanoseconds by node id. */
-public Map<String, Long> markedDown() { return new TreeMap<>(markedDown);
+  public Map<String, Long> markedDown() {
+    return new TreeMap<>(markedDown);
   }
 
   /** Stops measuring. */
@@ -63,7 +64,7 @@ public Map<String, Long> markedDown() { return new TreeMap<>(markedDown);
 
   void committed(StoreCommit commit) {
     var touched = new LinkedHashSet<Gauge>();
-    
+
     for (StoreEvent<?> event : commit.events()) {
       if (event.object() instanceof Service service) {
         Gauge gauge = gauges.computeIfAbsent(service.getId(), id -> new Gauge(service, List.of()));
@@ -83,7 +84,6 @@ public Map<String, Long> markedDown() { return new TreeMap<>(markedDown);
       }
     }
     touched.forEach(gauge -> gauge.sample(commit.timeNanos() - startNanos));
-    
   }
 
   private static boolean isDown(Node node) {

@@ -137,9 +137,8 @@ final class Quiescence {
 
   private boolean isInTransition(Task task) {
     // A task on a lost node is replaced only when its own restart delay has ended.
-boolean progresses = probe.isUp(task.getNodeId()) || task.getDesiredState() == TaskState.PREPARED;
-return NodeUsage.isCharged(task) && progresses
-        && !loops(task)
-        && !probe.isRunning(task);
+    boolean progresses =
+        probe.isUp(task.getNodeId()) || task.getDesiredState() == TaskState.PREPARED;
+    return NodeUsage.isCharged(task) && progresses && !loops(task) && !probe.isRunning(task);
   }
 }

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.rehearsal;
 
-import java.util.stream.Collectors;
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
@@ -18,6 +17,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains why a service runs fewer tasks than it should. */
 public final class Shortfalls {
@@ -84,18 +84,17 @@ public final class Shortfalls {
                     .thenComparingLong(node -> -node.memoryBytes()));
     return explanation.refusal()
         + nearest
-            .map(
-                node ->
-                    "; on "
-                        + state.name(node.nodeId())
-                        + ": "
-                        + details(node))
+            .map(node -> "; on " + state.name(node.nodeId()) + ": " + details(node))
             .orElse("");
   }
 
-  private static String details(NodeVerdict node) { return node.refusals().stream().map(NodeVerdict.Refusal::detail).collect(Collectors.joining("; ")); }
+  private static String details(NodeVerdict node) {
+    return node.refusals().stream()
+        .map(NodeVerdict.Refusal::detail)
+        .collect(Collectors.joining("; "));
+  }
 
-/** Returns the names of the nodes that could run a service's next task if they had room. */
+  /** Returns the names of the nodes that could run a service's next task if they had room. */
   public static List<String> eligibleNodes(SwarmState state, Service service) {
     Task next =
         SwarmState.replacement(service, Task.newBuilder().setServiceId(service.getId()).build());

@@ -77,22 +77,26 @@ public final class LossModel {
    * Returns the outcomes if the nodes are detected in their order or in reverse, the worse first.
    */
   public List<LossOutcome> outcomes(List<Node> nodes) {
-    
-    return Stream.of(nodes, nodes.reversed()).map(LossModel::detections).distinct()
+
+    return Stream.of(nodes, nodes.reversed())
+        .map(LossModel::detections)
+        .distinct()
         .map(this::outcome)
         .sorted(LossOutcome.BY_HARM.reversed())
         .toList();
   }
 
   /** Spreads the timeouts evenly over one heartbeat period. */
-private static Map<String, Long> detections(List<Node> order) {
-var nanos = new TreeMap<String, Long>();
-order.forEach(node -> nanos.put(node.getId(), Defaults.HEARTBEAT_PERIOD_NANOS * nanos.size() / order.size()));
-return nanos;
-}
+  private static Map<String, Long> detections(List<Node> order) {
+    var nanos = new TreeMap<String, Long>();
+    order.forEach(
+        node ->
+            nanos.put(node.getId(), Defaults.HEARTBEAT_PERIOD_NANOS * nanos.size() / order.size()));
+    return nanos;
+  }
 
-private LossOutcome compute(Map<String, Long> detectedNanos) {
-lost.addAll(detectedNanos.keySet());
+  private LossOutcome compute(Map<String, Long> detectedNanos) {
+    lost.addAll(detectedNanos.keySet());
     List<Node> managers =
         state.managers().stream().filter(node -> lost.contains(node.getId())).toList();
     boolean quorum = state.hasQuorum() && managers.size() <= state.spareManagers();
@@ -125,19 +129,27 @@ lost.addAll(detectedNanos.keySet());
   }
 
   private void reschedule(Map<String, Long> detectedNanos) {
-var due = new TreeMap<Long, List<Task>>();
-detectedNanos.forEach((id, nanos) -> due.computeIfAbsent(nanos, key -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
-while (!due.isEmpty()) {
-long nowNanos = due.firstKey();
-lost.stream().filter(id -> detectedNanos.get(id) == nowNanos).forEach(id -> markDown(id, due.values()));
-List<Task> tasks = due.remove(nowNanos);
-tasks.forEach(task -> usages.get(task.getNodeId()).remove(task));
-// A task assigned to a lost node before its timeout moves again, but not within its restart delay.
-for (Task misplaced : replace(tasks)) {
-long againNanos = Math.max(detectedNanos.get(misplaced.getNodeId()), nowNanos + Defaults.restartDelayNanos(misplaced.getSpec()));
-due.computeIfAbsent(againNanos, key -> new ArrayList<>()).add(misplaced);
-}
-}
+    var due = new TreeMap<Long, List<Task>>();
+    detectedNanos.forEach(
+        (id, nanos) ->
+            due.computeIfAbsent(nanos, key -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
+    while (!due.isEmpty()) {
+      long nowNanos = due.firstKey();
+      lost.stream()
+          .filter(id -> detectedNanos.get(id) == nowNanos)
+          .forEach(id -> markDown(id, due.values()));
+      List<Task> tasks = due.remove(nowNanos);
+      tasks.forEach(task -> usages.get(task.getNodeId()).remove(task));
+      // A task assigned to a lost node before its timeout moves again, but not within its restart
+      // delay.
+      for (Task misplaced : replace(tasks)) {
+        long againNanos =
+            Math.max(
+                detectedNanos.get(misplaced.getNodeId()),
+                nowNanos + Defaults.restartDelayNanos(misplaced.getSpec()));
+        due.computeIfAbsent(againNanos, key -> new ArrayList<>()).add(misplaced);
+      }
+    }
     // The scheduler retries pending tasks, so their reasons count all lost nodes.
     unplacedByService.forEach(
         (id, task) ->
@@ -146,13 +158,16 @@ due.computeIfAbsent(againNanos, key -> new ArrayList<>()).add(misplaced);
   }
 
   /** The tasks that are yet to move stay on the node, where spread preferences count them. */
-private void markDown(String id, Collection<List<Task>> due) {
-var usage = new NodeUsage(down(usages.get(id).node()));
-due.stream().flatMap(List::stream).filter(task -> task.getNodeId().equals(id)).forEach(usage::add);
-usages.put(id, usage);
-}
+  private void markDown(String id, Collection<List<Task>> due) {
+    var usage = new NodeUsage(down(usages.get(id).node()));
+    due.stream()
+        .flatMap(List::stream)
+        .filter(task -> task.getNodeId().equals(id))
+        .forEach(usage::add);
+    usages.put(id, usage);
+  }
 
-/** Runs one scheduling pass for replacements, and returns those placed on lost nodes. */
+  /** Runs one scheduling pass for replacements, and returns those placed on lost nodes. */
   private List<Task> replace(List<Task> tasks) {
     var groups = new TreeMap<String, List<Task>>();
     for (Task task : tasks) {
@@ -177,8 +192,13 @@ usages.put(id, usage);
         (serviceId, group) -> {
           Scheduler.Outcome outcome = scheduler.place(group);
           for (Placed placed : outcome.placements()) {
-            Task task = placed.task().toBuilder().setNodeId(placed.nodeId()).addAllAssignedGeneric(placed.assignedGeneric()).build();
-if (lost.contains(placed.nodeId())) { misplaced.add(task);
+            Task task =
+                placed.task().toBuilder()
+                    .setNodeId(placed.nodeId())
+                    .addAllAssignedGeneric(placed.assignedGeneric())
+                    .build();
+            if (lost.contains(placed.nodeId())) {
+              misplaced.add(task);
             } else {
               replaced.add(placed.taskId());
               assigned.add(task);

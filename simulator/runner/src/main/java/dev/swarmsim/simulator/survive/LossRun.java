@@ -1,7 +1,5 @@
 package dev.swarmsim.simulator.survive;
 
-import java.util.Map;
-import java.util.TreeMap;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
@@ -16,6 +14,8 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A full run of one failure.
@@ -50,8 +50,8 @@ public record LossRun(
     }
     List<String> lost = loss.nodes().stream().map(Node::getId).toList();
     Map<String, Long> down = watch.markedDown();
-var detectedNanos = new TreeMap<String, Long>();
-lost.forEach(id -> detectedNanos.put(id, down.getOrDefault(id, 0L)));
+    var detectedNanos = new TreeMap<String, Long>();
+    lost.forEach(id -> detectedNanos.put(id, down.getOrDefault(id, 0L)));
     return new LossRun(
         outcome.build(
             after.hasQuorum(),

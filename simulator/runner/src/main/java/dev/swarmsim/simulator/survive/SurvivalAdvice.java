@@ -53,9 +53,18 @@ public final class SurvivalAdvice {
               "* Which tasks find room depends on timing; this is the worst outcome found."));
     }
     if (table.cases().size() == 1) {
-table.cases().getFirst().outcome().shortages().forEach(shortage -> blocks.add(new Block.Paragraph(Tone.PLAIN, shortage.brief() + ": " + shortage.reason())));
-}
-if (!weak.isEmpty()) {
+      table
+          .cases()
+          .getFirst()
+          .outcome()
+          .shortages()
+          .forEach(
+              shortage ->
+                  blocks.add(
+                      new Block.Paragraph(
+                          Tone.PLAIN, shortage.brief() + ": " + shortage.reason())));
+    }
+    if (!weak.isEmpty()) {
       blocks.add(new Block.Heading("Weak points"));
       int shown = all ? weak.size() : MAX_WEAK_POINTS;
       weak.stream()

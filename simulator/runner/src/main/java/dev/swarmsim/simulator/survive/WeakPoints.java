@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.survive;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Names the smallest failure that costs the quorum, and the smallest that harms each service. */
@@ -20,18 +20,28 @@ final class WeakPoints {
   static List<String> of(SurvivalTable table) {
     SwarmState state = table.state();
     var subjects = new HashSet<String>();
-var sentences = new LinkedHashSet<String>();
-for (SurvivalTable.Case one : table.harmful().stream().sorted(Comparator.comparingInt(harmful -> harmful.loss().nodes().size())).toList()) {
-Loss loss = one.loss();
-if (one.outcome().quorum()) {
-sentences.addAll(services(state, loss, one.outcome().shortages().stream().filter(shortage -> !subjects.contains(shortage.service())).toList()));
-one.outcome().shortages().forEach(shortage -> subjects.add(shortage.service()));
-} else if (subjects.add("quorum by " + (loss.parts().size() == 1 ? loss.unit() : Loss.NODE))) {
-sentences.add(quorum(state, loss));
-}
-}
-return List.copyOf(sentences);
-}
+    var sentences = new LinkedHashSet<String>();
+    for (SurvivalTable.Case one :
+        table.harmful().stream()
+            .sorted(Comparator.comparingInt(harmful -> harmful.loss().nodes().size()))
+            .toList()) {
+      Loss loss = one.loss();
+      if (one.outcome().quorum()) {
+        sentences.addAll(
+            services(
+                state,
+                loss,
+                one.outcome().shortages().stream()
+                    .filter(shortage -> !subjects.contains(shortage.service()))
+                    .toList()));
+        one.outcome().shortages().forEach(shortage -> subjects.add(shortage.service()));
+      } else if (subjects.add(
+          "quorum by " + (loss.parts().size() == 1 ? loss.unit() : Loss.NODE))) {
+        sentences.add(quorum(state, loss));
+      }
+    }
+    return List.copyOf(sentences);
+  }
 
   private static String quorum(SwarmState state, Loss loss) {
     if (!state.hasQuorum()) {
@@ -46,15 +56,24 @@ return List.copyOf(sentences);
   }
 
   /** Services that are short for the same reason share a sentence. */
-private static List<String> services(SwarmState state, Loss loss, List<LossOutcome.Shortage> shortages) {
-var sentences = new ArrayList<String>();
-var byReason = new LinkedHashMap<String, List<String>>();
-for (LossOutcome.Shortage shortage : shortages) {
-Service service = state.store().named(ObjectKind.SERVICE, shortage.service()).orElseThrow();
-Shortfalls.confinement(state, service, loss.nodes().stream().map(state::name).toList())
-.ifPresentOrElse(sentences::add, () -> byReason.computeIfAbsent(shortage.reason(), reason -> new ArrayList<>()).add(shortage.brief()));
-}
-byReason.forEach((reason, names) -> sentences.add("losing %s leaves %s: %s".formatted(loss.name(), Prose.list(names), reason)));
-return sentences;
-}
+  private static List<String> services(
+      SwarmState state, Loss loss, List<LossOutcome.Shortage> shortages) {
+    var sentences = new ArrayList<String>();
+    var byReason = new LinkedHashMap<String, List<String>>();
+    for (LossOutcome.Shortage shortage : shortages) {
+      Service service = state.store().named(ObjectKind.SERVICE, shortage.service()).orElseThrow();
+      Shortfalls.confinement(state, service, loss.nodes().stream().map(state::name).toList())
+          .ifPresentOrElse(
+              sentences::add,
+              () ->
+                  byReason
+                      .computeIfAbsent(shortage.reason(), reason -> new ArrayList<>())
+                      .add(shortage.brief()));
+    }
+    byReason.forEach(
+        (reason, names) ->
+            sentences.add(
+                "losing %s leaves %s: %s".formatted(loss.name(), Prose.list(names), reason)));
+    return sentences;
+  }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.maintenance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
@@ -22,14 +23,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class MaintenanceTest {
   private static final long DOWN_NANOS = TestSwarms.MINUTE_NANOS;
   private static final String CREATE = "service create -d --name ";
 
   @ParameterizedTest
-  @CsvSource({"1, DEMOTE, BAD", "1, REBOOT, BAD", "2, REBOOT, BAD", "3, REBOOT, GOOD", "3, DEMOTE, WARNING", "4, REMOVE, GOOD", "1, DRAIN, GOOD"})
+  @CsvSource({
+    "1, DEMOTE, BAD",
+    "1, REBOOT, BAD",
+    "2, REBOOT, BAD",
+    "3, REBOOT, GOOD",
+    "3, DEMOTE, WARNING",
+    "4, REMOVE, GOOD",
+    "1, DRAIN, GOOD"
+  })
   void managerCountDecidesWhatIsSafe(int managers, NodeSafety.Operation operation, Tone tone) {
-    Rehearsal swarm = TestSwarms.after("workers: 2, managers: " + managers, CREATE + "web --replicas 6 nginx");
+    Rehearsal swarm =
+        TestSwarms.after("workers: 2, managers: " + managers, CREATE + "web --replicas 6 nginx");
 
     Advice advice = NodeSafety.of(swarm, "m1", List.of(operation), DOWN_NANOS);
 
@@ -38,11 +49,18 @@ class MaintenanceTest {
 
   @Test
   void drainWarnsOfDataThatStaysBehind() {
-    Rehearsal swarm = TestSwarms.after("managers: 1, workers: 1", CREATE + "db --replicas 2 --mount src=data,dst=/data postgres");
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1, workers: 1",
+            CREATE + "db --replicas 2 --mount src=data,dst=/data postgres");
 
     Advice advice = NodeSafety.of(swarm, "w1", List.of(NodeSafety.Operation.DRAIN), DOWN_NANOS);
 
-    assertTrue(advice.blocks().contains(new Block.Paragraph(Tone.BAD, "db moves, but its local volume data stays on w1")));
+    assertTrue(
+        advice
+            .blocks()
+            .contains(
+                new Block.Paragraph(Tone.BAD, "db moves, but its local volume data stays on w1")));
   }
 
   @ParameterizedTest
@@ -52,40 +70,68 @@ class MaintenanceTest {
 
     Advice advice = RebootOrder.of(swarm, DOWN_NANOS);
 
-    Expectations noGap = TestSwarms.read("""
-        scenario: 1
-        name: no-gap
-        cluster: {managers: 3}
-        ends: 1h
-        steps: [{at: 1s, on: m1, docker: service create --name web nginx}]
-        expect: {always: [{that: "running(web) >= 1 and up(managers) >= 2", from: 10s, to: 59m}]}
-        """).expect();
+    Expectations noGap =
+        TestSwarms.read(
+                """
+                scenario: 1
+                name: no-gap
+                cluster: {managers: 3}
+                ends: 1h
+                steps: [{at: 1s, on: m1, docker: service create --name web nginx}]
+                expect: {always: [{that: "running(web) >= 1 and up(managers) >= 2", from: 10s, to: 59m}]}
+                """)
+            .expect();
     Scenario run = advice.run().orElseThrow();
-    assertEquals(Optional.empty(), ScenarioRunner.run(run.but().expect(noGap).endsNanos(60 * DOWN_NANOS).build(), RunOptions.DEFAULT, line -> {}).failure());
-    assertEquals(5, run.steps().stream().filter(step -> step.action() instanceof NodeFault.Shutdown).count());
+    assertEquals(
+        Optional.empty(),
+        ScenarioRunner.run(
+                run.but().expect(noGap).endsNanos(60 * DOWN_NANOS).build(),
+                RunOptions.DEFAULT,
+                line -> {})
+            .failure());
+    assertEquals(
+        5,
+        run.steps().stream().filter(step -> step.action() instanceof NodeFault.Shutdown).count());
     assertEquals(Tone.WARNING, advice.tone());
     assertEquals(1, swarm.state().desired(swarm.state().services().getFirst()));
   }
 
   @Test
   void rebootOrderKeepsAServiceWithItsVolume() {
-    Rehearsal swarm = TestSwarms.after("managers: 3, workers: 1", CREATE + "db --mount src=data,dst=/data postgres");
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 3, workers: 1", CREATE + "db --mount src=data,dst=/data postgres");
 
     assertEquals(Tone.BAD, RebootOrder.of(swarm, DOWN_NANOS).tone());
 
     SwarmState after = swarm.state();
-    assertEquals(1, after.store().all(ObjectKind.TASK).stream().map(Task::getNodeId).distinct().count());
-    assertEquals(List.of(), after.services().getFirst().getSpec().getTask().getPlacement().getConstraintsList());
+    assertEquals(
+        1, after.store().all(ObjectKind.TASK).stream().map(Task::getNodeId).distinct().count());
+    assertEquals(
+        List.of(),
+        after.services().getFirst().getSpec().getTask().getPlacement().getConstraintsList());
   }
 
   @Test
   void rebalancingFillsAReturnedNodeOnce() {
-    Rehearsal swarm = TestSwarms.after("managers: 1, workers: 2", "node update --availability drain w2", CREATE + "web --replicas 6 nginx", CREATE + "db --replicas 3 --mount src=data,dst=/data postgres", "node update --availability active w2");
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1, workers: 2",
+            "node update --availability drain w2",
+            CREATE + "web --replicas 6 nginx",
+            CREATE + "db --replicas 3 --mount src=data,dst=/data postgres",
+            "node update --availability active w2");
 
     Advice advice = Rebalancing.of(swarm, false);
 
-    assertTrue(advice.blocks().contains(new Block.Commands(List.of(new Block.Command("docker service update --force web", "")))));
-    assertEquals(Map.of("db", "its local volume would not move with it"), advice.data().get("leftAlone"));
+    assertTrue(
+        advice
+            .blocks()
+            .contains(
+                new Block.Commands(
+                    List.of(new Block.Command("docker service update --force web", "")))));
+    assertEquals(
+        Map.of("db", "its local volume would not move with it"), advice.data().get("leftAlone"));
     Rehearsal later = Rehearsal.open(advice.run().orElseThrow());
     assertEquals(2, later.state().usage(later.state().node("w2")).activeTasks());
     assertEquals(Tone.GOOD, Rebalancing.of(later, false).tone());
@@ -93,7 +139,12 @@ class MaintenanceTest {
 
   @Test
   void rebalancingOmitsAnUpdateThatWouldHang() {
-    Rehearsal swarm = TestSwarms.after("managers: 1, workers: 1, nodes: {m1: {host-paths: [/only]}}", "node update --availability drain w1", CREATE + "web --replicas 4 --mount type=bind,src=/only,dst=/d nginx", "node update --availability active w1");
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1, workers: 1, nodes: {m1: {host-paths: [/only]}}",
+            "node update --availability drain w1",
+            CREATE + "web --replicas 4 --mount type=bind,src=/only,dst=/d nginx",
+            "node update --availability active w1");
 
     Advice advice = Rebalancing.of(swarm, false);
 

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.TestSwarms;
@@ -20,29 +21,56 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class PlannerTest {
-  private static Rehearsal web(String options) { return TestSwarms.after("managers: 1, workers: 2", "service create -d --name web --replicas 4 " + options); }
+  private static Rehearsal web(String options) {
+    return TestSwarms.after(
+        "managers: 1, workers: 2", "service create -d --name web --replicas 4 " + options);
+  }
 
-  private static PlannedCommand command(String line) { return new PlannedCommand(DockerCommandLine.parse(line), new TreeMap<>(), Workspace.EMPTY); }
+  private static PlannedCommand command(String line) {
+    return new PlannedCommand(DockerCommandLine.parse(line), new TreeMap<>(), Workspace.EMPTY);
+  }
 
-  private static DeploymentPlan plan(Rehearsal swarm, String line) { return Planner.plan(swarm, command(line), false); }
+  private static DeploymentPlan plan(Rehearsal swarm, String line) {
+    return Planner.plan(swarm, command(line), false);
+  }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {
-    "--replicas 0 | replicas | 4 | 0", "--limit-memory 1g | limits.memory | 512m | 1g", "--limit-cpu 0.5 | limits.cpus | 0 | 0.5",
-    "--update-order start-first | update.order | stop-first | start-first", "--update-delay 90s | update.delay | 1s | 1m30s",
-    "--env-add A=2 | env.A | (hidden) | (hidden)", "--env-rm A | env.A | (hidden) |", "--args x | args | | (hidden)",
-    "--network-add back | networks[back] | | target=back",
-    "--mount-add dst=/d,src=v,volume-opt=o=pw | mounts[/d] | | source=v target=/d type=volume volume.driver.options.o=(hidden)"})
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--replicas 0 | replicas | 4 | 0",
+        "--limit-memory 1g | limits.memory | 512m | 1g",
+        "--limit-cpu 0.5 | limits.cpus | 0 | 0.5",
+        "--update-order start-first | update.order | stop-first | start-first",
+        "--update-delay 90s | update.delay | 1s | 1m30s",
+        "--env-add A=2 | env.A | (hidden) | (hidden)",
+        "--env-rm A | env.A | (hidden) |",
+        "--args x | args | | (hidden)",
+        "--network-add back | networks[back] | | target=back",
+        "--mount-add dst=/d,src=v,volume-opt=o=pw | mounts[/d] | | source=v target=/d type=volume"
+            + " volume.driver.options.o=(hidden)"
+      })
   void settingHasItsOldAndNewValue(String option, String name, String before, String after) {
-    Rehearsal swarm = TestSwarms.after("managers: 1", "network create -d overlay back", "service create -d --name web --replicas 4 -e A=1 --limit-memory 512m --update-delay 1s nginx");
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1",
+            "network create -d overlay back",
+            "service create -d --name web --replicas 4 -e A=1 --limit-memory 512m --update-delay 1s"
+                + " nginx");
 
-    assertEquals(List.of(new ObjectChange.Setting(name, Optional.ofNullable(before), Optional.ofNullable(after))), plan(swarm, "service update " + option + " web").changes().getFirst().settings());
+    assertEquals(
+        List.of(
+            new ObjectChange.Setting(
+                name, Optional.ofNullable(before), Optional.ofNullable(after))),
+        plan(swarm, "service update " + option + " web").changes().getFirst().settings());
   }
 
   @Test
   void slowUpdateIsFollowedToItsEnd() {
-    Rollout rollout = plan(web("--update-delay 20m nginx"), "service update --force web").rollouts().getFirst();
+    Rollout rollout =
+        plan(web("--update-delay 20m nginx"), "service update --force web").rollouts().getFirst();
 
     assertEquals(Rollout.Ending.CONVERGED, rollout.ending());
     assertEquals(4, rollout.replaced());
@@ -52,9 +80,12 @@ class PlannerTest {
   @ParameterizedTest
   @CsvSource({"pause, PAUSED", "rollback, ROLLED_BACK", "continue, FAILING"})
   void failureActionDecidesHowAFailingUpdateEnds(String action, Rollout.Ending ending) {
-    Rehearsal swarm = web("--update-order start-first --update-failure-action " + action + " nginx");
+    Rehearsal swarm =
+        web("--update-order start-first --update-failure-action " + action + " nginx");
 
-    DeploymentPlan plan = Planner.planFailing(swarm, command("service update --env-add A=1 web"), false, 1, 1).getFirst();
+    DeploymentPlan plan =
+        Planner.planFailing(swarm, command("service update --env-add A=1 web"), false, 1, 1)
+            .getFirst();
 
     assertEquals(ending, plan.rollouts().getFirst().ending());
     assertEquals("env.A", plan.changes().getFirst().settings().getFirst().name());
@@ -69,7 +100,9 @@ class PlannerTest {
   }
 
   @Test
-  void updateThatEndsARestartLoopConverges() { assertFalse(plan(web("ghost"), "service update --image nginx web").isBlocked()); }
+  void updateThatEndsARestartLoopConverges() {
+    assertFalse(plan(web("ghost"), "service update --image nginx web").isBlocked());
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"ghost", "alpine sleep 2", "alpine sleep 9"})
@@ -81,19 +114,31 @@ class PlannerTest {
 
   @Test
   void drainShowsTheTasksThatFindNoPlace() {
-    Rollout rollout = plan(web("--reserve-memory 3g --constraint node.role==worker nginx"), "node update --availability drain w1").rollouts().getFirst();
+    Rollout rollout =
+        plan(
+                web("--reserve-memory 3g --constraint node.role==worker nginx"),
+                "node update --availability drain w1")
+            .rollouts()
+            .getFirst();
 
     assertEquals(2, rollout.pending());
-    assertTrue(rollout.reason().endsWith("on w2: needs 3 GiB of memory, 2 GiB left"), rollout.reason());
+    assertTrue(
+        rollout.reason().endsWith("on w2: needs 3 GiB of memory, 2 GiB left"), rollout.reason());
   }
 
   @Test
   void portConflictIsDockersError() {
-    assertTrue(plan(web("-p 80:80 nginx"), "service create -p 80:80 nginx").error().orElseThrow().contains("port '80' is already in use"));
+    assertTrue(
+        plan(web("-p 80:80 nginx"), "service create -p 80:80 nginx")
+            .error()
+            .orElseThrow()
+            .contains("port '80' is already in use"));
   }
 
   @Test
-  void tokenRotationIsAChange() { assertEquals(1, plan(web("nginx"), "swarm join-token --rotate worker").changes().size()); }
+  void tokenRotationIsAChange() {
+    assertEquals(1, plan(web("nginx"), "swarm join-token --rotate worker").changes().size());
+  }
 
   @Test
   void writtenScenarioRepeatsTheRun() {
@@ -103,10 +148,16 @@ class PlannerTest {
     swarm.inject(new NodeFault.Crash(new Target.Node("w1")));
     swarm.settle();
 
-    RunResult repeated = ScenarioRunner.run(TestSwarms.read(ScenarioWriter.write(swarm.scenario())), RunOptions.DEFAULT, line -> {});
+    RunResult repeated =
+        ScenarioRunner.run(
+            TestSwarms.read(ScenarioWriter.write(swarm.scenario())),
+            RunOptions.DEFAULT,
+            line -> {});
 
     assertTrue(repeated.held());
     assertEquals(swarm.traceHash(), repeated.traceHash());
-    assertEquals("A=it's $HOME\n: #", swarm.state().services().getFirst().getSpec().getTask().getContainer().getEnv(0));
+    assertEquals(
+        "A=it's $HOME\n: #",
+        swarm.state().services().getFirst().getSpec().getTask().getContainer().getEnv(0));
   }
 }
