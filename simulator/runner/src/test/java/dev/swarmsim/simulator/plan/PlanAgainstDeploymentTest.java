@@ -166,10 +166,12 @@ class PlanAgainstDeploymentTest {
   /** Returns two versions of a stack, which share most services and most of their settings. */
   private static Map<String, String> stacks(RandomGenerator random) {
     String head =
-        "networks: {front: {}, back: {}}\n"
-            + "configs: {conf: {file: data}}\n"
-            + "secrets: {key: {file: data}}\n"
-            + "services:\n";
+        """
+        networks: {front: {}, back: {}}
+        configs: {conf: {file: data}}
+        secrets: {key: {file: data}}
+        services:
+        """;
     var first = new StringBuilder(head);
     var second = new StringBuilder(head);
     for (int i = 0; i < 6; i++) {

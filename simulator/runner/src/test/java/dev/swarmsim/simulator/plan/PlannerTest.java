@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.TestSwarms;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -15,7 +16,9 @@ import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Target;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +127,17 @@ class PlannerTest {
     assertEquals(2, rollout.pending());
     assertTrue(
         rollout.reason().endsWith("on w2: needs 3 GiB of memory, 2 GiB left"), rollout.reason());
+  }
+
+  @Test
+  void imageInTheSwarmsOwnRegistryIsAssumedToExist() {
+    String stack = "services: {registry: {image: 'registry:2', ports: ['5000:5000']}}";
+    Rehearsal swarm =
+        TestSwarms.imported(
+            TestSwarms.live(
+                new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new Observer() {}));
+
+    assertFalse(plan(swarm, "service create 127.0.0.1:5000/app:2").isBlocked());
   }
 
   @Test
