@@ -109,8 +109,7 @@ final class RecoveryAttempt {
     watch.close();
     SwarmState after = state();
     List<String> late =
-        watch.markedDown().stream()
-            .flatMap(List::stream)
+        watch.markedDown().keySet().stream()
             .map(before::name)
             .distinct()
             .filter(
