@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
     header = "Shows what Kubernetes would do under the faults of a run.",
     description = KubernetesComparison.BASIS,
     footer = {
-      "  swarmsim compare scenarios/worker-lost.yaml   new pods after 353 s",
-      "  swarmsim compare scenarios/quorum-loss.yaml --format json",
+      "  swarmsim compare worker-lost                  new pods after 353 s",
+      "  swarmsim compare quorum-loss --format json",
       "  swarmsim compare session1 --at 5m             a recorded session"
     })
 final class CompareCommand extends CliCommand {

@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     header = "Explains the elections of a run, or what happened to a service or task.",
     footer = {
-      "  swarmsim explain scenarios/leader-crash.yaml elections  candidates, votes, reasons",
-      "  swarmsim explain scenarios/worker-lost.yaml web         why its tasks moved",
-      "  swarmsim explain scenarios/bad-update-pauses.yaml web   why the update paused",
-      "  swarmsim explain scenarios/pending-for-memory.yaml db.1 --at 70s",
+      "  swarmsim explain leader-crash elections                 candidates, votes, reasons",
+      "  swarmsim explain worker-lost web                        why its tasks moved",
+      "  swarmsim explain bad-update-pauses web                  why the update paused",
+      "  swarmsim explain pending-for-memory db.1 --at 70s",
       "  swarmsim explain session1 elections                     from a recorded session"
     })
 final class ExplainCommand extends CliCommand {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 if the replay is identical, whatever its verdict; 5 if it differs."
     },
     footer = {
-      "  swarmsim run scenarios/leader-crash.yaml --record run1    record a run",
+      "  swarmsim run leader-crash --record run1                   record a run",
       "  swarmsim replay run1                                      replay it",
       "  swarmsim serve --record session1                          record a session",
       "  swarmsim replay session1                                  replay it offline",

@@ -27,9 +27,9 @@ import picocli.CommandLine.Option;
       "The report is one self-contained file that opens offline, from an email or from a CI server."
     },
     footer = {
-      "  swarmsim report scenarios/quorum-loss.yaml -o run.html             the whole run",
-      "  swarmsim report scenarios/quorum-loss.yaml --seed 7 -o run.html    another seed",
-      "  swarmsim report scenarios/quorum-loss.yaml --frame 2m -o ring.svg  the swarm at 2:00",
+      "  swarmsim report quorum-loss -o run.html                            the whole run",
+      "  swarmsim report quorum-loss --seed 7 -o run.html                   another seed",
+      "  swarmsim report quorum-loss --frame 2m -o ring.svg                 the swarm at 2:00",
       "  swarmsim report session1 -o session.html                           a recorded session"
     })
 final class ReportCommand extends CliCommand {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
       "  swarmsim serve --speed 10                 ten times faster than real time",
       "  swarmsim serve --sockets /tmp/swarm       also on unix:///tmp/swarm/m1.sock, ...",
       "  swarmsim serve --publish                  curl 127.0.1.1:8080 reaches the routing mesh",
-      "  swarmsim serve scenarios/leader-crash.yaml --steps",
+      "  swarmsim serve leader-crash --steps",
       "  swarmsim serve --tlsverify --tlscacert ca.pem --tlscert cert.pem --tlskey key.pem",
       "",
       "While it runs, in another shell:",

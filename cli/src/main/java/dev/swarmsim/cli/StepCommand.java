@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
     header = "Steps through a run event by event, forwards and backwards.",
     description = {"Reads one command per line from standard input:", StepShell.HELP},
     footer = {
-      "  swarmsim step scenarios/leader-crash.yaml",
+      "  swarmsim step leader-crash",
       "  swarmsim step run1                         a recorded run",
       "  printf 'to 60s\\nfind election\\nshow m2\\n' | swarmsim step scenarios/leader-crash.yaml"
     })

@@ -57,7 +57,13 @@ class HelpTest {
     var shell = new Shell(FakeSimulator.held());
     return Stream.of("explain", "inspect", "replay", "run", "step", "validate")
         .flatMap(command -> shell.type(command, "--help").out().lines())
-        .filter(line -> line.matches("  swarmsim [a-z]+ scenarios/[a-z-]+\\.yaml.*"))
+        .filter(
+            line ->
+                BuiltInScenarios.text(
+                        line.replaceFirst("^  swarmsim [a-z]+ (?:scenarios/)?([a-z-]+).*", "$1"))
+                    .isPresent())
+        .filter(
+            line -> line.startsWith("  swarmsim ") && !line.matches("  swarmsim (demo|lesson) .*"))
         .filter(line -> !line.matches(".* (-o|--record|--html|--history) .*"))
         .map(line -> line.strip().replaceFirst("^swarmsim ", "").replaceFirst(" {2,}.*", ""))
         .toList();
@@ -79,7 +85,7 @@ class HelpTest {
 
     String moved = shell.type("explain", "../scenarios/worker-lost.yaml", "web").out();
 
-    assertTrue(examples().contains("explain scenarios/worker-lost.yaml web"));
+    assertTrue(examples().contains("explain worker-lost web"));
     assertTrue(moved.contains(" is marked for shutdown: node w1 is down"), moved);
   }
 
