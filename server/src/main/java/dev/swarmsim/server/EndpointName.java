@@ -7,6 +7,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -52,23 +53,27 @@ final class EndpointName {
    * @throws IllegalArgumentException if there is no such endpoint
    */
   static HttpHandler handler(
-      String endpoint, LiveWorld world, ClusterPlan nodes, ScenarioReader reader) {
+      String endpoint,
+      LiveWorld world,
+      ClusterPlan nodes,
+      Set<String> names,
+      ScenarioReader reader) {
     if (endpoint.equals(CONTROL)) {
       return new SimulationControlApi(world, nodes, reader);
     }
     if (endpoint.startsWith(ENGINE)) {
-      return EngineApi.of(world, known(endpoint.substring(ENGINE.length()), nodes));
+      return EngineApi.of(world, known(endpoint.substring(ENGINE.length()), names));
     }
     Matcher mesh = MESH.matcher(endpoint);
     if (mesh.matches()) {
       return PublishedPorts.handler(
-          world, known(mesh.group(1), nodes), Integer.parseInt(mesh.group(2)));
+          world, known(mesh.group(1), names), Integer.parseInt(mesh.group(2)));
     }
     throw new IllegalArgumentException("unknown endpoint \"" + endpoint + "\"");
   }
 
-  private static String known(String node, ClusterPlan nodes) {
-    if (!nodes.names().contains(node)) {
+  private static String known(String node, Set<String> names) {
+    if (!names.contains(node)) {
       throw new IllegalArgumentException("unknown node \"" + node + "\"");
     }
     return node;

@@ -17,10 +17,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
@@ -111,7 +113,8 @@ public final class EngineServer implements AutoCloseable {
    */
   public static BiFunction<LiveWorld, String, HttpHandler> handlers(
       ClusterPlan nodes, ScenarioReader reader) {
-    return (world, endpoint) -> EndpointName.handler(endpoint, world, nodes, reader);
+    Set<String> names = new HashSet<>(nodes.names());
+    return (world, endpoint) -> EndpointName.handler(endpoint, world, nodes, names, reader);
   }
 
   /** Opens and closes listeners to match the running daemons and the published ports. */

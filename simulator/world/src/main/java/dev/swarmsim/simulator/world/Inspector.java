@@ -22,8 +22,10 @@ import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.MachineState;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -138,15 +140,14 @@ public final class Inspector {
    * it any more.
    */
   private List<String> sessions(Leadership leadership) {
-    return leadership.nodesInSession().stream().map(this::host).sorted().toList();
-  }
-
-  private String host(String nodeId) {
-    return world.names().stream()
-        .filter(
-            name -> world.machine(name).saved().filter(s -> s.nodeId().equals(nodeId)).isPresent())
-        .findFirst()
-        .orElse(nodeId);
+    Map<String, String> hosts = new HashMap<>();
+    for (Machine machine : world.machines().all()) {
+      machine.saved().ifPresent(saved -> hosts.putIfAbsent(saved.nodeId(), machine.hostname()));
+    }
+    return leadership.nodesInSession().stream()
+        .map(id -> hosts.getOrDefault(id, id))
+        .sorted()
+        .toList();
   }
 
   private static String name(RaftNode raft, MemberId member) {
