@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.why.Chronicle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
@@ -28,7 +29,9 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     /** A service starts on an overlay; then a drain, an election, scaling to half, and removal. */
     CHURN,
     /** A service starts and is updated, a tenth at a time. */
-    UPDATE
+    UPDATE,
+    /** The same while explanations are collected, as in a served swarm. */
+    EXPLAINED
   }
 
   /**
@@ -46,10 +49,14 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
 
   static GrowthRun measure(Work work, int workers, int tasks) throws ScenarioException {
     var scenario = ScenarioRunner.reader().read("growth", scenario(work, workers, tasks));
+    RunOptions options =
+        work == Work.EXPLAINED
+            ? RunOptions.DEFAULT.withChronicle(new Chronicle())
+            : RunOptions.DEFAULT;
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     double seconds = cpuSeconds(thread);
     long bytes = thread.getCurrentThreadAllocatedBytes();
-    RunResult result = ScenarioRunner.run(scenario, RunOptions.DEFAULT, line -> {});
+    RunResult result = ScenarioRunner.run(scenario, options, line -> {});
     if (!result.held()) {
       throw new IllegalStateException("the run failed: " + result.failure());
     }
@@ -73,7 +80,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     String create = "service create -d --constraint node.role==worker --name ";
     int ofWeb = tasks;
     switch (work) {
-      case START, UPDATE -> script.docker(create + "web --replicas " + tasks + " nginx");
+      case START, UPDATE, EXPLAINED -> script.docker(create + "web --replicas " + tasks + " nginx");
       case SERVICES, GLOBAL -> {
         String mode = work == Work.GLOBAL ? " --mode global nginx" : " --replicas 10 nginx";
         ofWeb = work == Work.GLOBAL ? workers : 10;
@@ -89,7 +96,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       }
     }
     script.awaitRunning(ofWeb);
-    if (work == Work.UPDATE) {
+    if (work == Work.UPDATE || work == Work.EXPLAINED) {
       script.docker("service update -d --force --update-parallelism " + tasks / 10 + " web");
       script.second += 60;
       script.awaitRunning(tasks);

@@ -19,7 +19,7 @@ class GrowthTest {
   @ParameterizedTest
   @CsvSource({
     "CHURN, 30, 30, 3000, cca0b40202a33ca2",
-    "UPDATE, 30, 30, 2000, c1ef6d1d12d8ac4e",
+    "EXPLAINED, 30, 30, 2000, c1ef6d1d12d8ac4e",
     "GLOBAL, 75, 300, 1500, 0943cea13c8480d6"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,8 @@ public final class EngineServer implements AutoCloseable {
   private final LiveWorld world;
   private final HttpServer server;
   private final Map<String, EngineListeners> engines = new LinkedHashMap<>();
+  private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
+  private final Map<String, Path> sockets = new LinkedHashMap<>();
   private final Optional<PublishedPorts> published;
   private final InetSocketAddress control;
 
@@ -66,6 +69,8 @@ public final class EngineServer implements AutoCloseable {
               options.certificates(),
               new InetSocketAddress(options.host(), port),
               options.socketDirectory().map(directory -> directory.resolve(node + ".sock"))));
+      addresses.put(node, engines.get(node).address());
+      engines.get(node).socket().ifPresent(path -> sockets.put(node, path));
       port = port == 0 ? 0 : port + 1;
     }
     this.published =
@@ -128,17 +133,12 @@ public final class EngineServer implements AutoCloseable {
 
   /** Returns the address of each node's Engine API, in node order. */
   public Map<String, InetSocketAddress> addresses() {
-    var addresses = new LinkedHashMap<String, InetSocketAddress>();
-    engines.forEach((node, listeners) -> addresses.put(node, listeners.address()));
-    return addresses;
+    return Collections.unmodifiableMap(addresses);
   }
 
   /** Returns the Unix socket of each node's Engine API, in node order; empty if disabled. */
   public Map<String, Path> sockets() {
-    var sockets = new LinkedHashMap<String, Path>();
-    engines.forEach(
-        (node, listeners) -> listeners.socket().ifPresent(path -> sockets.put(node, path)));
-    return sockets;
+    return Collections.unmodifiableMap(sockets);
   }
 
   /** Returns the address of a node's published ports; empty if they are not served. */

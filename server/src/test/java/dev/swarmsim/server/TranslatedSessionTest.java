@@ -127,7 +127,7 @@ class TranslatedSessionTest {
                 7, header.beginsNanos(), header.speed(), false, header.build(), header.scenario()),
             scenario,
             RunOptions.DEFAULT,
-            (live, door) -> EndpointName.handler(door, live, scenario.cluster(), Served.reader()),
+            EngineServer.handlers(scenario.cluster(), Served.reader()),
             Journal.NONE);
     RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 
@@ -168,7 +168,7 @@ class TranslatedSessionTest {
                 header.seed(), header.beginsNanos(), 5, true, header.build(), header.scenario()),
             scenario,
             RunOptions.DEFAULT,
-            (live, door) -> EndpointName.handler(door, live, scenario.cluster(), Served.reader()),
+            EngineServer.handlers(scenario.cluster(), Served.reader()),
             Journal.NONE);
     RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 

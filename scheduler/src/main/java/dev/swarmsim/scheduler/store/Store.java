@@ -109,4 +109,9 @@ public final class Store implements StoreView {
   public List<Task> tasksOfNode(String nodeId) {
     return tables.tasksOfNode(nodeId);
   }
+
+  @Override
+  public List<Task> tasksInSlotOf(Task task) {
+    return tables.tasksInSlotOf(task);
+  }
 }

@@ -19,6 +19,10 @@ final class StoreTables implements StoreView {
   private final Map<ObjectKind<?>, Map<String, String>> idByName = new LinkedHashMap<>();
   private final TaskIndex tasksByService = new TaskIndex(Task::getServiceId);
   private final TaskIndex tasksByNode = new TaskIndex(Task::getNodeId);
+  private final TaskIndex tasksBySlot = new TaskIndex(TaskIndex::slotKey);
+
+  /** The indexes in use. Most stores are never read by slot, so that one is added on first use. */
+  private final List<TaskIndex> indexes = new ArrayList<>(List.of(tasksByService, tasksByNode));
 
   StoreTables() {
     ObjectKind.ALL.forEach(kind -> tables.add(new StoreTable<>()));
@@ -57,6 +61,17 @@ final class StoreTables implements StoreView {
     return tasksByNode.of(nodeId);
   }
 
+  @Override
+  public List<Task> tasksInSlotOf(Task task) {
+    if (!indexes.contains(tasksBySlot)) {
+      indexes.add(tasksBySlot);
+      for (Task stored : all(ObjectKind.TASK)) {
+        tasksBySlot.created(table(ObjectKind.TASK).entry(stored.getId()), stored);
+      }
+    }
+    return tasksBySlot.of(TaskIndex.slotKey(task));
+  }
+
   /** Inserts or replaces an object and returns the previous one, if any. */
   <T> Optional<T> put(ObjectKind<T> kind, T object) {
     String id = kind.id(object);
@@ -76,8 +91,9 @@ final class StoreTables implements StoreView {
     before.ifPresent(
         old -> {
           if (old instanceof Task task) {
-            tasksByService.deleted(task);
-            tasksByNode.deleted(task);
+            for (TaskIndex index : indexes) {
+              index.deleted(task);
+            }
           } else if (kind.isUniquelyNamed()) {
             forgetName(kind, old);
           }
@@ -87,12 +103,12 @@ final class StoreTables implements StoreView {
 
   private void indexTask(String id, Optional<Task> before, Task after) {
     StoreRow<Task> entry = table(ObjectKind.TASK).entry(id);
-    if (before.isPresent()) {
-      tasksByService.changed(entry, before.get(), after);
-      tasksByNode.changed(entry, before.get(), after);
-    } else {
-      tasksByService.created(entry, after);
-      tasksByNode.created(entry, after);
+    for (TaskIndex index : indexes) {
+      if (before.isPresent()) {
+        index.changed(entry, before.get(), after);
+      } else {
+        index.created(entry, after);
+      }
     }
   }
 

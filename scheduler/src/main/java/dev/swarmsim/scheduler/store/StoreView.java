@@ -27,6 +27,14 @@ public interface StoreView {
   /** Returns the tasks on a node. */
   List<Task> tasksOfNode(String nodeId);
 
+  /** Returns the tasks that share a task's service and slot, and for slot 0 also its node. */
+  default List<Task> tasksInSlotOf(Task task) {
+    String slot = TaskIndex.slotKey(task);
+    return tasksOfService(task.getServiceId()).stream()
+        .filter(other -> TaskIndex.slotKey(other).equals(slot))
+        .toList();
+  }
+
   /** Returns the cluster object, once the first leader has created it. */
   default Optional<Cluster> cluster() {
     List<Cluster> clusters = all(ObjectKind.CLUSTER);

@@ -16,6 +16,16 @@ final class TaskIndex {
     this.key = key;
   }
 
+  static String slotKey(Task task) {
+    return task.getServiceId().isEmpty()
+        ? ""
+        : task.getServiceId()
+            + "/"
+            + task.getSlot()
+            + "/"
+            + (task.getSlot() == 0 ? task.getNodeId() : "");
+  }
+
   List<Task> of(String value) {
     SortedRows<Task> rows = byKey.get(value);
     return rows == null ? List.of() : rows.all();

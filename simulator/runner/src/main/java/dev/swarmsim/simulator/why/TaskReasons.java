@@ -200,10 +200,8 @@ final class TaskReasons {
    * node.
    */
   Optional<Task> predecessor(Task task) {
-    return store.tasksOfService(task.getServiceId()).stream()
+    return store.tasksInSlotOf(task).stream()
         .filter(other -> !other.getId().equals(task.getId()))
-        .filter(other -> other.getSlot() == task.getSlot())
-        .filter(other -> task.getSlot() != 0 || other.getNodeId().equals(task.getNodeId()))
         .filter(other -> other.getJobIteration() == task.getJobIteration())
         .filter(TaskReasons::isGivenUp)
         .max(
