@@ -119,4 +119,15 @@ class NetworkToolsTest extends SingleEngineFixture {
     assertEquals("172.17.0.1      gw\n", inBox("getent hosts gw"));
     assertTrue(inBox("! nslookup gw").contains("NXDOMAIN"));
   }
+
+  @Test
+  void pingTakesLongerOverASlowLink() {
+    Swarm.holds(
+        "managers: 1, workers: 1",
+        """
+        steps:
+          - {at: 20s, delay: m1, to: w1, by: 250ms, for: 30s}
+          - {at: 21s, on: m1, docker: run busybox ping -c1 w1, shows: time=50}
+        """);
+  }
 }

@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.net.Delay;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -79,6 +78,8 @@ public final class MachineTraffic implements MachineNetwork {
     long local = LOCAL_NANOS + random.nextLong(LOCAL_NANOS);
     return node.equals(own)
         ? local
-        : local + Delay.DEFAULT.draw(random) + Delay.DEFAULT.draw(random);
+        : local
+            + world.network().sampleDelayNanos(own, node, random)
+            + world.network().sampleDelayNanos(node, own, random);
   }
 }
