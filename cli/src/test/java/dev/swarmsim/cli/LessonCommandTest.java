@@ -54,6 +54,11 @@ class LessonCommandTest {
     assertEquals(ExitCode.HELD, said.exitCode(), said.err());
   }
 
+  @Test
+  void lessonGivenAsAScenarioNamesTheRightCommands() throws IOException {
+    assertTrue(shell.type("validate", file(source())).err().contains("serve --lesson"));
+  }
+
   private String source() {
     return shell.type("lesson", "one-commit", "--source").out();
   }

@@ -123,10 +123,11 @@ final class FollowerRole implements RoleBehavior {
     }
     if (!state.rules.attaches(previous, state.log.termAt(previous.index()))) {
       if (previous.index() == state.log.commitIndex()) {
-// Committed entries differ, as after a split brain under an unsafe quorum rule. Nothing can repair that, and the leader would repeat this request after each rejection, without end.
-return this;
-}
-LogPosition hint = state.log.lastThatMayAgree(previous.index(), previous.term());
+        // Committed entries differ, as after a split brain under an unsafe quorum rule. Nothing can
+        // repair that, and the leader would repeat this request after each rejection, without end.
+        return this;
+      }
+      LogPosition hint = state.log.lastThatMayAgree(previous.index(), previous.term());
       state.outbox.send(from, new AppendRejected(state.term(), previous.index(), hint));
       return this;
     }

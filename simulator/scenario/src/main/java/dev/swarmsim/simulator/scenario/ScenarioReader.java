@@ -136,12 +136,27 @@ public final class ScenarioReader {
     var problems = new Problems(file, text);
     Optional<Scenario> scenario =
         YamlTree.compose(file, text, problems)
+            .filter(tree -> !rejectLesson(tree, problems))
             .flatMap(tree -> Section.of(tree, "a scenario", KEYS, problems))
             .map(section -> scenario(section, directory, problems));
     if (scenario.isEmpty() || !problems.none()) {
       throw problems.exception();
     }
     return scenario.get();
+  }
+
+  /** Reports a lesson file with one error, instead of one for each of its keys. */
+  private static boolean rejectLesson(Node tree, Problems problems) {
+    boolean lesson =
+        Section.open(tree, "", new Problems("", ""))
+            .filter(top -> top.has("lesson") && !top.has("scenario"))
+            .isPresent();
+    if (lesson) {
+      problems.add(
+          tree,
+          "this is a lesson, not a scenario; use it with swarmsim lesson, demo or serve --lesson");
+    }
+    return lesson;
   }
 
   /**

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.lesson.LessonLibrary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -67,24 +67,27 @@ class LessonPlayTest {
   }
 
   @ParameterizedTest
-@ValueSource(longs = 42)
-void healingASplitBrainStartsNoMessageStorm(long seed) throws ScenarioException {
-Lesson lesson = LessonLibrary.named("half-is-not-a-majority", ScenarioRunner.reader()).orElseThrow();
-WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
-LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
-play.guess(OptionalInt.empty());
-play.solve();
-play.settle();
-long before = stage.look().events();
+  @ValueSource(longs = 42)
+  void healingASplitBrainStartsNoMessageStorm(long seed) throws ScenarioException {
+    Lesson lesson =
+        LessonLibrary.named("half-is-not-a-majority", ScenarioRunner.reader()).orElseThrow();
+    WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
+    LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
+    play.guess(OptionalInt.empty());
+    play.solve();
+    play.settle();
+    long before = stage.look().events();
 
-stage.act(ScenarioRunner.reader().step(lesson.scenario().cluster(), "{heal: all}", "heal", stage.nowNanos()));
-stage.runFor(30 * SECOND);
+    stage.act(
+        ScenarioRunner.reader()
+            .step(lesson.scenario().cluster(), "{heal: all}", "heal", stage.nowNanos()));
+    stage.runFor(30 * SECOND);
 
-assertEquals(1, stage.facts().leaders());
-assertTrue(stage.look().events() - before < 10_000);
-}
+    assertEquals(1, stage.facts().leaders());
+    assertTrue(stage.look().events() - before < 10_000);
+  }
 
-private static Lesson lesson(String step) throws ScenarioException {
+  private static Lesson lesson(String step) throws ScenarioException {
     return LessonReader.read(
         "x",
         "lesson: 1\nname: x\ntitle: X\ncluster: {managers: 3}\nsteps:\n- {title: A, " + step + " }",
