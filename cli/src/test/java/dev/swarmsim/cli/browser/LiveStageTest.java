@@ -117,6 +117,24 @@ class LiveStageTest {
   }
 
   @Test
+  void halfRuleShowsTwoLeaders() throws Exception {
+    try (var page = new ServedPage("managers: 4, quorum-rule: half", SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+      assertEquals("quorum 2", browser.text(".gauge small"));
+
+      page.choose("m1", "Partition");
+      browser.click("[data-node=m2]");
+      browser.clickText("Cut off m1 and m2");
+      browser.await("document.querySelectorAll('.link.cut').length === 4");
+      page.pass(1, 60);
+
+      browser.awaitText(SENTENCE, "Split brain");
+      assertEquals(0L, browser.eval("document.querySelectorAll('.highlighted').length"));
+      assertEquals(List.of(), browser.problems());
+    }
+  }
+
+  @Test
   void menusActAndThePageExplainsWhatItCannotDo() throws Exception {
     try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
       Browser browser = page.browser;

@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
 import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.picture.StageRecorder;
-import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,9 +79,6 @@ public final class LiveWorld implements AutoCloseable {
   /** Makes a check violation stop the world. Call it before {@link #start}. */
   public void stopAtViolation() {
     stage.breaches().throwing();
-    violations.first().stream()
-        .findFirst()
-        .ifPresent(early -> failure = new BrokenInvariantException(early));
   }
 
   /**

@@ -10,8 +10,7 @@ public final class BrokenInvariantException extends RuntimeException {
 
   private final transient Violation violation;
 
-  /** Describes a violation. */
-  public BrokenInvariantException(Violation violation) {
+  BrokenInvariantException(Violation violation) {
     super(
         String.format(
             Locale.ROOT,
