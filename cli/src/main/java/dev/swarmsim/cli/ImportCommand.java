@@ -167,11 +167,12 @@ final class ImportCommand extends CliCommand {
     }
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
-    // An earlier import has a key already.
-    SwarmCapture hidden =
+    // An earlier import, and a served copy of one, have a key already.
+    HiddenValues values =
         capture.hidden().canCompare()
-            ? capture
-            : new HiddenValues(HexFormat.of().formatHex(key)).hide(capture);
+            ? capture.hidden()
+            : new HiddenValues(HexFormat.of().formatHex(key));
+    SwarmCapture hidden = values.hide(capture);
     return forgetKey ? hidden.withoutKey() : hidden;
   }
 

@@ -191,7 +191,8 @@ final class ServeCommand extends CliCommand {
 
   private void printAddresses(ClusterPlan cluster, EngineServer server) {
     Map<String, InetSocketAddress> addresses = server.addresses();
-    cluster.nodes().forEach(node -> print(line(node, server)));
+    int width = cluster.names().stream().mapToInt(String::length).reduce(5, Math::max);
+    cluster.nodes().forEach(node -> print(line(node, width, server)));
     print("");
     print("export DOCKER_HOST=tcp://" + text(addresses.get(cluster.names().getFirst())));
     print("faults:  %s fault crash %s".formatted(command(), cluster.names().getLast()));
@@ -202,7 +203,7 @@ final class ServeCommand extends CliCommand {
     print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 
-  private static String line(NodePlan node, EngineServer server) {
+  private static String line(NodePlan node, int nameWidth, EngineServer server) {
     String part =
         switch (node.part()) {
           case MANAGER -> "manager";
@@ -218,7 +219,7 @@ final class ServeCommand extends CliCommand {
             .publishedAt(node.name())
             .map(address -> "  published ports at " + address.getHostAddress())
             .orElse("");
-    return "%-5s %-8s tcp://%s%s%s"
+    return ("%-" + nameWidth + "s %-8s tcp://%s%s%s")
         .formatted(node.name(), part, text(server.addresses().get(node.name())), socket, published);
   }
 

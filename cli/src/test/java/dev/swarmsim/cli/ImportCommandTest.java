@@ -291,4 +291,21 @@ class ImportCommandTest {
       assertEquals(Optional.of(file), SwarmFile.of(ScenarioRunner.reader().read("lock", lock)));
     }
   }
+
+  @Test
+  void servedCopyCanBeImportedInTurn() throws Exception {
+    try (var served = new ServedForImport(shop().scenario("shop"), ListenOptions.free())) {
+      served.with(stage -> docker(stage, "service create -d --replicas 0 -e A=hunter2 nginx"));
+      SwarmFile file = imported(shell(home), "-H", served.host("manager-1"));
+      WorldStage stage = open(file);
+      docker(stage, "stack deploy -c shop-stack.yml shop");
+
+      assertEquals(running(shop()), runningLater(stage));
+      assertFalse(file.text().contains("hunter2"));
+      assertFalse(
+          imported(shell(home), "-H", served.host("manager-1"), "--forget-key")
+              .text()
+              .contains(shop().hidden().key()));
+    }
+  }
 }

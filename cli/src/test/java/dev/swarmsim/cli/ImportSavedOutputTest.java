@@ -70,7 +70,7 @@ class ImportSavedOutputTest {
     (docker(stage, "node ls") + docker(stage, "service ls"))
         .lines()
         .forEach(line -> assertContains(line.strip(), TICKET));
-    assertEquals(List.of("alpha", "beta", "beta-csuzzl", "leader-zl4npb"), stage.names());
+    assertEquals(List.of("alpha", "beta", "leader-zl4npb", "beta-csuzzl"), stage.names());
     assertContains("4 CPUs, 8 GiB", file.notes());
   }
 

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -240,5 +241,17 @@ class ImportedSwarmTest {
     String text = type(7, "recover", SHOP, "--down", "manager-1,manager-2,manager-3");
     assertContains("restore a backup", text);
     assertFalse(text.contains("does not work"), text);
+  }
+
+  @Test
+  void onlyTheSimulatedDigestCountsAsUnchanged() throws Exception {
+    WorldStage stage = open(shop());
+
+    docker(
+        stage,
+        "service update -d shop_cache --image redis:7@" + ImageName.of("redis:7").manifestDigest());
+    assertEquals(running(shop()), runningLater(stage));
+    docker(stage, "service update -d shop_cache --image redis:7@sha256:" + "1".repeat(64));
+    assertFalse(running(shop()).equals(runningLater(stage)));
   }
 }

@@ -33,6 +33,11 @@ public record HiddenValues(String key) {
   /** No key. */
   public static final HiddenValues NONE = new HiddenValues("");
 
+  /**
+   * The swarm label in which a simulated copy shows the key, so that it can be imported in turn.
+   */
+  public static final String KEY_LABEL = "swarmsim.hash-key";
+
   static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{8}");
   private static final String ALGORITHM = "HmacSHA256";
 
@@ -101,7 +106,7 @@ public record HiddenValues(String key) {
               .collect(Collectors.joining(", ", "left out: ", " (--with-values keeps them)")));
     }
     return new SwarmCapture(
-        all.build(), capture.capturedNanos(), hidden.isEmpty() ? NONE : this, notes);
+        all.build(), capture.capturedNanos(), hidden.isEmpty() ? capture.hidden() : this, notes);
   }
 
   private static String harmless(String error) {

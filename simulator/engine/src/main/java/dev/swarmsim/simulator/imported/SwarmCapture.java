@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.imported;
 
+import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,5 +35,17 @@ public record SwarmCapture(
                     "left out: the hash key, so each hidden value that is deployed again counts as"
                         + " changed"))
         : this;
+  }
+
+  /**
+   * Returns a capture of objects that were just read. The key of a simulated copy moves out of its
+   * swarm label.
+   */
+  public static SwarmCapture of(StoreSnapshot.Builder objects, long nowNanos, List<String> notes) {
+    Annotations.Builder swarm =
+        objects.getClustersBuilder(0).getSpecBuilder().getAnnotationsBuilder();
+    var hidden = new HiddenValues(swarm.getLabelsOrDefault(HiddenValues.KEY_LABEL, ""));
+    swarm.removeLabels(HiddenValues.KEY_LABEL);
+    return new SwarmCapture(objects.build(), nowNanos, hidden, notes);
   }
 }

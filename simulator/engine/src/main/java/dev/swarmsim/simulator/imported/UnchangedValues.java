@@ -3,11 +3,12 @@ package dev.swarmsim.simulator.imported;
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigSpec;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.Platform;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.engine.ImageName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 final class UnchangedValues {
   private final HiddenValues hidden;
   private final Set<String> placeholders;
-  private final Map<String, Placement> placements = new HashMap<>();
+  private final Map<String, TaskSpec> templates = new HashMap<>();
 
   /** Secrets and configs whose data was not available. */
   private final Set<String> unknownData = new HashSet<>();
@@ -38,8 +39,7 @@ final class UnchangedValues {
             .collect(Collectors.toCollection(HashSet::new));
     objects
         .getServicesList()
-        .forEach(
-            service -> placements.put(service.getId(), service.getSpec().getTask().getPlacement()));
+        .forEach(service -> templates.put(service.getId(), service.getSpec().getTask()));
     objects.getSecretsList().forEach(secret -> unknownData.add(secret.getId()));
     for (Config config : objects.getConfigsList()) {
       String data = config.getSpec().getData().toStringUtf8();
@@ -57,12 +57,10 @@ final class UnchangedValues {
       String id = request.getUpdateService().getId();
       ServiceSpec.Builder spec = changed.getUpdateServiceBuilder().getSpecBuilder();
       fields(id).replaceIn(spec);
-      // The docker command copies the platforms from the registry, which the simulation cannot ask.
-      List<Platform> platforms =
-          placements.getOrDefault(id, Placement.getDefaultInstance()).getPlatformsList();
-      if (!platforms.isEmpty() && spec.getTask().getPlacement().getPlatformsCount() == 0) {
-        spec.getTaskBuilder().getPlacementBuilder().addAllPlatforms(platforms);
-      }
+      restoreImage(spec, templates.getOrDefault(id, TaskSpec.getDefaultInstance()));
+    } else if (request.hasCreateService()) {
+      restoreImage(
+          changed.getCreateServiceBuilder().getSpecBuilder(), TaskSpec.getDefaultInstance());
     } else if (request.hasUpdateConfig()) {
       String id = request.getUpdateConfig().getId();
       ConfigSpec.Builder spec = changed.getUpdateConfigBuilder().getSpecBuilder();
@@ -82,5 +80,24 @@ final class UnchangedValues {
                 ? Optional.of(hidden.placeholder(ownerId, name, value))
                     .filter(placeholders::contains)
                 : Optional.empty());
+  }
+
+  /**
+   * Replaces the digest and platforms that the simulated registry has invented with those from the
+   * real one.
+   */
+  private static void restoreImage(ServiceSpec.Builder spec, TaskSpec imported) {
+    ImageName image = ImageName.of(spec.getTask().getContainer().getImage());
+    boolean invented =
+        image.digest().equals(Optional.of(ImageName.of(image.tagged()).manifestDigest()));
+    String known = imported.getContainer().getImage();
+    if (invented && image.tagged().equals(ImageName.of(known).tagged())) {
+      spec.getTaskBuilder().getContainerBuilder().setImage(known);
+    }
+    List<Platform> platforms = imported.getPlacement().getPlatformsList();
+    if (invented
+        || (!platforms.isEmpty() && spec.getTask().getPlacement().getPlatformsCount() == 0)) {
+      spec.getTaskBuilder().getPlacementBuilder().clearPlatforms().addAllPlatforms(platforms);
+    }
   }
 }

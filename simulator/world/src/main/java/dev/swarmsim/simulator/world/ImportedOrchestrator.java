@@ -26,7 +26,7 @@ record ImportedOrchestrator(ControlLoop loop) implements ControlLoop {
   }
 
   /** An imported node has no root digest until its agent has registered. */
-  private static boolean isFirstRegistration(StoreEvent<Node> event) {
+  static boolean isFirstRegistration(StoreEvent<Node> event) {
     Optional<Node> before =
         event
             .before()

@@ -81,6 +81,9 @@ final class RunLogWriter {
       log(timeNanos, Topic.NODE, hostname(event.object()), "is removed from the swarm");
       return;
     }
+    if (ImportedOrchestrator.isFirstRegistration(event)) {
+      return;
+    }
     Node after = event.after().get();
     NodeStatus.State before =
         event.before().map(node -> node.getStatus().getState()).orElse(NodeStatus.State.UNKNOWN);

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
-import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.world.daemon.Daemon;
@@ -40,11 +39,6 @@ public final class WorldCapture {
         }
       }
     }
-    return SwarmFile.of(
-        new SwarmCapture(
-            objects.build(),
-            world.nowNanos(),
-            world.imported().map(SwarmFile::hidden).orElse(HiddenValues.NONE),
-            List.of()));
+    return SwarmFile.of(SwarmCapture.of(objects, world.nowNanos(), List.of()));
   }
 }

@@ -11,7 +11,6 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.JsonTree;
@@ -189,7 +188,7 @@ public final class SwarmCollector {
     dropSharedAddresses(all);
     MissingObjects.addTo(all, nowNanos, this::note);
     newer.note().ifPresent(this::note);
-    return new SwarmCapture(all.build(), nowNanos, HiddenValues.NONE, notes);
+    return SwarmCapture.of(all, nowNanos, notes);
   }
 
   /**
