@@ -68,9 +68,9 @@ export class WorkerView {
     this.element = html("div", {}, this.button, this.#tasks.element);
   }
 
-  draw(node, crowded) {
+  draw(node, room) {
     const state = nodeState(node), slow = node.slow.length > 0;
-    this.#tasks.draw(node.tasks, crowded ? {names: 0, numbers: 3, dots: 40} : {names: 6, numbers: 18, dots: 200});
+    this.#tasks.draw(node.tasks, room);
     if (!differs(this.element, state, node.side, node.zone, slow)) return;
     const tone = state === "ready" && !slow ? "good" : node.machine === "off" || node.cutOff || state === "down" ? "bad" : "tight";
     this.element.className = `worker ${node.machine} tone-${node.status ? tone : "none"} ${sideClass(node)}`;

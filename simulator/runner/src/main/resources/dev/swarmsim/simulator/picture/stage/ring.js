@@ -5,7 +5,7 @@ import {ManagerView} from "./node-views.js";
 const DISC_RADIUS = 42;
 const TIMER_MILLIS = 125;
 /** Room around a manager's centre for its caption, in pixels before scaling. */
-const MARGIN = {x: 66, y: 106};
+const MARGIN = {x: 66, y: 114};
 /** A larger ring shows only the links of the leader and of neighbours. */
 const MAX_FULL_MESH = 7;
 

@@ -16,6 +16,12 @@ function limited(items, max, inTrouble) {
   return items.filter(item => kept.has(item));
 }
 
+/** Returns how many tasks fit on each card, so that all cards fit beside the ring. */
+function taskRoom(workers) {
+  if (workers > MAX_ROOMY_WORKERS) return {names: 0, numbers: 3, dots: 40};
+  return workers > 6 ? {names: 2, numbers: 6, dots: 60} : {names: 6, numbers: 18, dots: 200};
+}
+
 function serviceChip({name, colour, image, mode, desired, reported, running}) {
   const count = mode.endsWith("job") ? `${running} running`
     : reported === running ? `${running}/${desired} running` : `Docker reports ${reported}/${desired}; actually running: ${running}`;
@@ -72,7 +78,7 @@ export class Stage {
   #drawWorkers(all) {
     const workers = limited(all, MAX_WORKERS, node => nodeState(node) !== "ready"), crowded = all.length > MAX_ROOMY_WORKERS;
     this.#workers = new Map(workers.map(({name}) => [name, this.#workers.get(name) ?? new WorkerView(name, this.#pick)]));
-    for (const node of workers) this.#workers.get(node.name).draw(node, crowded);
+    for (const node of workers) this.#workers.get(node.name).draw(node, taskRoom(all.length));
     const cards = [...this.#workers.values()].map(view => view.element), half = Math.ceil(cards.length / 2);
     arrange(this.#wings[0], cards.slice(0, half));
     arrange(this.#wings[1], cards.slice(half));

@@ -2,6 +2,12 @@
 import {arrange, differs, html, setChildren, setText, spoken} from "./dom.js";
 import {TASK_STATES} from "./sentence.js";
 
+/** Characters of a name that takes one unit of room. */
+const USUAL_NAME_LENGTH = 7;
+
+/** A global task is named after its node, which the picture shows already. */
+const shortName = task => /^\d+$/.test(task.slot) ? task.name : task.service;
+
 export class TaskList {
   element = html("div");
   #more = html("span", {class: "tasks-more"});
@@ -14,7 +20,8 @@ export class TaskList {
 
   /** @param room the most tasks that fit as {names, numbers, dots} */
   draw(tasks, room) {
-    const size = tasks.length <= room.names ? "names" : tasks.length <= room.numbers ? "numbers" : "dots";
+    const width = tasks.reduce((sum, task) => sum + Math.max(1, shortName(task).length / USUAL_NAME_LENGTH), 0);
+    const size = width <= room.names ? "names" : tasks.length <= room.numbers ? "numbers" : "dots";
     if (!differs(this.element, tasks, size)) return;
     this.element.className = `tasks ${size}`;
     this.#chips = new Map(tasks.slice(0, room.dots).map(task => [task.id, this.#chip(task, size)]));
@@ -30,6 +37,6 @@ export class TaskList {
     chip.tabIndex = size === "names" ? 0 : -1; // The arrow keys reach the rest.
     chip.onclick = () => this.#pick({...task, kind: "task"}, chip);
     if (size === "dots") return setChildren(chip);
-    return size === "names" ? setChildren(chip, task.name) : setChildren(chip, spoken(task.service + "."), task.slot.length < 4 && task.slot);
+    return size === "names" ? setChildren(chip, shortName(task)) : setChildren(chip, spoken(task.service + "."), task.slot.length < 4 && task.slot);
   }
 }
