@@ -154,6 +154,14 @@ final class Normal {
       case Map<?, ?> map -> {
         Map<String, Object> fields = new TreeMap<>();
         map.forEach((key, value) -> fields.put((String) key, sorted(value)));
+        // The recorded busybox came from docker import, so it lacked the official image's PATH.
+        if (fields.get("Env") instanceof List<?> env) {
+          List<?> own =
+              env.stream()
+                  .filter(entry -> !entry.toString().startsWith("PATH=/usr/local/sbin:"))
+                  .toList();
+          fields.put("Env", own.isEmpty() ? null : own);
+        }
         // An Engine keeps its managers in no order.
         if (fields.get("RemoteManagers") instanceof List<?> managers) {
           fields.put(
