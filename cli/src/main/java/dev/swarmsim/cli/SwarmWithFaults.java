@@ -3,6 +3,7 @@ package dev.swarmsim.cli;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,10 +17,7 @@ final class SwarmWithFaults {
   private static final String SUFFIX = "+faults";
   private static final String TEMPLATE =
       """
-      scenario: 1
-      name: faults
       seeds: 0..999
-      cluster: {managers: 3, workers: 3}
       network: {wire: direct}
       swarm: {pick: 1..5, from: [crash, crash, kill, pause, partition, isolate, delay], during: 5s..2m}
       liveness: {heal: 2m, core: all, converge-within: 16m}
@@ -41,6 +39,8 @@ final class SwarmWithFaults {
   }
 
   static Scenario of(Scenario swarm, ScenarioReader reader) throws ScenarioException {
-    return reader.read(SUFFIX, TEMPLATE).but().name(swarm.name()).cluster(swarm.cluster()).build();
+    // Random partitions name machines, so the faults must be read together with the cluster.
+    Scenario withoutEnd = swarm.but().endsNanos(ScenarioReader.standardEndNanos(swarm)).build();
+    return reader.read(swarm.name() + SUFFIX, ScenarioWriter.write(withoutEnd) + TEMPLATE);
   }
 }

@@ -47,7 +47,7 @@ class ImportedSwarmTest {
   void commandsTakeTheFileItself() {
     assertContains("9 workers", type(0, "run", SHOP));
     assertContains("imported as running on worker-7", type(0, "explain", SHOP, "shop_db"));
-    assertContains("task-failed", type(0, "fuzz", SHOP, "--seeds", "0..5"));
+    assertContains("task-failed", type(0, "fuzz", SHOP, "--seeds", "8..12"));
     assertContains(" ! ", type(0, "run", SHOP + "+faults", "--seed", "3"));
     type(0, "report", SHOP, "-o", home.resolve("run.html"));
   }

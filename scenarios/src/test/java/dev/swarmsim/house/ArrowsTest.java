@@ -124,7 +124,8 @@ class ArrowsTest {
             "dev.swarmsim.raft.kv..",
             "dev.swarmsim.simulator.net..",
             "dev.swarmsim.simulator.world..",
-            "dev.swarmsim.server.http..")
+            "dev.swarmsim.server.http..",
+            "dev.swarmsim.cli.remote..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

@@ -130,6 +130,13 @@ public final class SwarmCollector {
                 MissingObjects.meta(json.has("Created") ? Rfc3339.nanos(json.text("Created")) : 0));
     if (spec.hasDriver()) {
       network.setDriverState(spec.getDriver()).setIpam(spec.getIpam());
+    } else {
+      // The API hides the requested subnet of such a network. This one overlaps any other.
+      network.getSpecBuilder().getIpamBuilder().addConfigsBuilder().setSubnet("0.0.0.0/0");
+      note(
+          "assumed: network "
+              + json.text("Name")
+              + " stays without a subnet, probably because it overlaps another");
     }
     networks.putIfAbsent(network.getId(), network.build());
   }
