@@ -24,6 +24,7 @@ import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,6 +184,7 @@ abstract class AdviceCommand extends CliCommand {
         advice.run().isPresent() || (!showRun && saveRun.isEmpty()),
         "there is no run behind this result to show or save");
     if (saveRun.isPresent()) {
+      createPrivate(saveRun.get());
       try (LineFeedWriter out = ReportSink.writer(saveRun.get())) {
         out.write(ScenarioWriter.write(advice.run().orElseThrow()));
       }
@@ -196,6 +198,20 @@ abstract class AdviceCommand extends CliCommand {
       }
     }
     output.ifPresent(file -> print(file + ": " + advice.verdict()));
+  }
+
+  /** Creates a file that only its owner can read, since a saved run may contain secrets. */
+  private static void createPrivate(Path file) {
+    if (Files.exists(file)
+        || !file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      return;
+    }
+    try {
+      Files.createFile(
+          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    } catch (IOException unwritable) {
+      throw ReportSink.error(file, IoErrorText.of(unwritable));
+    }
   }
 
   private Format format() {

@@ -81,12 +81,12 @@ final class Procedure {
     if (!rejected) {
       commands.add(
           new Block.Command("", "shut down " + before.name(node) + "; wait until it is Down"));
-      rehearsal.inject(new NodeFault.Shutdown(new Target.Node(before.name(node))));
+      rehearsal.shutDown(before.name(node));
       settle();
     }
   }
 
-  /** Reboots a machine; the duration includes the time that its containers take to stop. */
+  /** Reboots a machine, which stays off for the given time once its containers have stopped. */
   void reboot(Node node, long downNanos) {
     if (rejected) {
       return;
@@ -96,7 +96,7 @@ final class Procedure {
     commands.add(
         new Block.Command(
             "", "reboot " + name + "; wait until it is Ready" + (manager ? " and Reachable" : "")));
-    rehearsal.inject(new NodeFault.Shutdown(new Target.Node(name)));
+    rehearsal.shutDown(name);
     rehearsal.pass(downNanos);
     observe();
     if (state.spareManagers() < 0 && before.hasQuorum()) {

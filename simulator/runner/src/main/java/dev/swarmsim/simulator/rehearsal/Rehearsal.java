@@ -16,11 +16,13 @@ import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.world.node.MachineState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -207,6 +209,15 @@ public final class Rehearsal {
   /** Starts a fault. */
   public void inject(Fault fault) {
     add(fault, Workspace.EMPTY);
+  }
+
+  /** Shuts a machine down, and waits until its containers have stopped and it is off. */
+  public void shutDown(String machine) {
+    inject(new NodeFault.Shutdown(new Target.Node(machine)));
+    long deadlineNanos = nowNanos + MAX_SETTLE_NANOS;
+    while (probe.world().state(machine) != MachineState.OFF && nowNanos < deadlineNanos) {
+      pass(POLL_NANOS);
+    }
   }
 
   private Step add(Action action, Workspace workspace) {

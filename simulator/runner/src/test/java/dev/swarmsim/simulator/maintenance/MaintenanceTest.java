@@ -48,6 +48,18 @@ class MaintenanceTest {
   }
 
   @Test
+  void rebootWaitsForContainersThatStopSlowly() {
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1, workers: 1",
+            CREATE + "db --constraint node.role==worker --stop-grace-period 5m alpine sleep 1d");
+
+    Advice advice = NodeSafety.of(swarm, "w1", List.of(NodeSafety.Operation.REBOOT), DOWN_NANOS);
+
+    assertTrue(advice.data().toString().contains("runningAfter=1"), advice.data().toString());
+  }
+
+  @Test
   void drainWarnsOfDataThatStaysBehind() {
     Rehearsal swarm =
         TestSwarms.after(
