@@ -28,6 +28,10 @@ public final class RegistryCredentials {
       Pattern.compile("/(?:images|distribution)/(.+)/(?:push|json)$");
   private static final Pattern IMAGE_IN_SPEC = Pattern.compile("\"Image\"\\s*:\\s*\"([^\"]*)\"");
 
+  /** Loopback and the default node names. */
+  private static final Pattern BUILD_REGISTRY =
+      Pattern.compile("(localhost|127\\.0\\.0\\.1|[mwn][0-9]+)(:[0-9]+)?");
+
   private RegistryCredentials() {}
 
   /** Returns the credentials for the image that a request pulls, pushes or deploys. */
@@ -51,14 +55,17 @@ public final class RegistryCredentials {
         .orElse("");
   }
 
-  /** Returns a build's credentials for simulated registries, by authority. */
+  /**
+   * Returns a build's credentials for simulated registries, by authority. The docker command sends
+   * every stored login with each build, so those that may belong to a real host are dropped.
+   */
   public static SortedMap<String, RegistryLogin> forBuild(HttpRequest request) {
     var logins = new TreeMap<String, RegistryLogin>();
     decode(request.header(CONFIG).orElse(""))
         .forEach(
             (server, json) -> {
               RegistryAddress address = RegistryAddress.parse(server);
-              if (address.isLocal()) {
+              if (BUILD_REGISTRY.matcher(address.authority()).matches()) {
                 logins.put(address.authority(), login(address, fields(json)));
               }
             });
