@@ -158,6 +158,11 @@
               <excludes>
                 <exclude>**/module-info.class</exclude>
                 <exclude>META-INF/MANIFEST.MF</exclude>
+                <!-- The signature of a library is invalid in another jar. -->
+                <exclude>META-INF/*.SF</exclude>
+                <exclude>META-INF/*.RSA</exclude>
+                <exclude>META-INF/*.DSA</exclude>
+                <exclude>META-INF/*.EC</exclude>
                 <exclude>META-INF/LICENSE*</exclude>
                 <exclude>META-INF/io.netty.versions.properties</exclude>
               </excludes>
