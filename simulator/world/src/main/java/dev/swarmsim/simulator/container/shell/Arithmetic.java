@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.phrase.Phrase;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
@@ -19,6 +20,7 @@ final class Arithmetic {
   private final Map<String, String> variables;
   private final String text;
   private int at;
+  private int depth;
 
   private Arithmetic(String text, Map<String, String> variables) {
     this.text = text;
@@ -62,7 +64,7 @@ final class Arithmetic {
       return single();
     }
     long left = level(level + 1);
-    while (java.util.List.of(LEVELS[level]).contains(peek())) {
+    while (List.of(LEVELS[level]).contains(peek())) {
       LongBinaryOperator operator = operator(next());
       left = operator.applyAsLong(left, level(level + 1));
     }
@@ -95,6 +97,15 @@ final class Arithmetic {
   }
 
   private long single() {
+    if (++depth > WordReader.MAX_NESTING) {
+      throw new IllegalArgumentException(Phrase.SHELL_DEPTH.with());
+    }
+    long value = operand();
+    depth--;
+    return value;
+  }
+
+  private long operand() {
     String token = next();
     return switch (token) {
       case "-" -> -single();

@@ -95,7 +95,7 @@ final class Builtins {
       case "date" -> rest.isEmpty() ? print(date() + "\n") : ControlFlow.UNKNOWN;
       case "echo" -> echo(rest);
       case "env", "printenv" -> rest.isEmpty() ? print(environment()) : env(rest);
-      case "exec" -> exec(rest);
+      case "exec" -> exec(rest.stream().dropWhile("exec"::equals).toList());
       case "exit" -> exit(rest);
       case "export" -> export(rest);
       case "hostname" -> print(shell.context().host() + "\n");
@@ -121,7 +121,7 @@ final class Builtins {
   }
 
   private ControlFlow print(String text) {
-    shell.print(text);
+    shell.print(shell.counted(text));
     return shell.ended(0);
   }
 
@@ -213,7 +213,7 @@ final class Builtins {
   }
 
   private ControlFlow sleep(List<String> rest) {
-    long nanos = 0;
+    BigDecimal nanos = BigDecimal.ZERO;
     for (String word : rest) {
       Matcher time = SLEEP.matcher(word);
       if (word.equals("infinity") || word.equals("inf")) {
@@ -222,9 +222,11 @@ final class Builtins {
       if (!time.matches()) {
         return ControlFlow.UNKNOWN;
       }
-      nanos += new BigDecimal(time.group(1)).multiply(unit(time.group(2))).longValue();
+      nanos = nanos.add(new BigDecimal(time.group(1)).multiply(unit(time.group(2))));
     }
-    return rest.isEmpty() ? ControlFlow.UNKNOWN : shell.sleep(nanos);
+    return rest.isEmpty()
+        ? ControlFlow.UNKNOWN
+        : shell.sleep(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
   }
 
   /** Sets the SIGTERM handler. Handlers of other signals never run. */

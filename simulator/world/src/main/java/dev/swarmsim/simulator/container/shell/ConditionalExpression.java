@@ -17,7 +17,7 @@ final class ConditionalExpression {
     if (words.isEmpty()) {
       return false;
     }
-    if (words.size() > 1 && words.getFirst().equals("!")) {
+    if (words.size() > 1 && words.size() <= 4 && words.getFirst().equals("!")) {
       return !holds(words.subList(1, words.size()), files);
     }
     return switch (words.size()) {

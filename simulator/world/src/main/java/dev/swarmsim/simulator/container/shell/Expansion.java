@@ -26,11 +26,20 @@ final class Expansion {
       fields.accept(List.of(literal.text()));
       return ControlFlow.NEXT;
     }
+    return values(word, values -> fields.accept(fields(word, values)));
+  }
+
+  /** Expands a word without splitting it, as in an assignment. */
+  ControlFlow expandWhole(Word word, Consumer<String> text) {
+    return values(word, values -> text.accept(String.join("", values)));
+  }
+
+  private ControlFlow values(Word word, Consumer<List<String>> expanded) {
     var values = new ArrayList<String>();
     return shell.ifNext(
         shell.repeat(0, word.parts().size(), i -> expand(word.parts().get(i), values)),
         () -> {
-          fields.accept(fields(word, values));
+          expanded.accept(values);
           return ControlFlow.NEXT;
         });
   }
@@ -104,7 +113,7 @@ final class Expansion {
       case Word.Literal literal -> literal.text();
       case Word.Calculation calculation ->
           Long.toString(Arithmetic.value(text(calculation.text()), shell.variables()));
-      case Word.Variable variable -> variable(variable);
+      case Word.Variable variable -> shell.counted(variable(variable));
       case Word.Substitution result -> result(result.script());
     };
   }
@@ -142,7 +151,7 @@ final class Expansion {
     return text.toString();
   }
 
-  /** Ends an expansion whose substitution has not finished yet. */
+  /** Ends a command whose substitution has not finished yet, or that handles too much text. */
   static final class SuspendedException extends RuntimeException {
     SuspendedException() {
       super(null, null, false, false);

@@ -23,7 +23,7 @@ final class FileCommands {
     for (String name : expand(names)) {
       Optional<String> text = shell.tree().text(name);
       all &= text.isPresent();
-      whole.append(text.orElse(""));
+      whole.append(shell.counted(text.orElse("")));
       if (text.isEmpty()) {
         printError(name, "cat: can't open '%s': No such file or directory".formatted(name));
       }

@@ -95,8 +95,8 @@ final class FileTree {
             (path, text) ->
                 change(
                     FileChange.Kind.WRITE,
-                    (to + path.substring(from.length())).replace("//", "/"),
-                    text,
+                    shell.counted(to + path.substring(from.length())).replace("//", "/"),
+                    move ? text : shell.counted(text),
                     error));
     if (move) {
       remove(source);

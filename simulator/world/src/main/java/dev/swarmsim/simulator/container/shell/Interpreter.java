@@ -8,12 +8,14 @@ import java.util.function.Function;
 /** Executes the lists, loops and conditionals of a script. */
 final class Interpreter {
   private static final int NOT_FOUND = 127;
+  private static final int MAX_NESTING = 100;
 
   private final Shell shell;
   private final Expansion expansion;
   private final Builtins builtins;
   private int steps;
   private int pipes;
+  private int nesting;
 
   Interpreter(Shell shell, Expansion expansion) {
     this.shell = shell;
@@ -26,10 +28,11 @@ final class Interpreter {
   }
 
   ControlFlow run(Script script) {
-    return shell.repeat(0, script.steps().size(), i -> step(script, script.steps().get(i)));
+    return shell.repeat(0, script.steps().size(), i -> step(script, i));
   }
 
-  private ControlFlow step(Script script, Script.Step step) {
+  private ControlFlow step(Script script, int index) {
+    Script.Step step = script.steps().get(index);
     boolean skipped =
         switch (step.joint()) {
           case ALWAYS -> false;
@@ -42,14 +45,14 @@ final class Interpreter {
     if (++steps > Shell.MAX_STEPS) {
       return ControlFlow.SUSPENDED;
     }
-    return shell.ifNext(run(step.command()), () -> checkStatus(script, step));
+    return shell.ifNext(nested(step.command()), () -> checkStatus(script, index));
   }
 
-  private ControlFlow checkStatus(Script script, Script.Step step) {
-    if (step.negated()) {
+  private ControlFlow checkStatus(Script script, int index) {
+    if (script.steps().get(index).negated()) {
       return shell.ended(shell.status() == 0 ? 1 : 0);
     }
-    return shell.isStrict() && shell.status() != 0 && last(script, step)
+    return shell.isStrict() && shell.status() != 0 && last(script, index)
         ? ControlFlow.EXIT
         : ControlFlow.NEXT;
   }
@@ -57,9 +60,22 @@ final class Interpreter {
   /**
    * Returns whether a step is the last of its and-or list, so that {@code set -e} applies to it.
    */
-  private static boolean last(Script script, Script.Step step) {
-    int next = script.steps().indexOf(step) + 1;
+  private static boolean last(Script script, int index) {
+    int next = index + 1;
     return next == script.steps().size() || script.steps().get(next).joint() == Script.Joint.ALWAYS;
+  }
+
+  private ControlFlow nested(ShellCommand command) {
+    if (nesting == MAX_NESTING) {
+      return shell.reject(Phrase.SHELL_DEPTH.with(), Shell.USAGE_ERROR);
+    }
+    nesting++;
+    return shell.then(
+        run(command),
+        flow -> {
+          nesting--;
+          return flow;
+        });
   }
 
   private ControlFlow run(ShellCommand command) {
@@ -111,9 +127,8 @@ final class Interpreter {
   }
 
   private ControlFlow assign(ShellCommand.Assignment assignment) {
-    return expansion.expand(
-        assignment.value(),
-        fields -> shell.variables().put(assignment.name(), String.join(" ", fields)));
+    return expansion.expandWhole(
+        assignment.value(), text -> shell.variables().put(assignment.name(), text));
   }
 
   /** Assignments alone have the status of their last command substitution, or 0. */

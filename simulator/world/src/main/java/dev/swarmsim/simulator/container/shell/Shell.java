@@ -35,8 +35,19 @@ public final class Shell {
 
   private static final int MAX_DEPTH = 24;
 
+  /**
+   * Characters that a script may expand, read or copy while no time passes, beyond twice its files.
+   */
+  private static final int MAX_CHARACTERS = 1 << 25;
+
+  /** The rest of a suspended command, given the rest of the command inside it. */
+  private interface Enclosing {
+    ControlFlow finish(Supplier<ControlFlow> inner);
+  }
+
   private final ProcessContext context;
 
+  private final long characterLimit;
   private final Trap trap;
   private final Interpreter interpreter;
   private final TreeMap<String, String> variables;
@@ -46,7 +57,7 @@ public final class Shell {
   private final StdinReader stdin;
 
   /** The rest of each command that encloses the current sleep, innermost first. */
-  private final List<UnaryOperator<ControlFlow>> continuation = new ArrayList<>();
+  private final List<Enclosing> continuation = new ArrayList<>();
 
   /** The unsupported commands that were assumed to succeed; empty unless that is allowed. */
   private Optional<List<String>> assumed = Optional.empty();
@@ -54,6 +65,7 @@ public final class Shell {
   private List<String> arguments = List.of();
   private boolean strict;
   private int depth;
+  private long characters;
   private boolean resumable = true;
   private long untilNanos;
   private long nanos;
@@ -64,6 +76,8 @@ public final class Shell {
 
   private Shell(ProcessContext context, long untilNanos, long sigtermNanos) {
     this.context = context;
+    this.characterLimit =
+        MAX_CHARACTERS + 2 * context.files().values().stream().mapToLong(String::length).sum();
     this.untilNanos = untilNanos;
     this.trap = new Trap(sigtermNanos);
     this.variables = new TreeMap<>(context.variables());
@@ -128,13 +142,16 @@ public final class Shell {
     if (!resumable) {
       return false;
     }
-    List<UnaryOperator<ControlFlow>> enclosing = List.copyOf(continuation);
-    continuation.clear();
     long goalNanos = wakesNanos;
+    Supplier<ControlFlow> rest = () -> waitUntil(goalNanos);
+    for (Enclosing command : continuation) {
+      Supplier<ControlFlow> inner = rest;
+      rest = () -> command.finish(inner);
+    }
+    continuation.clear();
     wakesNanos = Long.MAX_VALUE;
     untilNanos = laterNanos;
-    end = waitUntil(goalNanos);
-    enclosing.forEach(rest -> end = guarded(() -> then(end, rest)));
+    end = rest.get();
     return true;
   }
 
@@ -148,7 +165,7 @@ public final class Shell {
     if (flow != ControlFlow.SUSPENDED) {
       return rest.apply(flow);
     }
-    continuation.add(rest);
+    continuation.add(inner -> then(inner.get(), rest));
     return flow;
   }
 
@@ -172,7 +189,11 @@ public final class Shell {
   /** Runs a command and turns its exceptions into messages and exit codes. */
   ControlFlow guarded(Supplier<ControlFlow> command) {
     try {
-      return command.get();
+      ControlFlow flow = command.get();
+      if (flow == ControlFlow.SUSPENDED) {
+        continuation.add(this::guarded);
+      }
+      return flow;
     } catch (Expansion.SuspendedException suspended) {
       return ControlFlow.SUSPENDED;
     } catch (FileAccessException denied) {
@@ -180,6 +201,15 @@ public final class Shell {
     } catch (IllegalArgumentException unsupported) {
       return assume("sh") ? ended(0) : reject(unsupported.getMessage(), USAGE_ERROR);
     }
+  }
+
+  /** Returns a text after counting it. Past the limit the script stops, as in a busy loop. */
+  String counted(String text) {
+    characters += text.length();
+    if (characters > characterLimit) {
+      throw new Expansion.SuspendedException();
+    }
+    return text;
   }
 
   ControlFlow fail(FileAccessException denied) {
@@ -340,7 +370,10 @@ public final class Shell {
   }
 
   private void advanceTo(long goalNanos) {
-    nanos = Math.max(nanos, goalNanos);
+    if (goalNanos > nanos) {
+      nanos = goalNanos;
+      characters = 0;
+    }
     tree.advanceTo(nowNanos());
   }
 
@@ -373,7 +406,11 @@ public final class Shell {
           tree.changeDirectory(outerDirectory);
           strict = outerStrict;
           boolean byOuterTrap = outerTrap && !caughtBefore && trap.caught();
-          return flow == ControlFlow.EXIT && !byOuterTrap ? ControlFlow.NEXT : flow;
+          boolean local =
+              flow == ControlFlow.BREAK
+                  || flow == ControlFlow.CONTINUE
+                  || (flow == ControlFlow.EXIT && !byOuterTrap);
+          return local ? ControlFlow.NEXT : flow;
         });
   }
 

@@ -11,10 +11,12 @@ import java.util.function.Supplier;
 /** Collects a script's output in chunks, one per write. */
 final class ShellOutput {
   private static final int STREAMS = 2;
+  private static final int MAX_KEPT_CHARACTERS = 1 << 25;
 
   private final Shell shell;
   private final Deque<Printed> pieces = new ArrayDeque<>();
   private long printed;
+  private long keptCharacters;
   private Consumer<String> stdout = text -> show(text, false);
   private Consumer<String> stderr = text -> show(text, true);
 
@@ -116,8 +118,10 @@ final class ShellOutput {
   private void show(String text, boolean error) {
     pieces.add(new Printed(shell.nanos(), text, error));
     printed++;
-    if (pieces.size() > Shell.MAX_CHUNKS) {
-      pieces.removeFirst();
+    keptCharacters += text.length();
+    while (pieces.size() > Shell.MAX_CHUNKS
+        || (keptCharacters > MAX_KEPT_CHARACTERS && pieces.size() > 1)) {
+      keptCharacters -= pieces.removeFirst().text().length();
     }
   }
 }

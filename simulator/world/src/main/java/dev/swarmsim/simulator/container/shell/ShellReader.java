@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class ShellReader {
   private static final Pattern REDIRECTION = Pattern.compile("([12]?)(>>|>)[ \\t]*(&[12])?");
   private static final Pattern ASSIGNED = Pattern.compile("([A-Za-z_]\\w*)=");
-  private static final Pattern BETWEEN = Pattern.compile("(#[^\n]*|[ \t\r\n]|;(?!;))*");
+  private static final Pattern BETWEEN = Pattern.compile("(#[^\n]*|[ \t\r\n]|;(?!;))*+");
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
   private static final Pattern KEYWORD =
       Pattern.compile("(while|until|for|if|then|elif|else|fi|do|done|in|[{}!])(?=[\\s;)]|$)");
@@ -48,7 +48,7 @@ public final class ShellReader {
       }
       boolean negated = accept("!");
       in.skipBlanks();
-      steps.add(new Script.Step(joint, negated, pipeline()));
+      steps.add(new Script.Step(joint, negated, in.nested(this::pipeline)));
       in.skipBlanks();
       if (in.accept("&&")) {
         joint = Script.Joint.IF_TRUE;
@@ -78,7 +78,7 @@ public final class ShellReader {
     if (in.atEnd()) {
       throw in.syntaxError();
     }
-    return new ShellCommand.Pipe(first, pipeline());
+    return new ShellCommand.Pipe(first, in.nested(this::pipeline));
   }
 
   private static ShellCommand redirected(ShellCommand command, List<Redirection> redirections) {
@@ -124,6 +124,9 @@ public final class ShellReader {
   private Script body() {
     expect("do");
     Script body = script(Set.of("done"));
+    if (body.steps().isEmpty()) {
+      throw in.syntaxError();
+    }
     expect("done");
     return body;
   }

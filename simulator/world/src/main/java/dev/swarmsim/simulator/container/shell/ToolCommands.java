@@ -55,7 +55,7 @@ final class ToolCommands {
   }
 
   private ControlFlow print(TextFilter.Output output) {
-    shell.print(output.text());
+    shell.print(shell.counted(output.text()));
     return shell.ended(output.status());
   }
 

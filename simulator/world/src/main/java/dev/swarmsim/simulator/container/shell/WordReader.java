@@ -5,18 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lexer for shell words: quotes, variables and substitutions. Holds the parser's position. */
 final class WordReader {
+  /** Limit on the depth of commands and expressions, which are parsed recursively. */
+  static final int MAX_NESTING = 32;
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*|[1-9?$@*#]");
 
   private final String text;
   private int at;
+  private int depth;
 
   WordReader(String text) {
     this.text = text;
+  }
+
+  /** Parses something one level deeper. */
+  <T> T nested(Supplier<T> parser) {
+    if (++depth > MAX_NESTING) {
+      throw new IllegalArgumentException(Phrase.SHELL_DEPTH.with());
+    }
+    T parsed = parser.get();
+    depth--;
+    return parsed;
   }
 
   /** Returns the current position. */
@@ -146,9 +161,12 @@ final class WordReader {
   private Word.Part dollar(boolean quoted) {
     at++;
     if (accept("((")) {
-      int end = checked(text.indexOf("))", at));
+      int end = closing("(", ')');
       Word inside = inside(text.substring(at, end));
-      at = end + 2;
+      at = end + 1;
+      if (!accept(")")) {
+        throw syntaxError();
+      }
       return new Word.Calculation(inside);
     }
     if (accept("(")) {
@@ -159,7 +177,7 @@ final class WordReader {
       return new Word.Substitution(script, quoted);
     }
     if (accept("{")) {
-      int end = checked(text.indexOf('}', at));
+      int end = closing("${", '}');
       String inside = text.substring(at, end);
       at = end + 1;
       return variable(inside, quoted);
@@ -170,6 +188,19 @@ final class WordReader {
       return new Word.Variable(name.group(), Optional.empty(), quoted);
     }
     return new Word.Literal("$");
+  }
+
+  /** Returns the position of the bracket that closes the one just read. */
+  private int closing(String opening, char closing) {
+    int open = 1;
+    for (int i = at; i < text.length(); i++) {
+      if (text.startsWith(opening, i)) {
+        open++;
+      } else if (text.charAt(i) == closing && --open == 0) {
+        return i;
+      }
+    }
+    throw new IncompleteScriptException(text);
   }
 
   private Word.Part variable(String inside, boolean quoted) {
@@ -188,8 +219,10 @@ final class WordReader {
   }
 
   /** Parses text as if it were in double quotes. */
-  private static Word inside(String text) {
-    return new Word(new WordReader("\"" + text.replace("\"", "\\\"") + "\"").quoted());
+  private Word inside(String part) {
+    var reader = new WordReader("\"" + part.replace("\"", "\\\"") + "\"");
+    reader.depth = depth;
+    return new Word(reader.nested(reader::quoted));
   }
 
   boolean accept(String symbol) {

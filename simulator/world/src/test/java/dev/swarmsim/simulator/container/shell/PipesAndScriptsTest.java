@@ -1,8 +1,11 @@
 package dev.swarmsim.simulator.container.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.container.files.MountTable;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -45,6 +48,12 @@ class PipesAndScriptsTest {
           x=1; (x=2; cd /app); echo $x $(pwd) => 1 /
           entry.sh echo 'a  b' => 2 echo,a  b
           cp -r /app /b; cd /b; mv self other; ls => entry.sh,other
+          echo $((2*(1+2))) ${a:-${b:-c}} => 6 c
+          x=$(seq 2); y=$x; echo "$y" => 1,2
+          set -e; false || echo a; false; echo b => a
+          for i in 1 2; do (break); echo $i; done => 1,2
+          cp $(sleep 1; echo /app) /app/x 2>/dev/null || echo failed => failed
+          echo a; sleep 200000d; echo b => a
           """)
   void scriptPrintsTheSameWholeAndInSteps(String text, String expected) {
     Script script = ShellReader.read(text);
@@ -62,6 +71,76 @@ class PipesAndScriptsTest {
       strings = {"self", "cat /proc/1/status | grep x", "grep x /etc/app.conf", "curl localhost"})
   void shellDoesNotGuessWhatItCannotKnow(String text) {
     assertTrue(Shell.evaluate(ShellReader.read(text), CONTEXT, NEVER, NEVER).unknown());
+  }
+
+  @Test
+  void errorAfterAWaitEndsItsWholeCommand() {
+    var exec =
+        new ProcessContext(
+            "h",
+            Map.of(),
+            Map.of(),
+            0,
+            List.of(),
+            StandardInput.NONE,
+            true,
+            MountTable.NONE,
+            "/",
+            1,
+            NetworkAccess.NONE);
+    Script script = ShellReader.read("echo a $(sleep 1) $((1/0)); echo $?");
+    Shell stepped = Shell.evaluate(script, exec, 0, NEVER);
+
+    assertTrue(stepped.resume(NEVER));
+    assertEquals(output(Shell.evaluate(script, exec, NEVER, NEVER)), output(stepped));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"x=$x$x", "cat f >>f", "sort f >>f"})
+  void textThatKeepsDoublingStopsTheScript(String doubling) {
+    Script script =
+        ShellReader.read(
+            "x=%s; echo $x >f; for i in $(seq 40); do %s; done"
+                .formatted("a".repeat(10_000), doubling));
+    Shell shell = Shell.evaluate(script, CONTEXT, NEVER, NEVER);
+
+    assertFalse(shell.ended() || shell.unknown());
+  }
+
+  @Test
+  void shellThatFeedsItselfIsRejected() {
+    assertTrue(
+        Shell.evaluate(
+                ShellReader.read("for i in $(seq 9999); do echo sh; done | sh"),
+                CONTEXT,
+                NEVER,
+                NEVER)
+            .unknown());
+  }
+
+  @Test
+  void longCommentIsSkipped() {
+    assertEquals(ShellReader.read("true"), ShellReader.read("  # note\n".repeat(50_000) + "true"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"( ", "true | ", "echo $(", "if "})
+  void deepNestingIsRejected(String opening) {
+    assertThrows(IllegalArgumentException.class, () -> ShellReader.read(opening.repeat(50_000)));
+  }
+
+  @Test
+  void deepExpressionsAreRejected() {
+    assertThrows(
+        IllegalArgumentException.class, () -> Arithmetic.value("(".repeat(50_000), Map.of()));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> ShellReader.read("${a:-".repeat(20_000) + "}".repeat(20_000)));
+  }
+
+  @Test
+  void loopWithoutCommandsIsRejected() {
+    assertThrows(IllegalArgumentException.class, () -> ShellReader.read("while do done"));
   }
 
   @Test
