@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** Options of {@code serve} that describe a new swarm. */
 final class WorldOptions {
-  private static final int MAX_NODES = 2_000;
+  private static final int MAX_NODES = 10_000;
 
   @Parameters(
       arity = "0..1",
@@ -151,10 +151,12 @@ final class WorldOptions {
               + ClusterPlan.MAX_MANAGERS
               + "; use --workers for the other nodes");
     }
-    check(managerCount, onlyNodes ? 0 : 1, "--managers");
+    if (!onlyNodes && managerCount < 1) {
+      throw error("--managers must be from 1 to " + ClusterPlan.MAX_MANAGERS);
+    }
     check(workerCount, 0, "--workers");
     check(nodeCount, onlyNodes ? 1 : 0, "--nodes");
-    check(managerCount + workerCount + nodeCount, 1, "the number of nodes");
+    check(workerCount + nodeCount, 0, "the sum of --workers and --nodes");
     return new ClusterPlan(
         NodeGroup.of(managerCount), NodeGroup.of(workerCount), NodeGroup.of(nodeCount));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.host.LoopbackPorts;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -40,7 +41,9 @@ class ServeAndFaultTest {
     var said = shell.type("serve", "--managers", "0");
 
     assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("--managers must be from 1 to 2000"), said.err());
+    assertTrue(
+        said.err().contains("--managers must be from 1 to " + ClusterPlan.MAX_MANAGERS),
+        said.err());
   }
 
   @Test

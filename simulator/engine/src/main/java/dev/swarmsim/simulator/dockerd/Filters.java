@@ -106,6 +106,10 @@ public final class Filters {
     return get(key).stream().allMatch(String::isEmpty) || matches(key, actual::equalsIgnoreCase);
   }
 
+  boolean isEmpty() {
+    return values.isEmpty();
+  }
+
   /** Matches values as regular expressions, anywhere in the text. */
   boolean matchesPattern(String key, String actual) {
     return matches(key, value -> value.equals(actual) || occursIn(value, actual));

@@ -32,6 +32,9 @@ public final class NodeBackend {
   }
 
   public CompletableFuture<List<Node>> list(NodeFilter filter) {
+    if (filter.filters().isEmpty()) {
+      return list();
+    }
     return list().thenApply(all -> all.stream().filter(filter::matches).toList());
   }
 
