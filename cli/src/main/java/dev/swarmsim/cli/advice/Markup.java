@@ -2,6 +2,7 @@ package dev.swarmsim.cli.advice;
 
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.picture.Html;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -12,11 +13,7 @@ final class Markup {
 
   /** Escapes text for element content and double-quoted attributes. */
   static String text(String text) {
-    return AdviceText.inert(text)
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
+    return Html.text(AdviceText.inert(text));
   }
 
   /** Returns an element with escaped text. */

@@ -97,7 +97,7 @@ final class Metrics {
         "swarmsim_quorum_writable",
         "gauge",
         "Whether a majority of voters is running and connected.",
-        quorum.writable() ? 1 : 0);
+        quorum.writable(stage.look().quorum(quorum.voters().size())) ? 1 : 0);
   }
 
   private void raft() {

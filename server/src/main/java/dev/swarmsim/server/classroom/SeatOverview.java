@@ -35,9 +35,10 @@ final class SeatOverview {
 
   private static JsonObject summary(LiveWorld live, WorldStage stage) {
     QuorumState quorum = QuorumState.of(stage);
+    boolean writable = quorum.writable(stage.look().quorum(quorum.voters().size()));
     List<NodeView> nodes = stage.nodes();
     JsonObject json =
-        status(quorum)
+        status(quorum, writable)
             .put("tasks", nodes.stream().mapToInt(node -> node.running().size()).sum())
             .put(
                 "nodes",
@@ -46,7 +47,7 @@ final class SeatOverview {
                         node ->
                             new JsonObject()
                                 .put("name", node.name())
-                                .put("state", state(node, quorum))
+                                .put("state", state(node, quorum, writable))
                                 .build())
                     .toList());
     live.lesson()
@@ -59,20 +60,20 @@ final class SeatOverview {
     return json;
   }
 
-  private static String state(NodeView node, QuorumState quorum) {
+  private static String state(NodeView node, QuorumState quorum, boolean writable) {
     if (!node.up()) {
       return "down";
     }
-    return quorum.writable() && node.name().equals(quorum.leader()) ? "leader" : "up";
+    return writable && node.name().equals(quorum.leader()) ? "leader" : "up";
   }
 
-  private static JsonObject status(QuorumState quorum) {
+  private static JsonObject status(QuorumState quorum, boolean writable) {
     String managers =
         "%d of %d managers".formatted(quorum.together().size(), quorum.voters().size());
     if (quorum.voters().isEmpty()) {
       return status("bad", "No manager is running");
     }
-    if (!quorum.writable()) {
+    if (!writable) {
       return status("bad", "No quorum: " + managers);
     }
     if (quorum.leader().isEmpty()) {

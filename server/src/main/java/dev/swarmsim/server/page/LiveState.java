@@ -49,7 +49,7 @@ public final class LiveState {
   }
 
   private JsonObject state(String recording) {
-    QuorumState quorum = QuorumState.of(members, machines.cut(), stage.look());
+    QuorumState quorum = QuorumState.of(members, machines.cut());
     Optional<String> sourceManager = sourceManager(quorum);
     Optional<StoreView> store = sourceManager.flatMap(stage::objects);
     var state =
@@ -62,7 +62,7 @@ public final class LiveState {
             .put("hash", stage.look().traceHash())
             .put("recording", recording)
             .put("breaches", breaches())
-            .put("quorum", quorum(quorum))
+            .put("quorum", quorum(quorum, stage.look().quorum(quorum.voters().size())))
             .put("teller", sourceManager.orElse(""))
             .put("nodes", nodes(store))
             .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
@@ -94,15 +94,15 @@ public final class LiveState {
     return best;
   }
 
-  private static Map<String, Object> quorum(QuorumState quorum) {
+  private static Map<String, Object> quorum(QuorumState quorum, int needed) {
     return new JsonObject()
         .put("voters", quorum.voters())
         .put("together", quorum.together())
         .put("majority", quorum.majority())
-        .put("needed", quorum.needed())
-        .put("tolerance", quorum.tolerance())
+        .put("needed", needed)
+        .put("tolerance", quorum.tolerance(needed))
         .put("leader", quorum.leader())
-        .put("writable", quorum.writable())
+        .put("writable", quorum.writable(needed))
         .build();
   }
 

@@ -2,7 +2,6 @@ package dev.swarmsim.server.page;
 
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.List;
@@ -19,10 +18,8 @@ import java.util.TreeSet;
  * @param together largest set of running voters with a two-way link to one of them, including that
  *     one
  * @param leader their leader with the highest term; empty if there is none
- * @param needed votes that the quorum rule requires: a majority, unless the scenario sets another
- *     rule
  */
-public record QuorumState(List<String> voters, List<String> together, String leader, int needed) {
+public record QuorumState(List<String> voters, List<String> together, String leader) {
 
   public QuorumState {
     voters = List.copyOf(voters);
@@ -31,7 +28,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
 
   /** Computes the current status. Call it on the world's thread. */
   public static QuorumState of(WorldStage stage) {
-    return of(members(stage), stage.look().machines().cut(), stage.look());
+    return of(members(stage), stage.look().machines().cut());
   }
 
   /** Returns the running Raft members by node name. */
@@ -51,7 +48,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
    * @param members running Raft members by node name
    * @param cut blocked links
    */
-  static QuorumState of(SortedMap<String, RaftPage> members, List<CutLink> cut, StageLook look) {
+  static QuorumState of(SortedMap<String, RaftPage> members, List<CutLink> cut) {
     List<String> voters = List.of();
     RaftPage newest = null;
     for (RaftPage member : members.values()) {
@@ -85,7 +82,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
         term = leads ? member.term() : -1;
       }
     }
-    return new QuorumState(voters, best, leader, look.quorum(voters.size()));
+    return new QuorumState(voters, best, leader);
   }
 
   /** Compares by group (a forced new cluster is newer), then by commit index. */
@@ -106,11 +103,21 @@ public record QuorumState(List<String> voters, List<String> together, String lea
 
   /** Returns how many voters may fail. */
   public int tolerance() {
+    return tolerance(majority());
+  }
+
+  /** Returns how many voters may fail if the quorum rule needs this many votes. */
+  public int tolerance(int needed) {
     return voters.isEmpty() ? 0 : voters.size() - needed;
   }
 
-  /** Returns whether a quorum of voters is connected. */
+  /** Returns whether a majority of voters is connected. */
   public boolean writable() {
+    return writable(majority());
+  }
+
+  /** Returns whether this many voters are connected. */
+  public boolean writable(int needed) {
     return !voters.isEmpty() && together.size() >= needed;
   }
 }

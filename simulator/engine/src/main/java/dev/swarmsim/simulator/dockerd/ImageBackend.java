@@ -42,6 +42,11 @@ public final class ImageBackend {
   /** An image that a search found. Simulated images have no stars and no description. */
   public record SearchResult(String name, boolean official) {}
 
+  /** Returns the matching images, without intermediate ones. */
+  public List<ImageInfo> list(ImageFilter filter) {
+    return list(filter, false).stream().map(LocalImage::info).toList();
+  }
+
   /** Returns the matching images, newest first; intermediate ones only with {@code all}. */
   public List<LocalImage> list(ImageFilter filter, boolean all) {
     return filter.select(
@@ -133,6 +138,11 @@ public final class ImageBackend {
         request, engine, clock, (base, login, progress) -> pull(base, login).report(progress));
   }
 
+  /** Starts a pull without credentials. */
+  public ImagePull pull(String reference) {
+    return pull(reference, RegistryLogin.NONE);
+  }
+
   /** Starts a pull. */
   public ImagePull pull(String reference, RegistryLogin login) {
     requireValid(reference);
@@ -175,6 +185,11 @@ public final class ImageBackend {
     return engine.registries().login(login);
   }
 
+  /** Returns the digest of an image that needs no credentials. */
+  public CompletableFuture<String> digest(String reference) {
+    return digest(reference, RegistryLogin.NONE);
+  }
+
   /** Returns the digest that the registry has for an image. */
   public CompletableFuture<String> digest(String reference, RegistryLogin login) {
     requireValid(reference);
@@ -195,7 +210,7 @@ public final class ImageBackend {
         filters.matchesBoolean("is-automated", false)
             && filters.matchesBoolean("is-official", result.official())
             && filters.matches("stars", min -> Integer.parseInt(min) <= 0);
-    return digest(term, RegistryLogin.NONE)
+    return digest(term)
         .<List<SearchResult>>thenApply(digest -> matches ? List.of(result) : List.of())
         .exceptionallyCompose(
             failure ->

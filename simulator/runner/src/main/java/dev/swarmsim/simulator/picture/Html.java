@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.picture;
 
 /** Escaping for HTML and SVG. */
-final class Html {
+public final class Html {
   private Html() {}
 
   /** Escapes text for element content and quoted attributes. */
-  static String text(String text) {
+  public static String text(String text) {
     var escaped = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
       char next = text.charAt(i);

@@ -1,12 +1,11 @@
 package dev.swarmsim.simulator.rehearsal;
 
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Joins words into a line that both a POSIX shell and a scenario step split back into them. */
 public final class StepWords {
-  private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9_./:=@%+,-]+");
 
   private StepWords() {}
 
@@ -17,8 +16,6 @@ public final class StepWords {
 
   private static String quote(String word) {
     // A step would take $NAME for a saved output, even inside quotes.
-    return HARMLESS.matcher(word).matches()
-        ? word
-        : "'" + word.replace("'", "'\\''").replace("$", "$''") + "'";
+    return DockerCommandLine.quote(word).replace("$", "$''");
   }
 }

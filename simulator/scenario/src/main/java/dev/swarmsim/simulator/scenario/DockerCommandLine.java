@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  * Language, 2.2).
  */
 public final class DockerCommandLine {
+  private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9_./:=@%+,-]+");
   private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][\\w.-]*=");
 
   private final String line;
@@ -128,6 +129,11 @@ public final class DockerCommandLine {
       word.setLength(0);
       inWord = false;
     }
+  }
+
+  /** Returns a word for a POSIX shell, in single quotes if it contains special characters. */
+  public static String quote(String word) {
+    return HARMLESS.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private IllegalArgumentException unclosed(char quote, int opened) {

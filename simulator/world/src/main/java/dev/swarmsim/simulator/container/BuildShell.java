@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.MountTable;
-import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
@@ -37,8 +36,7 @@ public final class BuildShell {
             false,
             MountTable.NONE,
             FileTrees.resolve("/", process.getDir()),
-            1,
-            NetworkAccess.NONE);
+            1);
     return CommandModel.script(process.getArgsList())
         .map(script -> Shell.evaluateAssuming(script, context))
         .filter(Shell::ended)

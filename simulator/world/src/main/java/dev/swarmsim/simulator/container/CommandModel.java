@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.Script;
@@ -29,13 +30,19 @@ public final class CommandModel {
   private final Optional<Script> script;
 
   private final ProcessContext context;
+  private final NetworkAccess network;
   private final boolean init;
   private final long sigtermNanos;
 
   private CommandModel(
-      Optional<Script> script, ProcessContext context, boolean init, long sigtermNanos) {
+      Optional<Script> script,
+      ProcessContext context,
+      NetworkAccess network,
+      boolean init,
+      long sigtermNanos) {
     this.script = script;
     this.context = context;
+    this.network = network;
     this.init = init;
     this.sigtermNanos = sigtermNanos;
   }
@@ -51,7 +58,11 @@ public final class CommandModel {
   /** Models a container's command in the given context. */
   static CommandModel of(ContainerSpec spec, ProcessContext context) {
     return new CommandModel(
-        script(isShell(spec) ? List.of("sh") : words(spec)), context, spec.getInit(), FOREVER);
+        script(isShell(spec) ? List.of("sh") : words(spec)),
+        context,
+        NetworkAccess.NONE,
+        spec.getInit(),
+        FOREVER);
   }
 
   /** Models an argument list in an empty context. */
@@ -61,7 +72,7 @@ public final class CommandModel {
 
   /** Models an argument list in the given context. */
   static CommandModel of(List<String> words, ProcessContext context) {
-    return new CommandModel(script(words), context, false, FOREVER);
+    return new CommandModel(script(words), context, NetworkAccess.NONE, false, FOREVER);
   }
 
   /** Returns a container's command and arguments; empty if it uses the image's default. */
@@ -126,7 +137,7 @@ public final class CommandModel {
    * @param afterNanos time of the signal since the start
    */
   CommandModel withSigterm(long afterNanos) {
-    return new CommandModel(script, context, init, afterNanos);
+    return new CommandModel(script, context, network, init, afterNanos);
   }
 
   /** Returns the exit that follows a SIGTERM {@code trap}; empty if there is none. */
@@ -144,9 +155,14 @@ public final class CommandModel {
     return !init && evaluate(FOREVER).filter(shell -> !shell.unknown()).isPresent();
   }
 
+  /** Returns a copy whose network tools work. */
+  CommandModel with(NetworkAccess access) {
+    return new CommandModel(script, context, access, init, sigtermNanos);
+  }
+
   /** Returns a copy that runs without an init process. */
   CommandModel withoutInit() {
-    return new CommandModel(script, context, false, sigtermNanos);
+    return new CommandModel(script, context, network, false, sigtermNanos);
   }
 
   /** Returns the lines printed up to a time since the start. */
@@ -168,6 +184,6 @@ public final class CommandModel {
 
   /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */
   Optional<Shell> evaluate(long untilNanos) {
-    return script.map(read -> Shell.evaluate(read, context, untilNanos, sigtermNanos));
+    return script.map(read -> Shell.evaluate(read, context, network, untilNanos, sigtermNanos));
   }
 }

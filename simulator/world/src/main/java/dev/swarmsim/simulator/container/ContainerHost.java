@@ -65,8 +65,12 @@ public interface ContainerHost {
   NodePlan plan();
 
   /** Returns the machine's network. */
-  MachineNetwork network();
+  default MachineNetwork network() {
+    throw new UnsupportedOperationException("network tools need a host that overrides network()");
+  }
 
   /** Returns what the machines of the world share about registries. */
-  RegistryDirectory registries();
+  default RegistryDirectory registries() {
+    return new RegistryDirectory();
+  }
 }

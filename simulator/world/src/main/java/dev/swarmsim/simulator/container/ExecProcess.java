@@ -156,7 +156,7 @@ public final class ExecProcess implements ProcessStdin {
             changes,
             new StandardInput(plan.terminal(), input),
             pid);
-    return Shell.evaluate(script, context.with(network.live()), ageNanos(), Long.MAX_VALUE);
+    return Shell.evaluate(script, context, network.live(), ageNanos(), Long.MAX_VALUE);
   }
 
   private void wakeAt(long afterNanos) {

@@ -6,7 +6,6 @@ import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.files.UnixPaths;
-import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
@@ -50,8 +49,7 @@ final class ProcessContexts {
         fullySimulated,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
-        spec.getInit() ? FIRST_CHILD_PID : 1,
-        NetworkAccess.NONE);
+        spec.getInit() ? FIRST_CHILD_PID : 1);
   }
 
   /** Returns the standard files of a container merged with {@code more}. */
@@ -83,8 +81,7 @@ final class ProcessContexts {
         true,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
-        pid,
-        NetworkAccess.NONE);
+        pid);
   }
 
   /** Returns the context of a health check, in which only files are modelled. */
@@ -99,8 +96,7 @@ final class ProcessContexts {
         false,
         MountTable.NONE,
         UnixPaths.resolve("/", spec.getDir()),
-        FIRST_CHILD_PID,
-        NetworkAccess.NONE);
+        FIRST_CHILD_PID);
   }
 
   /**

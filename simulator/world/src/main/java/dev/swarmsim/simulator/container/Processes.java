@@ -152,12 +152,12 @@ final class Processes {
         container(),
         behaviour,
         ProcessContexts.of(
-                container(),
-                mounts().mountOver(files, host.files()),
-                List.of(),
-                StandardInput.NONE,
-                false)
-            .with(network.recorded()));
+            container(),
+            mounts().mountOver(files, host.files()),
+            List.of(),
+            StandardInput.NONE,
+            false),
+        network.recorded());
   }
 
   /** Returns the model of the main process, given the input and file changes so far. */
@@ -176,8 +176,8 @@ final class Processes {
     boolean fullySimulated =
         CommandModel.isInteractive(spec) || UnsupportedCommands.fail(now, behaviour);
     return CommandModel.of(
-            spec,
-            ProcessContexts.of(now, files, foreignChanges, input, fullySimulated).with(access))
+            spec, ProcessContexts.of(now, files, foreignChanges, input, fullySimulated))
+        .with(access)
         .withSigterm(sigtermNanos);
   }
 

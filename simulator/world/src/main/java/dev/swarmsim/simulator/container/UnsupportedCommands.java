@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
@@ -58,7 +59,7 @@ final class UnsupportedCommands {
 
   /** Returns the warning for a container that was just created, if it needs one. */
   static Optional<String> warning(
-      Container container, Behaviour behaviour, ProcessContext context) {
+      Container container, Behaviour behaviour, ProcessContext context, NetworkAccess network) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     if (!applies(container, behaviour) || CommandModel.isInteractive(spec)) {
       return Optional.empty();
@@ -69,7 +70,11 @@ final class UnsupportedCommands {
           .filter(text -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
     }
     boolean unsupported =
-        CommandModel.of(spec, context).evaluate(Long.MAX_VALUE).map(Shell::unknown).orElse(true);
+        CommandModel.of(spec, context)
+            .with(network)
+            .evaluate(Long.MAX_VALUE)
+            .map(Shell::unknown)
+            .orElse(true);
     Phrase phrase = fail(container, behaviour) ? Phrase.COMMAND_FAILS : Phrase.COMMAND_AS_SERVER;
     return unsupported ? Optional.of(phrase.with(String.join(" ", words))) : Optional.empty();
   }

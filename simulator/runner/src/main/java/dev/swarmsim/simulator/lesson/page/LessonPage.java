@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.picture.Html;
 import dev.swarmsim.simulator.picture.StageAssets;
 import dev.swarmsim.simulator.picture.StageRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -50,7 +51,8 @@ public final class LessonPage {
             .map(
                 lesson ->
                     "<li class=\"card\"><a href=\"%s.html\">%s</a><p>%s</p></li>"
-                        .formatted(lesson.name(), escaped(lesson.title()), escaped(lesson.about())))
+                        .formatted(
+                            lesson.name(), Html.text(lesson.title()), Html.text(lesson.about())))
             .collect(Collectors.joining("\n", "<nav><ol class=\"lesson-index\">", "</ol></nav>")));
   }
 
@@ -70,13 +72,9 @@ public final class LessonPage {
     </html>
     """
         .formatted(
-            escaped(title),
+            Html.text(title),
             StageAssets.style() + StageAssets.file("lesson.css").orElseThrow(),
             body);
-  }
-
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 
   /**

@@ -19,7 +19,6 @@ import java.util.Map;
  * @param mounts the mounts of the container
  * @param directory the absolute working directory
  * @param pid the process ID in the container
- * @param network the results of its network tools
  */
 public record ProcessContext(
     String host,
@@ -31,8 +30,7 @@ public record ProcessContext(
     boolean fullySimulated,
     MountTable mounts,
     String directory,
-    int pid,
-    NetworkAccess network) {
+    int pid) {
 
   public ProcessContext {
     variables = Map.copyOf(variables);
@@ -53,23 +51,6 @@ public record ProcessContext(
         false,
         MountTable.NONE,
         "/",
-        1,
-        NetworkAccess.NONE);
-  }
-
-  /** Returns a copy whose network tools work. */
-  public ProcessContext with(NetworkAccess access) {
-    return new ProcessContext(
-        host,
-        variables,
-        files,
-        startedAtNanos,
-        changes,
-        input,
-        fullySimulated,
-        mounts,
-        directory,
-        pid,
-        access);
+        1);
   }
 }

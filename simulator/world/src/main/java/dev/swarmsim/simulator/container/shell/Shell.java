@@ -48,6 +48,7 @@ public final class Shell {
   private final ProcessContext context;
 
   private final long characterLimit;
+  private final NetworkAccess network;
   private final Trap trap;
   private final Interpreter interpreter;
   private final TreeMap<String, String> variables;
@@ -74,8 +75,9 @@ public final class Shell {
   private int status;
   private ControlFlow end = ControlFlow.NEXT;
 
-  private Shell(ProcessContext context, long untilNanos, long sigtermNanos) {
+  private Shell(ProcessContext context, NetworkAccess network, long untilNanos, long sigtermNanos) {
     this.context = context;
+    this.network = network;
     this.characterLimit =
         MAX_CHARACTERS + 2 * context.files().values().stream().mapToLong(String::length).sum();
     this.untilNanos = untilNanos;
@@ -95,14 +97,24 @@ public final class Shell {
    */
   public static Shell evaluate(
       Script script, ProcessContext context, long untilNanos, long sigtermNanos) {
-    var shell = new Shell(context, untilNanos, sigtermNanos);
+    return evaluate(script, context, NetworkAccess.NONE, untilNanos, sigtermNanos);
+  }
+
+  /** Evaluates a script whose network tools work. */
+  public static Shell evaluate(
+      Script script,
+      ProcessContext context,
+      NetworkAccess network,
+      long untilNanos,
+      long sigtermNanos) {
+    var shell = new Shell(context, network, untilNanos, sigtermNanos);
     shell.start(script);
     return shell;
   }
 
   /** Evaluates a script to its end. Unsupported commands succeed without output, as in a build. */
   public static Shell evaluateAssuming(Script script, ProcessContext context) {
-    var shell = new Shell(context, Long.MAX_VALUE, Long.MAX_VALUE);
+    var shell = new Shell(context, NetworkAccess.NONE, Long.MAX_VALUE, Long.MAX_VALUE);
     shell.assumed = Optional.of(new ArrayList<>());
     shell.start(script);
     return shell;
@@ -291,6 +303,10 @@ public final class Shell {
   /** Records the child process that the shell is about to wait for. */
   void runs(String command) {
     child = command;
+  }
+
+  NetworkAccess network() {
+    return network;
   }
 
   ProcessContext context() {

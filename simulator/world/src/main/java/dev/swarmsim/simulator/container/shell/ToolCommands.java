@@ -85,7 +85,7 @@ final class ToolCommands {
       if (steps == Shell.MAX_STEPS) {
         return ControlFlow.SUSPENDED;
       }
-      return switch (shell.context().network().step(steps++, shell.nowNanos(), tool)) {
+      return switch (shell.network().step(steps++, shell.nowNanos(), tool)) {
         case NetworkAccess.Performed(ToolStep step) ->
             shell.ifNext(shell.sleep(step.waitNanos()), () -> finish(step));
         case NetworkAccess.Pending pending -> ControlFlow.SUSPENDED;

@@ -50,7 +50,9 @@ public interface Environment extends VirtualClock {
   DaemonListener listener();
 
   /** Returns the limit on control requests. */
-  ControlQuota quota();
+  default ControlQuota quota() {
+    return ControlQuota.NONE;
+  }
 
   /** Notifies checks and observers that machines, links, roles or locks changed. */
   void changed();

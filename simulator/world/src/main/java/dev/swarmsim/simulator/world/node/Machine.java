@@ -205,6 +205,10 @@ public final class Machine {
     return agentState.map(Supplier::get);
   }
 
+  public void agentState(AgentState now) {
+    agentState(() -> now);
+  }
+
   /** Sets the source of the saved state, which is copied only when it is read. */
   public void agentState(Supplier<AgentState> now) {
     agentState = Optional.of(now);

@@ -86,8 +86,7 @@ class PipesAndScriptsTest {
             true,
             MountTable.NONE,
             "/",
-            1,
-            NetworkAccess.NONE);
+            1);
     Script script = ShellReader.read("echo a $(sleep 1) $((1/0)); echo $?");
     Shell stepped = Shell.evaluate(script, exec, 0, NEVER);
 
