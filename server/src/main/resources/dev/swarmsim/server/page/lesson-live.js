@@ -15,7 +15,8 @@ class LiveLesson {
   #state = {};
   #timer = 0;
   #requests = 0;
-  #moving = false;
+  /** Moves in progress. A double click counts once; the next move may come before the response. */
+  #moving = new Set();
   #highlighted = "";
   picker = null;
 
@@ -63,16 +64,16 @@ class LiveLesson {
 
   async #move(name, index) {
     if (name === "pick") return this.picker.showModal();
-    if (this.#moving) return;
-    this.#moving = true;
+    if (this.#moving.has(name)) return;
+    this.#moving.add(name);
     // A move that starts an experiment takes some seconds.
     const slow = setTimeout(() => this.#page.notify("Simulating…"), SLOW_MILLIS);
     const page = this.#page, {ok, text} = await page.post(index === undefined ? `lesson/${name}` : `lesson/${name}?n=${index}`);
     clearTimeout(slow);
+    this.#moving.delete(name);
     page.notify(ok ? "" : text);
     if (name === "skip") await page.player.feed.refresh();
     page.player.returnToNow();
-    this.#moving = false;
     await this.refresh();
   }
 }
