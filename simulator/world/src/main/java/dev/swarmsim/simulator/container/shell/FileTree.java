@@ -14,16 +14,21 @@ import java.util.function.Consumer;
  * processes over time. Relative paths start at the working directory.
  */
 final class FileTree {
+  /** Characters that one process may write, beyond twice the files that it starts with. */
+  private static final long MAX_WRITTEN = 1 << 26;
+
   private final Shell shell;
   private final ProcessContext context;
   private final FileLayer files;
   private final List<FileChange> own = new ArrayList<>();
   private String directory;
   private int taken;
+  private long room;
 
   FileTree(Shell shell, ProcessContext context) {
     this.shell = shell;
     this.context = context;
+    this.room = MAX_WRITTEN + 2 * context.files().values().stream().mapToLong(String::length).sum();
     this.directory = context.directory();
     this.files = new FileLayer(context.files());
   }
@@ -58,6 +63,10 @@ final class FileTree {
   private void change(FileChange.Kind kind, String path, String text, String error) {
     if (context.mounts().isReadOnly(path)) {
       throw new FileAccessException(error + ": Read-only file system");
+    }
+    room -= text.length();
+    if (room < 0) {
+      throw new Expansion.SuspendedException();
     }
     var change = new FileChange(shell.nowNanos(), kind, path, text);
     files.apply(change);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.container.files.MountTable;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,5 +150,17 @@ class PipesAndScriptsTest {
             ShellReader.read("apk add x && curl -s example.com | grep y && echo done"), CONTEXT);
     assertEquals("done", output(shell));
     assertEquals(List.of("apk", "curl"), shell.assumed());
+  }
+
+  @Test
+  void sleepingLoopCannotFillTheHeap() {
+    Shell shell =
+        Shell.evaluate(
+            ShellReader.read("seq 99999 >/a; for i in $(seq 200); do cat /a >/b; sleep 1; done"),
+            CONTEXT,
+            NEVER,
+            NEVER);
+    assertFalse(shell.ended());
+    assertEquals(112, TimeUnit.NANOSECONDS.toSeconds(shell.nanos()));
   }
 }
