@@ -16,8 +16,8 @@ export function installEventLog(player) {
   let items = new Map(), newest;
   const item = line => html("li", {}, html("button", {type: "button", class: `tone-${toneOf(line)}`, onclick: () => player.scrub(line.t)},
     html("time", {}, clockText(line.t)), html("span", {}, html("b", {}, line.node), " ", line.text)));
-  player.onFrame(({t}) => {
-    const {lines} = player.recording, count = indexAt(lines, t) + 1;
+  player.onFrame(({stateTime}) => {
+    const {lines} = player.recording, count = indexAt(lines, stateTime) + 1;
     if (lines[count - 1] === newest) return;
     newest = lines[count - 1];
     items = new Map(lines.slice(Math.max(0, count - MAX_LINES), count).reverse().map(line => [line, items.get(line) ?? item(line)]));

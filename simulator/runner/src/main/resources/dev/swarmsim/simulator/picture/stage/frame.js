@@ -12,12 +12,13 @@ const states = new WeakMap();
  * Returns the frame at t. Its nodes stay the same object until the state changes.
  *
  * @param minFlight messages are shown for at least this time, since most take under a millisecond
+ * @param stateTime the time for all but timers and messages
  */
-export function frameAt(recording, t, minFlight = 0) {
-  const index = indexAt(recording.changes, t);
-  if (states.get(recording)?.index !== index) states.set(recording, {index, state: stateAt(recording, t)});
+export function frameAt(recording, t, minFlight = 0, stateTime = t) {
+  const index = indexAt(recording.changes, stateTime);
+  if (states.get(recording)?.index !== index) states.set(recording, {index, state: stateAt(recording, stateTime)});
   const {state} = states.get(recording);
-  return {...state, t, timers: timersAt(recording, state.nodes, t), messages: messagesAt(recording, t, minFlight)};
+  return {...state, t, stateTime, timers: timersAt(recording, state.nodes, t), messages: messagesAt(recording, t, minFlight)};
 }
 
 function stateAt(recording, t) {

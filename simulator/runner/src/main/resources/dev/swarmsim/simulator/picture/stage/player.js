@@ -15,6 +15,8 @@ const SLOWED = {auto: ["vote"], entries: ["vote", "entry"]};
 /** Real time that a step to the next log line takes. */
 const GLIDE = .5 * SECOND;
 const MAX_FRAME = .25 * SECOND;
+/** In a large swarm something changes in every frame; redrawing it less often keeps the motion smooth. */
+const LARGE = {objects: 300, redrawMillis: 250};
 const STILL = {speed: 0, minFlight: 0, slow: false};
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -40,6 +42,7 @@ export class Player {
   #endListeners = [];
   #until = Infinity;
   #glide = null;
+  #state = {time: 0, millis: 0};
   #lastFrameMillis = null;
 
   constructor(parent) {
@@ -165,10 +168,15 @@ export class Player {
   // ---- Drawing
 
   frameOf(recording) {
-    return frameAt(recording, Math.min(this.time, recording.end), this.playing && !reducedMotion.matches ? this.motion.minFlight : 0);
+    const minFlight = this.playing && !reducedMotion.matches ? this.motion.minFlight : 0;
+    return frameAt(recording, Math.min(this.time, recording.end), minFlight, this.#state.time);
   }
 
   draw() {
+    const large = this.stage.frame?.nodes.reduce((count, node) => count + 1 + node.tasks.length, 0) > LARGE.objects;
+    if (!this.playing || !large || performance.now() - this.#state.millis > LARGE.redrawMillis) {
+      this.#state = {time: this.time, millis: performance.now()};
+    }
     const frame = this.frameOf(this.recording), line = this.recording.lineAt(this.time);
     this.stage.draw(frame, this.playing);
     this.drawBar();
