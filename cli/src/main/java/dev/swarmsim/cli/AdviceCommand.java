@@ -12,6 +12,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
@@ -162,7 +163,7 @@ abstract class AdviceCommand extends CliCommand {
             + file.capturedAt().truncatedTo(ChronoUnit.SECONDS)
             + ".");
     file.notes().stream()
-        .filter(note -> !note.startsWith("left out:") || !file.hidden().canCompare())
+        .filter(note -> !note.endsWith(HiddenValues.NOTE_ENDING) || !file.hidden().canCompare())
         .forEach(note -> notes.add("Import: " + note));
   }
 

@@ -105,7 +105,11 @@ final class CauseCommand extends CliCommand {
     try (var pool = searchOptions.startPool(context)) {
       var causes =
           new CauseSearch(
-              reseeded(scenario, options), failing.failure().get(), pool.workers(), rolls, points);
+              reseeded(scenario, options),
+              failing.failure(scenario.cluster()).orElseThrow(),
+              pool.workers(),
+              rolls,
+              points);
       Cause cause = causes.find();
       report(scenario, cause, log);
       html.ifPresent(page -> write(page, scenario, failing, camera, cause));

@@ -199,7 +199,7 @@ final class ImportCommand extends CliCommand {
 
   private void report(SwarmFile file, Consumer<String> lines) {
     lines.accept("read " + ImportSummary.of(file));
-    file.notes().forEach(lines);
+    file.notes().forEach(note -> lines.accept(note.replace("\n", "\\n")));
     lines.accept("assumed: a local network, images pull in seconds, bind mount sources exist");
     if (withValues) {
       lines.accept("warning: the file contains environment values, commands and config data");

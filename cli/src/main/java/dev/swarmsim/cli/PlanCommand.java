@@ -53,6 +53,9 @@ final class PlanCommand extends AdviceCommand {
   @Option(names = "--prune", description = "Remove the services that the file no longer has.")
   private boolean prune;
 
+  @Option(names = "--with-registry-auth", description = "As in docker stack deploy.")
+  private boolean withRegistryAuth;
+
   @Option(
       names = "--failing",
       paramLabel = "SHARE",
@@ -107,6 +110,7 @@ final class PlanCommand extends AdviceCommand {
     if (composeFiles.isEmpty()) {
       require(words.size() >= 2, "name what to plan: -c FILE STACK, or -- and a docker command");
       require(!prune, "--prune needs -c FILE STACK");
+      require(!withRegistryAuth, "--with-registry-auth needs -c FILE STACK");
       return words.getFirst().equals("docker") ? words.subList(1, words.size()) : words;
     }
     require(
@@ -115,6 +119,9 @@ final class PlanCommand extends AdviceCommand {
     composeFiles.forEach(file -> deploy.addAll(List.of("-c", file)));
     if (prune) {
       deploy.add("--prune");
+    }
+    if (withRegistryAuth) {
+      deploy.add("--with-registry-auth");
     }
     deploy.addAll(words);
     return deploy;

@@ -61,6 +61,7 @@ class AdviceCommandsTest {
       textBlock =
           """
           0 | plan -c ~/stack.yml shop --on ~/s.yaml | No changes.
+          0 | plan -c ~/stack.yml --with-registry-auth shop --on ~/s.yaml | No changes.
           7 | plan --on ~/s.yaml -- docker service scale -d shop_web=5 | replicas: 4 -> 5
           8 | plan --on ~/s.yaml -- service update --detach=false --reserve-memory 9g shop_db | needs 9 GiB
           8 | plan -c ~/bad.yml shop --on ~/s.yaml | imgae
@@ -195,6 +196,21 @@ class AdviceCommandsTest {
           browser.eval(
               "!document.querySelector('marquee') && document.documentElement.scrollWidth <= 390"));
       assertEquals(List.of(), browser.problems());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"environment: {A: hunter2$!}", "env_file: a.env", "env_file: b.env"})
+  void dockerErrorsQuoteValuesOnlyOnRequest(String setting) throws IOException {
+    Files.writeString(directory.resolve("a.env"), "PASS: hunter2\n");
+    Files.writeString(directory.resolve("b.env"), "=hunter2\n");
+    Files.writeString(
+        directory.resolve("bad.yml"), "services: {web: {image: nginx, " + setting + "}}");
+    String plan = "plan -c ~/bad.yml shop --on ~/s.yaml";
+
+    assertTrue(type(plan + " --with-values").out().contains("hunter2"));
+    for (String format : List.of("markdown", "json", "html")) {
+      assertFalse(type(plan + " --format " + format).out().contains("hunter2"), format);
     }
   }
 }

@@ -121,4 +121,64 @@ class ImportSavedOutputTest {
                 assertRejected(message, shell(home).typing(input).type("import", "-", "-o", "-")));
     assertRejected("already a swarm file", shell(home).type("import", SHOP.toString()));
   }
+
+  @Test
+  void laterTableReplacesAnEarlierOne() {
+    SwarmFile file =
+        imported(shell(home).typing(TICKET + TICKET.replace("Ready     Drain", "Down Drain")), "-");
+
+    assertFalse(file.isUp(file.node("leader-zl4npb").orElseThrow()));
+    assertContains("the last is current", file.notes());
+  }
+
+  @Test
+  void rowsWithEditedIdsAreNotDropped() {
+    String table = "10 a Ready Active Leader\n1 b Ready Active\n1 web replicated 2/2 nginx\n";
+    SwarmFile file = imported(shell(home).typing(table), "-");
+
+    assertEquals(List.of("a", "b"), open(file).names());
+    assertEquals(2, running(file).size());
+    assertRejected(
+        "a and b have the same ID",
+        shell(home).typing(table.replace("10", "1")).type("import", "-", "-o", "-"));
+  }
+
+  @Test
+  void adviceNamesTheObjectsThatTheImportLeftOut() {
+    WorldStage real = open(imported(shell(home).typing(TICKET), "-"));
+    docker(real, "service update -d --env-add A=b a_web");
+    String file = home.resolve("a.swarm").toString();
+    shell(home)
+        .typing(
+            TICKET
+                + "1 backup replicated-job 0/1 busybox\n"
+                + docker(real, "service inspect a_web"))
+        .type("import", "-", "-o", file);
+
+    String advice = shell(home).type("recover", file).out();
+
+    assertContains("left out: job backup", advice);
+    assertFalse(advice.contains("environment value"), advice);
+  }
+
+  @Test
+  void failedExportIsNoted() throws Exception {
+    Path empty = Files.createFile(home.resolve("services.json"));
+    SwarmFile file = imported(shell(home).typing("1 a Ready Active Leader"), "-", empty.toString());
+
+    assertContains("empty: services.json", file.notes());
+    assertContains("has no services", file.notes());
+  }
+
+  @Test
+  void servicesWhoseTasksWereNotSavedAreNoted() throws Exception {
+    WorldStage real = open(shop());
+    real.runFor(MINUTE_NANOS);
+    String saved =
+        docker(real, "node ls")
+            + docker(real, "service inspect shop_db shop_web")
+            + docker(real, "inspect " + docker(real, "service ps -q shop_db").strip());
+
+    assertContains("the input lacks: shop_web", imported(shell(home).typing(saved), "-").notes());
+  }
 }

@@ -19,11 +19,18 @@ import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -253,5 +260,84 @@ class ImportedSwarmTest {
     assertEquals(running(shop()), runningLater(stage));
     docker(stage, "service update -d shop_cache --image redis:7@sha256:" + "1".repeat(64));
     assertFalse(running(shop()).equals(runningLater(stage)));
+  }
+
+  @Test
+  void managersDroppedByAForcedNewClusterHaveNoVote() throws Exception {
+    Scenario forced =
+        scenario(
+            """
+            cluster: {managers: 3, workers: 2}
+            steps:
+              - {at: 5s, crash: [m2, m3]}
+              - {at: 30s, on: m1, docker: swarm init --force-new-cluster}
+              - {at: 150s, on: m1, docker: node promote w1 w2}
+            """);
+    assertEquals(1, Rehearsal.open(forced).state().spareManagers());
+
+    WorldStage real = open(scenario("cluster: {managers: 3}"));
+    real.crash(List.of("m2", "m3"));
+    docker(real, "swarm init --force-new-cluster");
+    real.runFor(MINUTE_NANOS);
+    WorldStage copy = open(real.capture());
+    copy.restart(List.of("m2"));
+    copy.runFor(MINUTE_NANOS);
+
+    assertEquals(List.of("m1"), copy.capture().liveManagers());
+    assertContains("m2 is a worker", real.capture().notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PASS: hunter2",
+        "PASS:hunter2==",
+        "URL:db://a:hunter2@b?ssl=1",
+        "Db:Pass=hunter2"
+      })
+  void mistypedVariableStaysPrivate(String entry) throws Exception {
+    Path stack =
+        Files.writeString(
+            home.resolve("s.yml"),
+            "services: {web: {image: nginx, environment: ['" + entry + "']}}");
+    WorldStage real =
+        open(
+            scenario(
+                "cluster: {managers: 1}\nfiles: {s.yml: \"" + Files.readString(stack) + "\"}"));
+    docker(real, "stack deploy -c s.yml shop");
+    real.runFor(MINUTE_NANOS);
+    String text = SwarmFile.of(new HiddenValues("key").hide(real.capture().capture())).text();
+    Path file = Files.writeString(home.resolve("a.swarm"), text);
+
+    assertFalse(text.contains("hunter2"));
+    type(0, "plan", "-c", stack, "shop", "--on", file);
+    assertFalse(
+        type(
+                7,
+                "plan",
+                "--on",
+                file,
+                "--",
+                "service",
+                "update",
+                "--env-add",
+                "X" + entry,
+                "shop_web")
+            .contains("hunter2"));
+  }
+
+  @Test
+  void failureSignatureMasksImportedHostNames() throws Exception {
+    var check =
+        new CheckResult(
+            "c",
+            CheckResult.Outcome.BROKEN,
+            Optional.empty(),
+            "stuck on manager-1 and worker-7.",
+            0);
+    var result = new RunResult("a", 1, false, "", 0, 0, List.of(check), List.of(), new TreeMap<>());
+
+    assertEquals(
+        "c: stuck on NODE.", result.failure(ClusterPlan.of(shop())).orElseThrow().signature());
   }
 }

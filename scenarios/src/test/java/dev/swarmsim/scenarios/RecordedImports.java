@@ -40,6 +40,8 @@ final class RecordedImports {
   /** Elections and heartbeats are random, so a state may come this much earlier or later. */
   private static final long TOLERANCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+  private static final int SEEDS = 20;
+
   private RecordedImports() {}
 
   public static void main(String[] arguments) throws Exception {
@@ -51,7 +53,7 @@ final class RecordedImports {
       try {
         result =
             trial.items("steps").stream().allMatch(JsonTree::has)
-                ? run(trial, Path.of(arguments[0]))
+                ? compare(trial, Path.of(arguments[0]))
                 : "skipped: a step cannot be repeated";
       } catch (ImportException | ScenarioException incomplete) {
         result = "skipped: " + incomplete.getMessage().lines().findFirst().orElseThrow();
@@ -69,10 +71,30 @@ final class RecordedImports {
         Duration.between(VirtualClock.EPOCH, Instant.ofEpochMilli(millis)).toNanos());
   }
 
-  private static String run(JsonTree trial, Path directory) throws ScenarioException {
-    SwarmFile all =
-        SwarmFile.of(
-            new HiddenValues("key").hide(imported(trial.at("before"), trial.number("start"))));
+  /** Runs a trial. If it differs, tests whether random timing or a hidden value is the cause. */
+  private static String compare(JsonTree trial, Path directory) throws ScenarioException {
+    SwarmCapture capture = imported(trial.at("before"), trial.number("start"));
+    SwarmFile hidden = SwarmFile.of(new HiddenValues("key").hide(capture));
+    long first = hidden.scenario("trial").seed();
+    String result = run(trial, directory, hidden, first);
+    if (!result.startsWith("different")) {
+      return result;
+    }
+    int matches = 0;
+    for (int i = 1; i <= SEEDS; i++) {
+      matches += run(trial, directory, hidden, first + i).startsWith("same") ? 1 : 0;
+    }
+    return "%s\n  same with %s of %s other seeds; with values: %s\n  notes     %s"
+        .formatted(
+            result,
+            matches,
+            SEEDS,
+            run(trial, directory, SwarmFile.of(capture), first).split(":", 2)[0],
+            hidden.notes());
+  }
+
+  private static String run(JsonTree trial, Path directory, SwarmFile all, long seed)
+      throws ScenarioException {
     SwarmFile before =
         all.withDown(
             trial.items("down").stream()
@@ -89,6 +111,7 @@ final class RecordedImports {
                     + "network: {wire: direct}\nsteps: "
                     + steps)
             .but()
+            .seed(seed)
             .files(new ScenarioFiles(new TreeMap<>(), Optional.of(directory)))
             .build();
     String subject = trial.text("subject");

@@ -100,7 +100,7 @@ public final class SimulatedSwarm {
   }
 
   private java.util.stream.Stream<String> managers() {
-    return stage.names().stream().filter(name -> name.startsWith("m"));
+    return stage.names().stream().filter(stage.look()::isManager);
   }
 
   /**

@@ -108,4 +108,13 @@ class SimulatedSwarmTest {
 
     assertFalse(swarm.stage().runs("w1"));
   }
+
+  @Test
+  void withoutALeaderCommandsRunOnAManagerOfAnyName() {
+    SimulatedSwarm swarm = SimulatedSwarm.of(1, 1).start();
+    swarm.docker("node promote w1");
+    swarm.runFor(Duration.ofSeconds(30)).inject("{crash: m1}").runFor(Duration.ofSeconds(60));
+
+    assertEquals("w1\n", swarm.docker("info --format {{.Name}}"));
+  }
 }

@@ -38,6 +38,13 @@ public record HiddenValues(String key) {
    */
   public static final String KEY_LABEL = "swarmsim.hash-key";
 
+  /** The end of the note that counts the hidden values. */
+  public static final String NOTE_ENDING = " (--with-values keeps them)";
+
+  /** Colons occur in the names of .NET settings; "==" is more likely the end of Base64. */
+  private static final Pattern NAMED_VARIABLE =
+      Pattern.compile("[\\w.\\[\\]-]*+(?:=|\\z|:[\\w.:-]++=[^=])");
+
   static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{8}");
   private static final String ALGORITHM = "HmacSHA256";
 
@@ -52,6 +59,14 @@ public record HiddenValues(String key) {
   /** Returns whether a text is a placeholder. */
   public static boolean isHidden(String text) {
     return PLACEHOLDER.matcher(text).matches();
+  }
+
+  /**
+   * Returns whether an environment entry is {@code NAME} or {@code NAME=VALUE}. Docker also accepts
+   * a mistyped {@code NAME: VALUE}, which is private as a whole.
+   */
+  public static boolean isNamedVariable(String entry) {
+    return NAMED_VARIABLE.matcher(entry).lookingAt();
   }
 
   /** Returns whether a value can be compared with a placeholder. */
@@ -103,7 +118,7 @@ public record HiddenValues(String key) {
                           + " "
                           + kind.getKey().noun
                           + (kind.getValue().size() == 1 ? "" : "s"))
-              .collect(Collectors.joining(", ", "left out: ", " (--with-values keeps them)")));
+              .collect(Collectors.joining(", ", "left out: ", NOTE_ENDING)));
     }
     return new SwarmCapture(
         all.build(), capture.capturedNanos(), hidden.isEmpty() ? capture.hidden() : this, notes);

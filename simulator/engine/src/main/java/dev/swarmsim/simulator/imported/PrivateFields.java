@@ -79,6 +79,9 @@ record PrivateFields(Replacement replacement) {
   }
 
   private String variable(String entry) {
+    if (!HiddenValues.isNamedVariable(entry)) {
+      return text(Kind.ENVIRONMENT, "", entry).orElse(entry);
+    }
     int start = entry.indexOf('=') + 1;
     String name = entry.substring(0, start);
     return start == 0

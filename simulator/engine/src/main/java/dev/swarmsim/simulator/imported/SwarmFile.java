@@ -42,7 +42,7 @@ public final class SwarmFile implements ImportedCluster {
 
   private SwarmFile(String text) {
     this.text = text;
-    this.capture = SwarmFileFormat.read(text);
+    this.capture = DroppedManagers.demoteIn(SwarmFileFormat.read(text));
     checkSize(capture.objects().getNodesList());
     this.objects = DerivedFields.addTo(capture.objects());
     this.plansById = ImportedMachines.of(objects.getNodesList());
@@ -92,7 +92,7 @@ public final class SwarmFile implements ImportedCluster {
     return text;
   }
 
-  /** Returns the content as it is stored. */
+  /** Returns the content without the derived fields. */
   public SwarmCapture capture() {
     return capture;
   }

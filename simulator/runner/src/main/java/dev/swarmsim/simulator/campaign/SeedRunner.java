@@ -109,7 +109,7 @@ final class SeedRunner {
 
   private static Optional<Failure> failure(Scenario scenario, RunResult result) {
     return result
-        .failure()
+        .failure(scenario.cluster())
         .or(
             () ->
                 result.checks().stream()

@@ -38,7 +38,14 @@ public final class Planner {
       Pattern.compile("(Creating|Updating|Removing) (service|network|secret|config) (\\S+).*");
   private static final Pattern LOG_PREFIX = Pattern.compile("^time=\"[^\"]*\" level=warning msg=");
 
+  /** Docker's errors that quote a value of a stack file or a line of an environment file. */
+  private static final Pattern QUOTED_VALUE =
+      Pattern.compile(
+          "(?<=: )\".*\"(?=; you may need to escape)|(?<=variable )'.*'(?= contains"
+              + " whitespaces)|(?<=no variable name on line )'.*'");
+
   private final Rehearsal rehearsal;
+  private final boolean withValues;
   private final SwarmState before;
   private final DockerEnd end;
 
@@ -55,6 +62,7 @@ public final class Planner {
       boolean withValues,
       Function<SwarmState, Runnable> faults) {
     this.rehearsal = rehearsal;
+    this.withValues = withValues;
     this.before = rehearsal.state();
     ImpactWatch watch = rehearsal.watch();
     this.end = rehearsal.docker(rehearsal.manager(), command.line(), command.files());
@@ -124,7 +132,9 @@ public final class Planner {
     for (String line : end.output().lines().filter(text -> !text.isBlank()).toList()) {
       Matcher progress = PROGRESS.matcher(line);
       if (!progress.matches()) {
-        messages.add(LOG_PREFIX.matcher(line).replaceFirst(""));
+        String message = LOG_PREFIX.matcher(line).replaceFirst("");
+        messages.add(
+            withValues ? message : QUOTED_VALUE.matcher(message).replaceAll(SpecDiff.HIDDEN));
       } else if (progress.group(2).equals("service")) {
         sent.add(progress.group(3));
       }

@@ -59,7 +59,7 @@ final class SpecDiff {
       Set.of("membership_pending", "secret_id", "config_id", "ca_certificate");
   private static final Map<String, String> RENAMED =
       Map.of("nano_cpus", "cpus", "memory_bytes", "memory", "desired_role", "role");
-  private static final String HIDDEN = "(hidden)";
+  static final String HIDDEN = "(hidden)";
 
   private final Map<String, String> networkNames = new HashMap<>();
   private final boolean withValues;
@@ -153,7 +153,12 @@ final class SpecDiff {
             text(entry.getField(parts.get(1)).toString(), shown));
       }
     } else if (field.getName().equals("env")) {
+      int unnamed = 0;
       for (Object item : items) {
+        if (!HiddenValues.isNamedVariable(item.toString())) {
+          leaves.put(name + "[" + unnamed++ + "]", text(item.toString(), shown));
+          continue;
+        }
         String[] pair = item.toString().split("=", 2);
         leaves.put(name + "." + pair[0], text(pair.length == 2 ? pair[1] : "", shown));
       }

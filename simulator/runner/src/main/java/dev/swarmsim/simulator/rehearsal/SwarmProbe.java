@@ -6,17 +6,20 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.WorldCapture;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the swarm's objects and machines from a running world, with or without a quorum. */
 final class SwarmProbe {
   private final SimWorld world;
   private final Map<String, Machine> machines = new HashMap<>();
   private StoreView store = new Store();
+  private Set<String> members = Set.of();
 
   SwarmProbe(SimWorld world) {
     this.world = world;
@@ -28,12 +31,18 @@ final class SwarmProbe {
 
   /** Returns the leader's store, else a live manager's, else the last one seen. */
   StoreView store() {
-    world
-        .leader()
-        .or(() -> world.liveManagers().stream().findFirst())
-        .flatMap(world::objects)
-        .ifPresent(newest -> store = newest);
+    source().flatMap(world::objects).ifPresent(newest -> store = newest);
     return store;
+  }
+
+  /** Returns the node ids of the Raft members, from the same manager as {@link #store}. */
+  Set<String> members() {
+    source().ifPresent(manager -> members = WorldCapture.members(world, manager));
+    return members;
+  }
+
+  private Optional<String> source() {
+    return world.leader().or(() -> world.liveManagers().stream().findFirst());
   }
 
   /** Learns the node ids of machines that have joined since the last call. */

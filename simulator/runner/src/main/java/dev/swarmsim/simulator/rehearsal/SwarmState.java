@@ -64,7 +64,12 @@ public final class SwarmState {
           service.getId(),
           store.tasksOfService(service.getId()).stream().filter(probe::isRunning).toList());
     }
-    this.managers = nodes.values().stream().filter(SwarmState::isManager).toList();
+    // After --force-new-cluster, the dropped managers keep their role but have no vote.
+    Set<String> members = probe.members();
+    this.managers =
+        nodes.values().stream()
+            .filter(node -> members.isEmpty() ? isManager(node) : members.contains(node.getId()))
+            .toList();
     this.leader = probe.world().leader().filter(name -> probe.isWritable());
     this.quorum = probe.world().settings().raft().quorumRule().quorum(Math.max(1, managers.size()));
   }
@@ -74,7 +79,7 @@ public final class SwarmState {
     return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
   }
 
-  /** Returns whether a node is a Raft member. */
+  /** Returns whether a node has the role of a manager; only {@link #managers} vote. */
   public static boolean isManager(Node node) {
     return node.getRole() == NodeSpec.Role.MANAGER;
   }

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +18,7 @@ import java.util.regex.Pattern;
 public record Failure(String check, long timeNanos, String text, String signature) {
   private static final Pattern ID = Pattern.compile("\\b(?=[0-9a-z]*[0-9])[0-9a-z]{10,}\\b");
   private static final Pattern MACHINE = Pattern.compile("\\b[mwn][0-9]+\\b");
+  private static final Pattern HOST_NAME = Pattern.compile("[\\w-]++(?:\\.[\\w-]++)*+");
   private static final Pattern MACHINES =
       Pattern.compile("\\[?NODE(?:(?:, | and |, and )NODE)*\\]?");
   private static final Pattern DURATION =
@@ -25,6 +29,21 @@ public record Failure(String check, long timeNanos, String text, String signatur
   /** Creates a failure and derives its signature. */
   public static Failure of(String check, long timeNanos, String text) {
     return new Failure(check, timeNanos, text, masked(FirstWording.of(headline(check, text))));
+  }
+
+  /**
+   * Returns this failure with a signature that also masks the host names of an imported cluster.
+   */
+  Failure on(ClusterPlan cluster) {
+    if (cluster.imported().isEmpty()) {
+      return this;
+    }
+    Set<String> names = new HashSet<>(cluster.names());
+    String nameless =
+        HOST_NAME
+            .matcher(FirstWording.of(headline(check, text)))
+            .replaceAll(word -> names.contains(word.group()) ? "NODE" : word.group());
+    return new Failure(check, timeNanos, text, masked(nameless));
   }
 
   /** Returns the kind of failure for display: like the signature, but in the current wording. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,11 @@ public record RunResult(
    */
   public Optional<Failure> failure() {
     return failure(checks, virtualNanos);
+  }
+
+  /** Like {@link #failure()}, for comparing runs: the signature masks imported host names too. */
+  public Optional<Failure> failure(ClusterPlan cluster) {
+    return failure().map(failure -> failure.on(cluster));
   }
 
   /** Returns the failure of a run with the given results and duration. */

@@ -338,7 +338,10 @@ public final class ScenarioRunner {
       case ExpectedVerdict.Breaks(var check) -> ledger.onlyBroken(check);
       case ExpectedVerdict.Fails(var signature) ->
           RunResult.failure(results, world.nowNanos())
-              .filter(failure -> failure.signature().equals(signature))
+              .filter(
+                  failure ->
+                      failure.signature().equals(signature)
+                          || failure.on(scenario.cluster()).signature().equals(signature))
               .isPresent();
     };
   }

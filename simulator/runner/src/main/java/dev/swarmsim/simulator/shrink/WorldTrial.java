@@ -41,7 +41,11 @@ public final class WorldTrial implements Trial {
           result.checks().stream()
               .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
               .count();
-      return new Result(result.failure(), broken == 1, result.traceHash(), result.virtualNanos());
+      return new Result(
+          result.failure(scenario.cluster()),
+          broken == 1,
+          result.traceHash(),
+          result.virtualNanos());
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException ours) {
       Failure failure = Failure.of("the simulator itself fails", 0, ours.toString());
       return new Result(Optional.of(failure), true, "", scenario.endsNanos());

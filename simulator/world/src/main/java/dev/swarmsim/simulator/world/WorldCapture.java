@@ -8,6 +8,8 @@ import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Captures the swarm of a world as a swarm file, without changing the world. */
@@ -40,5 +42,13 @@ public final class WorldCapture {
       }
     }
     return SwarmFile.of(SwarmCapture.of(objects, world.nowNanos(), List.of()));
+  }
+
+  /** Returns the node ids of the Raft members that a manager knows; none if it does not run. */
+  public static Set<String> members(SimWorld world, String name) {
+    return world.daemon(name).flatMap(Daemon::manager).stream()
+        .flatMap(manager -> manager.members().stream())
+        .map(member -> member.nodeId())
+        .collect(Collectors.toSet());
   }
 }

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.scenario.NodeGroup;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,11 +49,37 @@ record ListedObjects(SwarmCollector collector, long nowNanos) {
     return description;
   }
 
-  /** Adds the object of a row, unless it is already known in full. */
-  void add(JsonTree row) {
-    if (collector.has(row.text("ID"))) {
-      return;
+  /**
+   * Adds the objects that are not already known in full. Of two rows for one object, the later
+   * counts.
+   *
+   * @throws ImportException if two objects have one id
+   */
+  void addAll(List<JsonTree> rows) {
+    var latest = new LinkedHashMap<String, JsonTree>();
+    for (JsonTree row : rows) {
+      JsonTree earlier =
+          latest.put((row.has("Availability") ? "node " : "service ") + row.text("ID"), row);
+      if (earlier == null) {
+        continue;
+      }
+      if (!name(earlier).equals(name(row))) {
+        throw new ImportException(
+            "%s and %s have the same ID \"%s\"; give each row its own, such as 1, 2, 3"
+                .formatted(name(earlier), name(row), row.text("ID")));
+      }
+      collector.note("assumed: of several rows with one ID, the last is current");
     }
+    List<JsonTree> unknown =
+        latest.values().stream().filter(row -> !collector.has(row.text("ID"))).toList();
+    unknown.forEach(this::add);
+  }
+
+  private static String name(JsonTree row) {
+    return row.text(row.has("Availability") ? "Hostname" : "Name");
+  }
+
+  private void add(JsonTree row) {
     if (row.has("Availability")) {
       addNode(row);
     } else if (row.text("Mode").toLowerCase(Locale.ROOT).endsWith("job")) {

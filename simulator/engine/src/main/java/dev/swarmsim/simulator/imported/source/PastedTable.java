@@ -28,7 +28,7 @@ final class PastedTable {
   /** Starts with an object id, or has the words of a row. */
   private static final Pattern LIKE_A_ROW =
       Pattern.compile(
-          "^(?=[a-z]*\\d)([a-z0-9]{25}|[a-z0-9]{12}) |\\b(Ready|Down)"
+          "^(?=[a-z]*\\d)([a-z0-9]{25}|[a-z0-9]{12}) |\\b(Ready|Down|Unknown)"
               + " (Active|Drain|Pause)\\b|\\b(replicated|global)"
               + " \\d+/|^(Leader|Reachable|Unreachable)( \\d|$)");
 

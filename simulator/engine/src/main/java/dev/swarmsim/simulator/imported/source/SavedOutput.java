@@ -1,14 +1,22 @@
 package dev.swarmsim.simulator.imported.source;
 
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads saved output of the docker command: any mix of JSON documents, tables and the prompts
@@ -30,6 +38,9 @@ public final class SavedOutput {
     String text = content.replaceAll("\\r+\\n?", "\n") + "\n";
     Matcher json = JSON.matcher(text);
     boolean found = text.isBlank();
+    if (found) {
+      collector.note("warning: an input is empty: " + file.replaceFirst(".*[/\\\\]", ""));
+    }
     int at = 0;
     try {
       while (at < text.length()) {
@@ -103,7 +114,7 @@ public final class SavedOutput {
   public SwarmCapture capture(long savedNanos) {
     collector.removeInsertedDefaults();
     try {
-      rows.forEach(new ListedObjects(collector, savedNanos)::add);
+      new ListedObjects(collector, savedNanos).addAll(rows);
     } catch (JsonException invalid) {
       throw new ImportException(invalid.getMessage());
     }
@@ -113,6 +124,33 @@ public final class SavedOutput {
         capture.objects().getTasksList().stream()
             .mapToLong(task -> task.getMeta().getUpdatedAt())
             .reduce(savedNanos, Math::max);
-    return new SwarmCapture(capture.objects(), newest, capture.hidden(), capture.notes());
+    return new SwarmCapture(
+        capture.objects(),
+        newest,
+        capture.hidden(),
+        Stream.concat(capture.notes().stream(), gap(capture.objects()).stream()).toList());
+  }
+
+  /** Returns a note if the services, or the tasks of only some, were probably not saved. */
+  private static Optional<String> gap(StoreSnapshot objects) {
+    if (objects.getServicesCount() == 0) {
+      return Optional.of("assumed: the swarm has no services, because the input has none");
+    }
+    Set<String> withTasks =
+        objects.getTasksList().stream().map(Task::getServiceId).collect(Collectors.toSet());
+    List<String> without =
+        objects.getServicesList().stream()
+            .filter(
+                service ->
+                    service.getSpec().getReplicated().getReplicas() > 0
+                        && !withTasks.contains(service.getId()))
+            .map(ObjectKind.SERVICE::name)
+            .sorted()
+            .toList();
+    return withTasks.isEmpty() || without.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "assumed: the scheduler places the tasks that the input lacks: "
+                + ImportSummary.names(without));
   }
 }
