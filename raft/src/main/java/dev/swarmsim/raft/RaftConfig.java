@@ -27,7 +27,8 @@ import java.util.concurrent.TimeUnit;
  *     reach this size or the reply arrives; 0 sends immediately. Batching costs at most one round
  *     trip and is meant for low-latency networks. The commit index is then sent only with the next
  *     entries or heartbeat, or when the follower reads, so followers may apply the last entries one
- *     heartbeat later
+ *     heartbeat later. Above 0, a {@code RaftServer} with a disk also holds proposals so that they
+ *     share a sync
  * @param maxUncommittedBytes maximum bytes of uncommitted proposals, at least 0; one proposal is
  *     always allowed
  * @param entriesForSlowFollowers entries retained before a snapshot, so that a slightly lagging

@@ -49,6 +49,10 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
   private final Map<MemberId, String> addresses = new HashMap<>();
 
   private final LoopAlarm alarm;
+
+  private final boolean gathers;
+  private final GroupCommit group = new GroupCommit();
+  private final LoopAlarm groupAlarm;
   private boolean leading;
   private boolean stopped;
 
@@ -71,6 +75,8 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     this.store = store;
     this.board = new StatusPublisher(settings.id());
     this.alarm = new LoopAlarm(loop, this::onAlarm);
+    this.gathers = settings.raft().gatherBytes() > 0 && !(store instanceof LogStore.InMemory);
+    this.groupAlarm = new LoopAlarm(loop, this::submitGroupIfDue);
     var raft = new RaftNode(settings.id(), settings.raft(), store.found(), random, nowNanos());
     this.pump = new EffectPump(raft, this);
     this.requests = new PendingClientRequests(pump::input, this::leader);
@@ -106,6 +112,23 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
 
   /** Processes requests from the mailbox. */
   void process(List<Request> batch) {
+    if (stopped || !gathers) {
+      submit(batch);
+    } else {
+      group.add(nowNanos(), batch);
+      submitGroupIfDue();
+    }
+  }
+
+  private void submitGroupIfDue() {
+    if (group.deadlineNanos() <= nowNanos()) {
+      submit(group.take());
+    } else {
+      groupAlarm.setNoLaterThan(group.deadlineNanos());
+    }
+  }
+
+  private void submit(List<Request> batch) {
     if (!stopped) {
       settings.metrics().proposed(batch.size());
       stopOnError(() -> requests.take(batch));
@@ -199,7 +222,9 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
         () ->
             onLoop(
                 () -> {
-                  settings.metrics().written(batch.size(), nowNanos() - startNanos);
+                  long nanos = nowNanos() - startNanos;
+                  settings.metrics().written(batch.size(), nanos);
+                  group.synced(nanos);
                   pump.written();
                 }),
         cause -> onLoop(() -> fail(cause)));
@@ -233,6 +258,10 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
   @Override
   public void wakeAt(long deadlineNanos) {
     alarm.setNoLaterThan(deadlineNanos);
+    if (gathers) {
+      group.inFlight(nowNanos(), requests.inFlight());
+      groupAlarm.setNoLaterThan(group.deadlineNanos());
+    }
     board.publishProgress(pump.raft(), application.appliedIndex());
   }
 
@@ -300,6 +329,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
     pump.stop();
     board.publishStopped(Optional.ofNullable(cause));
     requests.stopped(reason, cause);
+    reject(group.take());
     transport.close();
   }
 

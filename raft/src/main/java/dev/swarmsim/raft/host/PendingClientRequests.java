@@ -120,6 +120,11 @@ final class PendingClientRequests {
     }
   }
 
+  /** Returns the number of commands that are in the log and wait to be applied. */
+  int inFlight() {
+    return appended.size();
+  }
+
   void applied(Entry entry, ByteString result) {
     appended.applied(entry, result);
   }

@@ -25,6 +25,10 @@ final class PendingCommands {
     this.leader = leader;
   }
 
+  int size() {
+    return waiting.size();
+  }
+
   void accepted(long index, long term, CompletableFuture<ByteString> result) {
     waiting.addLast(new Pending(index, term, result));
   }
