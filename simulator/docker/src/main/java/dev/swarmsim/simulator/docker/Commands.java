@@ -16,8 +16,9 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.phrase.Phrase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -25,7 +26,7 @@ import picocli.CommandLine;
 
 /** Command table: finds the command for a command line and parses its flags. */
 final class Commands {
-  private static final SortedMap<String, Supplier<Subcommand>> TABLE = new TreeMap<>();
+  private static final NavigableMap<String, Supplier<Subcommand>> TABLE = new TreeMap<>();
 
   /** Docker commands that are not simulated. */
   private static final Set<String> NOT_SIMULATED =
@@ -76,10 +77,14 @@ final class Commands {
     List<String> args = orHelp(words);
     int depth = depth(args);
     String name = String.join(" ", args.subList(0, depth));
-    CommandLine line = CommandPool.take(name, TABLE.get(name));
-    var parsed = new Parsed(name, line, line.getCommand());
+    List<String> rest = args.subList(depth, args.size());
+    Subcommand plain = create(name);
+    Parsed parsed =
+        PlainFlags.parse(plain, rest)
+            ? new Parsed(name, plain, Optional.empty())
+            : Parsed.pooled(name);
     try {
-      FlagParser.parse(line, parsed.command(), args.subList(depth, args.size()));
+      parsed.line().ifPresent(line -> FlagParser.parse(line, parsed.command(), rest));
       parsed.command().argumentCount().check(parsed.command().arguments().size(), parsed.command());
       parsed.command().check();
       return parsed;
@@ -123,12 +128,26 @@ final class Commands {
     return !words.isEmpty() && (TABLE.containsKey(words.get(0)) || isGroup(words.get(0))) ? 1 : 0;
   }
 
-  /** A command whose flags have been read and checked. */
-  record Parsed(String name, CommandLine line, Subcommand command) {
+  /**
+   * A command whose flags have been read and checked.
+   *
+   * @param line its parser, if it is from the pool
+   */
+  record Parsed(String name, Subcommand command, Optional<CommandLine> line) {
+    static Parsed pooled(String name) {
+      CommandLine line = CommandPool.take(name, TABLE.get(name));
+      return new Parsed(name, line.getCommand(), Optional.of(line));
+    }
+
     /** Returns the command to the pool; it must not be used afterwards. */
     void release() {
-      CommandPool.release(name, line);
+      line.ifPresent(pooled -> CommandPool.release(name, pooled));
     }
+  }
+
+  /** Returns a new command without flags; the name must be one of {@link #names}. */
+  static Subcommand create(String name) {
+    return TABLE.get(name).get();
   }
 
   /**
@@ -182,6 +201,7 @@ final class Commands {
   }
 
   private static boolean isGroup(String word) {
-    return TABLE.keySet().stream().anyMatch(name -> name.startsWith(word + " "));
+    String next = TABLE.ceilingKey(word + " ");
+    return next != null && next.startsWith(word + " ");
   }
 }

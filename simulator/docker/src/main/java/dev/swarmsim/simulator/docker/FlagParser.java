@@ -27,7 +27,8 @@ final class FlagParser {
         .setAllowOptionsAsOptionParameters(true)
         .setTrimQuotes(false);
     try {
-      line.parseArgs(words.toArray(String[]::new));
+      List<OptionSpec> given = line.parseArgs(words.toArray(String[]::new)).matchedOptions();
+      command.given(given.stream().map(OptionSpec::longestName).toList());
     } catch (UnmatchedArgumentException unmatched) {
       throw unknown(command, unmatched.getUnmatched().getFirst());
     } catch (MissingParameterException valueMissing) {

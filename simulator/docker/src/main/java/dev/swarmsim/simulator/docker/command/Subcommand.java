@@ -3,9 +3,8 @@ package dev.swarmsim.simulator.docker.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Base class of commands: holds the flags, calls the Engine and prints the result.
@@ -13,23 +12,27 @@ import picocli.CommandLine.Spec;
  * <p>Its picocli annotation has docker's name ({@code docker service ls}) and usage line.
  */
 public abstract class Subcommand {
-  @Spec private CommandSpec spec;
-
   @Parameters private final List<String> arguments = new ArrayList<>();
+
+  private List<String> givenFlags = List.of();
 
   /** Returns docker's name for it, e.g. {@code docker service ls}. */
   public final String name() {
-    return spec.name();
+    return declaration().name();
   }
 
   /** Returns docker's usage line for it. */
   public final String usage() {
-    return spec.usageMessage().customSynopsis()[0];
+    return declaration().customSynopsis()[0];
   }
 
   /** Returns the one-sentence description from docker's help. */
   public final String summary() {
-    return spec.usageMessage().description()[0];
+    return declaration().description()[0];
+  }
+
+  private Command declaration() {
+    return getClass().getAnnotation(Command.class);
   }
 
   /** Returns the arguments that are not flags. */
@@ -39,14 +42,17 @@ public abstract class Subcommand {
 
   /** Returns whether that flag was given, by its long name. */
   public final boolean given(String flag) {
-    return spec.commandLine().getParseResult().hasMatchedOption(flag);
+    return givenFlags.contains(flag);
   }
 
   /** Returns the long names of all flags that were given. */
   public final List<String> given() {
-    return spec.commandLine().getParseResult().matchedOptions().stream()
-        .map(option -> option.longestName())
-        .toList();
+    return givenFlags;
+  }
+
+  /** Records the long names of the flags that the parser found, in order. */
+  public final void given(List<String> flags) {
+    givenFlags = List.copyOf(flags);
   }
 
   public abstract ArgumentCount argumentCount();
