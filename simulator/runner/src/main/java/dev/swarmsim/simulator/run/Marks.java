@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
+import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
@@ -14,8 +16,10 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,7 +31,7 @@ import java.util.TreeMap;
 public final class Marks implements Observer {
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private final Map<String, Effect.Role> roles = new TreeMap<>();
-  private final Map<String, Long> lastIndex = new TreeMap<>();
+  private final Map<String, Long> lastIndex = new HashMap<>();
   private boolean formed;
 
   /** Returns the count of each mark that has been reached. */
@@ -64,8 +68,10 @@ public final class Marks implements Observer {
 
   @Override
   public void stepped(MemberStep step) {
-    for (Effect effect : step.effects()) {
-      switch (effect) {
+    List<Effect> effects = step.effects();
+    for (int i = 0; i < effects.size(); i++) {
+      switch (effects.get(i)) {
+        case Effect.Send send -> {}
         case Effect.RoleChanged changed -> roleChanged(step.node(), changed.role());
         case Effect.Persist persist -> {
           persists(step.node(), persist.entries());
@@ -80,7 +86,6 @@ public final class Marks implements Observer {
         case Effect.MembershipChanged changed -> markedOnceFormed("membership-changed");
         case Effect.Restore restored -> {}
         case Effect.TransferEnded ended -> {}
-        case Effect.Send send -> {}
         case Effect.Apply apply -> {}
         case Effect.Accepted accepted -> {}
         case Effect.Refused rejected -> {}
@@ -119,33 +124,36 @@ public final class Marks implements Observer {
   @Override
   public void committed(StoreCommit commit) {
     for (StoreEvent<?> event : commit.events()) {
-      event.about(ObjectKind.TASK).ifPresent(change -> taskChanged(change, commit));
-      event
-          .about(ObjectKind.NODE)
-          .ifPresent(
-              change -> {
-                boolean down =
-                    change.after().map(n -> n.getStatus().getState()).stream()
-                        .anyMatch(NodeStatus.State.DOWN::equals);
-                boolean wasDown =
-                    change.before().map(n -> n.getStatus().getState()).stream()
-                        .anyMatch(NodeStatus.State.DOWN::equals);
-                if (down && !wasDown) {
-                  marked("node-down");
-                } else if (wasDown && !down && change.after().isPresent()) {
-                  marked("node-returns");
-                }
-              });
-      event
-          .about(ObjectKind.SERVICE)
-          .filter(change -> change.before().isPresent() && change.after().isPresent())
-          .ifPresent(
-              change -> {
-                UpdateStatus.State now = change.object().getUpdateStatus().getState();
-                if (now != change.before().get().getUpdateStatus().getState()) {
-                  updateChanged(now);
-                }
-              });
+      if (event.kind() == ObjectKind.TASK) {
+        taskChanged(event.as(ObjectKind.TASK), commit);
+      } else if (event.kind() == ObjectKind.NODE) {
+        nodeChanged(event.as(ObjectKind.NODE));
+      } else if (event.kind() == ObjectKind.SERVICE) {
+        serviceChanged(event.as(ObjectKind.SERVICE));
+      }
+    }
+  }
+
+  private void nodeChanged(StoreEvent<Node> change) {
+    boolean down = isDown(change.after());
+    boolean wasDown = isDown(change.before());
+    if (down && !wasDown) {
+      marked("node-down");
+    } else if (wasDown && !down && change.after().isPresent()) {
+      marked("node-returns");
+    }
+  }
+
+  private static boolean isDown(Optional<Node> node) {
+    return node.isPresent() && node.get().getStatus().getState() == NodeStatus.State.DOWN;
+  }
+
+  private void serviceChanged(StoreEvent<Service> change) {
+    if (change.before().isPresent() && change.after().isPresent()) {
+      UpdateStatus.State now = change.object().getUpdateStatus().getState();
+      if (now != change.before().get().getUpdateStatus().getState()) {
+        updateChanged(now);
+      }
     }
   }
 
@@ -162,12 +170,7 @@ public final class Marks implements Observer {
   private void taskChanged(StoreEvent<Task> change, StoreCommit commit) {
     Task task = change.object();
     if (change.before().isEmpty()) {
-      boolean again =
-          task.getSlot() != 0
-              && commit.store().tasksOfService(task.getServiceId()).stream()
-                  .anyMatch(
-                      other ->
-                          other.getSlot() == task.getSlot() && !other.getId().equals(task.getId()));
+      boolean again = task.getSlot() != 0 && commit.store().tasksInSlotOf(task).size() > 1;
       if (again) {
         marked("task-rescheduled");
       }

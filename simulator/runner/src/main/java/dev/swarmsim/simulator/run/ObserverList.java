@@ -36,8 +36,8 @@ public class ObserverList implements Observer {
 
   @Override
   public void stepped(MemberStep step) {
-    for (Observer observer : all) {
-      observer.stepped(step);
+    for (int i = 0; i < all.size(); i++) {
+      all.get(i).stepped(step);
     }
   }
 

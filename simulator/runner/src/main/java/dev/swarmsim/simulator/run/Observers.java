@@ -21,6 +21,8 @@ public final class Observers implements WorldObserver {
   private final Consumer<StoryLine> logConsumer;
   private final List<Observer> all = new ArrayList<>();
   private final Observer broadcast = new ObserverList(all);
+  private final List<Observer> ofDeliveries = new ArrayList<>();
+  private final List<Observer> ofMachines = new ArrayList<>();
 
   /** Subscribes to the events of a world. */
   public Observers(SimWorld world, Consumer<StoryLine> logConsumer) {
@@ -34,8 +36,14 @@ public final class Observers implements WorldObserver {
       world.trace().listen(observer::recorded);
       return;
     }
-    if (all.isEmpty()) {
-      world.trace().listen(broadcast::recorded);
+    if (CostlyEvent.RECORD.isReadBy(observer)) {
+      world.trace().listen(observer::recorded);
+    }
+    if (CostlyEvent.DELIVERY.isReadBy(observer)) {
+      ofDeliveries.add(observer);
+    }
+    if (CostlyEvent.WORLD_CHANGE.isReadBy(observer)) {
+      ofMachines.add(observer);
     }
     all.add(observer);
     observer.attached(new StageLook(world, 0));
@@ -72,7 +80,9 @@ public final class Observers implements WorldObserver {
 
   @Override
   public void delivered(long timeNanos, String from, String to) {
-    broadcast.delivered(timeNanos, from, to);
+    for (int i = 0; i < ofDeliveries.size(); i++) {
+      ofDeliveries.get(i).delivered(timeNanos, from, to);
+    }
   }
 
   @Override
@@ -89,9 +99,9 @@ public final class Observers implements WorldObserver {
 
   @Override
   public void machinesChanged() {
-    if (!all.isEmpty()) {
+    if (!ofMachines.isEmpty()) {
       WorldChange change = Views.machines(world);
-      broadcast.worldChanged(change);
+      ofMachines.forEach(observer -> observer.worldChanged(change));
     }
   }
 

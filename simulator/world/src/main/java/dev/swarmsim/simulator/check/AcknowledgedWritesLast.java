@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -60,8 +61,8 @@ final class AcknowledgedWritesLast implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.ROLE, StepKind.COMMIT, StepKind.ENTRIES, StepKind.PERSISTED);
   }
 
   @Override

@@ -112,8 +112,7 @@ public final class Checks {
   private static final class Group {
     private final SharedHistory history = new SharedHistory();
     private final List<Check> checks = new ArrayList<>();
-    private final List<StepCheck> ofSteps = new ArrayList<>();
-    private final List<StepCheck> ofIdleSteps = new ArrayList<>();
+    private final StepReaders ofSteps = new StepReaders();
     private final Map<CheckInput, List<Check>> readers = new EnumMap<>(CheckInput.class);
 
     List<Check> readersOf(CheckInput input) {
@@ -186,11 +185,10 @@ public final class Checks {
     group.checks.forEach(check -> check.started(start));
   }
 
-  /** Dispatches a Raft step to each {@link StepCheck}. */
+  /** Dispatches a Raft step to each {@link StepCheck} that reads its kind. */
   public void stepped(MemberStep step) {
     Group group = groups.get(step.group());
-    group.history.stepped(step);
-    for (StepCheck check : group.history.stepIsIdle() ? group.ofIdleSteps : group.ofSteps) {
+    for (StepCheck check : group.ofSteps.of(group.history.stepped(step))) {
       check.stepped(step);
     }
   }
@@ -288,9 +286,6 @@ public final class Checks {
       CheckInput.readBy(check).forEach(input -> group.readersOf(input).add(check));
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);
-        if (steps.readsIdleSteps()) {
-          group.ofIdleSteps.add(steps);
-        }
       }
     }
     return group;

@@ -22,8 +22,8 @@ final class CommittedOnMajority implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.COMMIT);
   }
 
   @Override

@@ -100,8 +100,8 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.ROLE, StepKind.ENTRIES, StepKind.PERSISTED, StepKind.PROPOSAL);
   }
 
   @Override

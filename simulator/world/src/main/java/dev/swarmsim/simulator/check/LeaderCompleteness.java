@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.check;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -16,8 +17,8 @@ final class LeaderCompleteness implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.ROLE);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.check;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -24,8 +25,8 @@ final class LogMatching implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.ENTRIES);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.check;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -25,8 +26,8 @@ final class MonotonicState implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.ROLE, StepKind.COMMIT);
   }
 
   @Override

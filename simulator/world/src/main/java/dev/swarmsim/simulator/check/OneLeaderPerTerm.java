@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.raft.Effect;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -9,18 +10,13 @@ final class OneLeaderPerTerm implements StepCheck {
   private final TreeMap<Long, String> leaders = new TreeMap<>();
   private final Consumer<Violation> violations;
 
-  /** Caches the last leader checked, which takes most leader steps. */
-  private String lastNode = "";
-
-  private long lastTerm;
-
   OneLeaderPerTerm(SharedHistory shared, Consumer<Violation> violations) {
     this.violations = violations;
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.ROLE);
   }
 
   @Override
@@ -33,18 +29,14 @@ final class OneLeaderPerTerm implements StepCheck {
     if (step.raft().role() != Effect.Role.LEADER) {
       return;
     }
-    if (step.raft().term() == lastTerm && step.node().equals(lastNode)) {
-      return;
-    }
-    lastNode = step.node();
-    lastTerm = step.raft().term();
-    String first = leaders.putIfAbsent(lastTerm, lastNode);
+    long term = step.raft().term();
+    String first = leaders.putIfAbsent(term, step.node());
     if (first != null && !first.equals(step.node())) {
       violations.accept(
           new Violation(
               name(),
               step.timeNanos(),
-              "%s and %s both lead term %d".formatted(first, lastNode, lastTerm)));
+              "%s and %s both lead term %d".formatted(first, step.node(), term)));
     }
   }
 }

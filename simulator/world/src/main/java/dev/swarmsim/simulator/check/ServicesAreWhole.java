@@ -53,6 +53,11 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
   }
 
   @Override
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.BY_LEADER, StepKind.ROLE);
+  }
+
+  @Override
   public void stepped(MemberStep step) {
     if (step.electsLeader()) {
       leaderTerm = step.raft().term();

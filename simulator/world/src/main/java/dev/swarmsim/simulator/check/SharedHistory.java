@@ -33,7 +33,6 @@ public final class SharedHistory {
   private final DesiredTasks desiredTasks = new DesiredTasks();
   private long beginsBehind;
   private boolean configurationIsNew;
-  private boolean stepIsIdle;
 
   /** Observed state of the member on one host. */
   private static final class Seen {
@@ -47,19 +46,20 @@ public final class SharedHistory {
     private long commitIndex;
     private long appliedIndex;
 
-    /** Stores the member's role, term and indexes, and returns whether any of them changed. */
-    boolean advance(RaftNode now) {
-      if (role == now.role()
-          && term == now.term()
-          && commitIndex == now.commitIndex()
-          && appliedIndex == now.appliedIndex()) {
-        return false;
-      }
+    /** Stores the member's role and term, and returns whether one of them changed. */
+    boolean changesRole(RaftNode now) {
+      boolean changed = role != now.role() || term != now.term();
       role = now.role();
       term = now.term();
+      return changed;
+    }
+
+    /** Stores the member's commit and applied index, and returns whether one of them changed. */
+    boolean changesCommit(RaftNode now) {
+      boolean changed = commitIndex != now.commitIndex() || appliedIndex != now.appliedIndex();
       commitIndex = now.commitIndex();
       appliedIndex = now.appliedIndex();
-      return true;
+      return changed;
     }
   }
 
@@ -91,34 +91,35 @@ public final class SharedHistory {
     members.put(start.node(), seen);
   }
 
+  /** Records a step and returns its set of {@link StepKind}s. */
   @SuppressWarnings("ReferenceEquality") // An equal copy only causes one redundant check.
-  void stepped(MemberStep step) {
+  int stepped(MemberStep step) {
     Seen seen = members.get(step.node());
+    RaftNode raft = step.raft();
+    boolean first = seen.raft != raft;
+    int kinds = first ? StepKind.SETS - 1 : StepKind.ANY.bitIf(true);
     if (step.input() instanceof Input.Persisted persisted) {
       done(seen, persisted.number());
+      kinds |= StepKind.PERSISTED.bitIf(true);
     }
     Optional<Effect.Persist> write = step.write();
     if (write.isPresent()) {
       write(seen, write.get());
+      kinds |= StepKind.ENTRIES.bitIf(!write.get().entries().isEmpty());
     }
-    Configuration configuration = step.raft().configuration();
-    configurationIsNew = seen.raft != step.raft() || seen.configuration != configuration;
+    Configuration configuration = raft.configuration();
+    configurationIsNew = first || seen.configuration != configuration;
     if (configurationIsNew) {
-      seen.raft = step.raft();
+      seen.raft = raft;
       seen.configuration = configuration;
-      hosts.put(step.raft().id(), step.node());
+      hosts.put(raft.id(), step.node());
     }
-    stepIsIdle =
-        !seen.advance(step.raft())
-            && !configurationIsNew
-            && write.isEmpty()
-            && step.roleChange().isEmpty()
-            && (step.input() instanceof Input.Received || step.input() instanceof Input.Woken);
-  }
-
-  /** Whether the latest step was idle; see {@link StepCheck#readsIdleSteps}. */
-  boolean stepIsIdle() {
-    return stepIsIdle;
+    boolean newRole = seen.changesRole(raft) || configurationIsNew || step.roleChange().isPresent();
+    return kinds
+        | StepKind.ROLE.bitIf(newRole)
+        | StepKind.COMMIT.bitIf(seen.changesCommit(raft))
+        | StepKind.BY_LEADER.bitIf(raft.role() == Effect.Role.LEADER)
+        | StepKind.PROPOSAL.bitIf(step.input() instanceof Input.Propose);
   }
 
   /** Records a durable write. The member may crash before it is notified. */

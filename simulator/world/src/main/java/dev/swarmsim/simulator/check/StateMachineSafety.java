@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.raft.RaftNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -22,8 +23,8 @@ final class StateMachineSafety implements StepCheck {
   }
 
   @Override
-  public boolean readsIdleSteps() {
-    return false;
+  public List<StepKind> readsSteps() {
+    return List.of(StepKind.COMMIT);
   }
 
   @Override

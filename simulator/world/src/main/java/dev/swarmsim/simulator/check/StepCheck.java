@@ -1,19 +1,16 @@
 package dev.swarmsim.simulator.check;
 
+import java.util.List;
+
 /**
- * A check that also receives every Raft step. Steps are frequent, so other checks do not receive
- * them.
+ * A check that also receives Raft steps. Steps are frequent, so other checks do not receive them.
  */
 public interface StepCheck extends Check {
   /** Called after a member's step, before its effects are executed. */
   void stepped(MemberStep step);
 
-  /**
-   * Whether the check also receives idle steps: a message or timeout that only causes messages and
-   * leaves role, term, membership, log, commit index and applied index as they were. Most steps are
-   * idle.
-   */
-  default boolean readsIdleSteps() {
-    return true;
+  /** Returns the kinds of step that the check receives; by default all. */
+  default List<StepKind> readsSteps() {
+    return List.of(StepKind.ANY);
   }
 }
