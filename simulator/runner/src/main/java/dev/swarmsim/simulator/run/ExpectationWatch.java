@@ -78,7 +78,8 @@ final class ExpectationWatch {
 
   /** Evaluates the active conditions. Call it after the last event of an instant. */
   void evaluate() {
-    for (Span span : open) {
+    for (int i = 0; i < open.size(); i++) {
+      Span span = open.get(i);
       if (ledger.open(span.number()) && span.that().holds(facts) != span.required()) {
         decide(span.number(), span.that(), span.required());
       }

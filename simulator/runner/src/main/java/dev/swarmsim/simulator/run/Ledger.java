@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.TreeMap;
 /** Results of a run's checks, in order of registration. */
 final class Ledger {
   private final List<CheckResult> results = new ArrayList<>();
-  private final List<Boolean> excused = new ArrayList<>();
+  private final BitSet excused = new BitSet();
+  private final BitSet decided = new BitSet();
   private final Map<Integer, String> named = new TreeMap<>();
 
   /**
@@ -28,7 +30,7 @@ final class Ledger {
    * @param mayFail whether a failure counts as held; its detail is kept
    */
   int enter(String name, int line, boolean mayFail) {
-    excused.add(mayFail);
+    excused.set(results.size(), mayFail);
     results.add(new CheckResult(name, Outcome.UNDECIDED, Optional.empty(), "", line));
     return results.size() - 1;
   }
@@ -59,7 +61,8 @@ final class Ledger {
   /** Decides a check. Later decisions are ignored. */
   void decide(int number, Outcome outcome, long timeNanos, String detail) {
     CheckResult open = results.get(number);
-    if (open.outcome() == Outcome.UNDECIDED) {
+    if (open(number)) {
+      decided.set(number, outcome != Outcome.UNDECIDED);
       results.set(
           number,
           new CheckResult(
@@ -73,6 +76,7 @@ final class Ledger {
 
   /** Records why a check remains undecided. */
   void leaveOpen(int number, String why) {
+    decided.clear(number);
     CheckResult open = results.get(number);
     results.set(
         number,
@@ -80,7 +84,11 @@ final class Ledger {
   }
 
   boolean open(int number) {
-    return results.get(number).outcome() == Outcome.UNDECIDED;
+    return !decided.get(number);
+  }
+
+  int size() {
+    return results.size();
   }
 
   List<CheckResult> results() {

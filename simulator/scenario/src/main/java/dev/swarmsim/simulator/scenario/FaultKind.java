@@ -161,8 +161,8 @@ public final class FaultKind<F extends Fault> {
   /** Replaces a fault's targets; see {@link ActionTargets#retargeted}. */
   Optional<Action> retarget(Fault fault, Function<Target, Optional<Target>> change) {
     Optional<FaultValues> values = Optional.of(values(fault));
-    for (FaultKey<?> key : keys()) {
-      values = values.flatMap(current -> key.retarget(current, change));
+    for (Binding<F, ?> binding : bindings) {
+      values = values.flatMap(current -> binding.key().retarget(current, change));
     }
     return values.map(this::create);
   }

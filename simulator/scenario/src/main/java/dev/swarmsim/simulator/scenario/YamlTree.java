@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.scenario;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -51,10 +51,11 @@ final class YamlTree {
             .setBufferSize(text.length() + 1)
             .build();
     try {
-      if (!withinLimits(settings, text, problems)) {
+      var events = new YamlEvents();
+      if (!readWithinLimits(new Parse(settings).parseString(text), events, problems)) {
         return Optional.empty();
       }
-      Optional<Node> tree = new Compose(settings).composeString(text);
+      Optional<Node> tree = new Composer(settings, events).getSingleNode();
       if (tree.isEmpty()) {
         problems.add(
             1, 1, 1, "the file is empty; a scenario begins with \"scenario: 1\"", Optional.empty());
@@ -69,10 +70,12 @@ final class YamlTree {
   }
 
   /** Checks the limits on the event stream first, because the composer is recursive. */
-  private static boolean withinLimits(LoadSettings settings, String text, Problems problems) {
+  private static boolean readWithinLimits(
+      Iterable<Event> source, YamlEvents read, Problems problems) {
     int depth = 0;
     int values = 0;
-    for (Event event : new Parse(settings).parseString(text)) {
+    for (Event event : source) {
+      read.add(event);
       if (event instanceof AliasEvent
           || (event instanceof NodeEvent node && node.getAnchor().isPresent())) {
         add(event, "anchors and aliases are not supported; repeat the value", problems);

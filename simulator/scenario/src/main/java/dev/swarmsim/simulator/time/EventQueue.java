@@ -13,6 +13,10 @@ public final class EventQueue {
   private static final int INITIAL_CAPACITY = 64;
 
   private Scheduled[] heap = new Scheduled[INITIAL_CAPACITY];
+
+  /** The times of the events in {@link #heap}, so that sifting reads one array. */
+  private long[] times = new long[INITIAL_CAPACITY];
+
   private int size;
   private long nowNanos;
   private long inserted;
@@ -37,6 +41,7 @@ public final class EventQueue {
     var scheduled = new Scheduled(Math.max(timeNanos, nowNanos), inserted++, action);
     if (size == heap.length) {
       heap = Arrays.copyOf(heap, 2 * size);
+      times = Arrays.copyOf(times, 2 * size);
     }
     siftUp(size++, scheduled);
     return scheduled;
@@ -50,7 +55,7 @@ public final class EventQueue {
   /** Returns when the next event is due; {@link Long#MAX_VALUE} if there is none. */
   public long nextNanos() {
     dropCancelled();
-    return size == 0 ? Long.MAX_VALUE : heap[0].timeNanos;
+    return size == 0 ? Long.MAX_VALUE : times[0];
   }
 
   /**
@@ -89,43 +94,54 @@ public final class EventQueue {
   }
 
   private void removeFirst() {
-    Scheduled last = heap[--size];
-    heap[size] = null;
-    if (size > 0) {
-      siftDown(last);
+    if (--size > 0) {
+      siftDownLast();
     }
+    heap[size] = null;
   }
 
-  /** Sifts an event up from a free slot. */
+  /** Sifts a new event up from a free slot. */
   private void siftUp(int free, Scheduled scheduled) {
     int place = free;
     while (place > 0) {
       int parent = (place - 1) >>> 1;
-      if (!scheduled.isBefore(heap[parent])) {
+      // The new event is the last of its time.
+      if (times[parent] <= scheduled.timeNanos) {
         break;
       }
-      heap[place] = heap[parent];
+      put(place, heap[parent], times[parent]);
       place = parent;
     }
-    heap[place] = scheduled;
+    put(place, scheduled, scheduled.timeNanos);
   }
 
-  /** Sifts an event down from the free root. */
-  private void siftDown(Scheduled scheduled) {
+  /** Sifts the event after the end of the heap down from the free root. */
+  private void siftDownLast() {
     int place = 0;
     int child = 1;
     while (child < size) {
-      if (child + 1 < size && heap[child + 1].isBefore(heap[child])) {
+      if (child + 1 < size && isBefore(child + 1, child)) {
         child++;
       }
-      if (!heap[child].isBefore(scheduled)) {
+      if (!isBefore(child, size)) {
         break;
       }
-      heap[place] = heap[child];
+      put(place, heap[child], times[child]);
       place = child;
       child = 2 * place + 1;
     }
+    put(place, heap[size], times[size]);
+  }
+
+  private boolean isBefore(int one, int other) {
+    return times[one] != times[other]
+        ? times[one] < times[other]
+        : heap[one].order < heap[other].order;
+  }
+
+  private void put(int place, Scheduled scheduled, long timeNanos) {
     heap[place] = scheduled;
+    times[place] = timeNanos;
   }
 
   /** A handle to a scheduled event. */
@@ -148,10 +164,6 @@ public final class EventQueue {
     /** Cancels the event; does nothing if it has already run. */
     public void cancel() {
       action = null;
-    }
-
-    private boolean isBefore(Scheduled other) {
-      return timeNanos != other.timeNanos ? timeNanos < other.timeNanos : order < other.order;
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.net;
 
 import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** One direction between two hosts: its delay, partition state and traffic counters. */
@@ -15,7 +16,7 @@ final class Link {
   private final RandomGenerator cuts;
   private final RandomGenerator extraDelays;
   private LinkDelay delay;
-  private LinkDelay extraDelay = random -> 0;
+  private Optional<LinkDelay> extraDelay = Optional.empty();
   private double slowness = 1.0;
   boolean blocked;
 
@@ -54,7 +55,7 @@ final class Link {
   }
 
   void extraDelay(LinkDelay changed) {
-    extraDelay = changed;
+    extraDelay = Optional.of(changed);
   }
 
   void slowness(double factor) {
@@ -69,7 +70,7 @@ final class Link {
   }
 
   long drawDelay() {
-    long extra = extraDelay.draw(extraDelays);
+    long extra = drawExtra(extraDelays);
     if (extra > 0) {
       delayed++;
     }
@@ -77,7 +78,11 @@ final class Link {
   }
 
   long sampleDelay(RandomGenerator random) {
-    return (long) (delay.draw(random) * slowness) + extraDelay.draw(random);
+    return (long) (delay.draw(random) * slowness) + drawExtra(random);
+  }
+
+  private long drawExtra(RandomGenerator random) {
+    return extraDelay.isPresent() ? extraDelay.get().draw(random) : 0;
   }
 
   /** Draws the time from healing the link to retransmitting stalled bytes. */
