@@ -4,10 +4,18 @@
 #   cache  an AOT cache (*.aot) or a class archive; the JVM ignores one that does not fit
 # shellcheck shell=sh disable=SC2154
 
-# A single run ends before the optimising compiler pays for itself; searches and servers need it.
-# Tried without gain for a run: other compile thresholds, less inlining, huge pages, fewer picocli converters.
+# A search spends its first minutes waiting for the optimising compiler. Less inlining shortens that
+# wait and is no slower afterwards; more compiler threads finish before the slow code has run for long.
+# Tried without gain: huge pages, a small young generation, no tiers, no uncommon traps, lower thresholds.
+# An AOT cache trained on a campaign saves about 6 s of each search, and takes 40 s to write.
+search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8 -XX:CICompilerCount=12'
+
+# A single run ends before the optimising compiler pays for itself.
+# Tried without gain for a run: less inlining, huge pages, fewer picocli converters.
+# Higher compile thresholds save a tenth of the CPU time, but the verdict comes a quarter later.
 case ${1:-help} in
-  quorum | fuzz | shrink | cause | serve | survive) tuning= ;;
+  fuzz | shrink | cause | survive) tuning=$search ;;
+  quorum | serve) tuning= ;;
   *) tuning=-XX:TieredStopAtLevel=1 ;;
 esac
 

@@ -147,6 +147,21 @@ class LauncherTest {
   }
 
   @Test
+  void searchGetsOtherCompilerOptionsThanARun() throws Exception {
+    house.jdk("fit", "25");
+    house.set("SWARMSIM_JVM", "-XX:MaxInlineLevel=15");
+
+    String search = house.start("fuzz").out();
+    String run = house.start("run").out();
+
+    assertFalse(search.contains("-XX:TieredStopAtLevel=1"), search);
+    assertTrue(search.contains("-XX:MaxInlineLevel=8"), search);
+    assertTrue(search.indexOf("Level=8") < search.indexOf("Level=15"), "the last one counts");
+    assertTrue(run.contains("-XX:TieredStopAtLevel=1"), run);
+    assertFalse(run.contains("-XX:MaxInlineLevel=8"), run);
+  }
+
+  @Test
   void usersJvmOptionsReplaceThoseThatConflict() throws Exception {
     house.jdk("fit", "25");
     house.start("version");
