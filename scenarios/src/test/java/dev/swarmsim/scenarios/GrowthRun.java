@@ -88,6 +88,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
           script.docker(create + "web" + i + mode);
         }
         script.docker(create + "web" + mode);
+        // Each service takes several commits, and the last one is awaited.
+        script.second += Math.max(0, tasks / ofWeb - 3000) / 50;
       }
       case CHURN -> {
         script.docker("network create -d overlay --subnet 10.64.0.0/14 net");
@@ -98,7 +100,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     script.awaitRunning(ofWeb);
     if (work == Work.UPDATE || work == Work.EXPLAINED) {
       script.docker("service update -d --force --update-parallelism " + tasks / 10 + " web");
-      script.second += 60;
+      // Each replaced task takes several commits.
+      script.second += Math.max(60, tasks / 150);
       script.awaitRunning(tasks);
     } else if (work == Work.CHURN) {
       script.docker("node update --availability drain w1");
