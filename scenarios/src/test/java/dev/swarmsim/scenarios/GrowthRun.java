@@ -86,10 +86,12 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
         ofWeb = work == Work.GLOBAL ? workers : 10;
         for (int i = 1; i < tasks / ofWeb; i++) {
           script.docker(create + "web" + i + mode);
+          if (i % 3000 == 0) {
+            // More requests at one time would exceed the Engine's timeout.
+            script.second += Script.PHASE_SECONDS;
+          }
         }
         script.docker(create + "web" + mode);
-        // Each service takes several commits, and the last one is awaited.
-        script.second += Math.max(0, tasks / ofWeb - 3000) / 50;
       }
       case CHURN -> {
         script.docker("network create -d overlay --subnet 10.64.0.0/14 net");

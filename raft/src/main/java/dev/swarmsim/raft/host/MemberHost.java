@@ -50,7 +50,9 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
 
   private final LoopAlarm alarm;
 
+  /** Whether proposals pass through {@link #group}. Without a disk there is no sync to share. */
   private final boolean gathers;
+
   private final GroupCommit group = new GroupCommit();
   private final LoopAlarm groupAlarm;
   private boolean leading;

@@ -1,9 +1,8 @@
 package dev.swarmsim.scheduler.control;
 
-import dev.swarmsim.scheduler.Defaults;
-import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.Replicas;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.Locale;
 
@@ -18,13 +17,8 @@ final class ReplicaLimit {
 
   /** Rejects a new spec for the service with this id if the swarm would exceed the limit. */
   static void check(StoreView view, ServiceSpec spec, String id) {
-    long elsewhere = 0;
-    for (Service service : view.all(ObjectKind.SERVICE)) {
-      if (!service.getId().equals(id)) {
-        elsewhere += replicas(service.getSpec());
-      }
-    }
-    if (replicas(spec) > Math.max(0, MAX_REPLICAS - elsewhere)) {
+    long elsewhere = view.replicas() - Replicas.of(view.get(ObjectKind.SERVICE, id));
+    if (Replicas.of(spec) > Math.max(0, MAX_REPLICAS - elsewhere)) {
       throw ControlException.invalid(
           String.format(
               Locale.ROOT,
@@ -32,20 +26,8 @@ final class ReplicaLimit {
                   + " services have %,d",
               MAX_REPLICAS,
               spec.getAnnotations().getName(),
-              replicas(spec),
+              Replicas.of(spec),
               elsewhere));
     }
-  }
-
-  /** Returns the number of concurrent tasks; 0 for global modes, which the nodes limit. */
-  private static long replicas(ServiceSpec spec) {
-    return switch (spec.getModeCase()) {
-      case REPLICATED -> spec.getReplicated().getReplicas();
-      case REPLICATED_JOB ->
-          Math.min(
-              Defaults.maxConcurrent(spec.getReplicatedJob()),
-              spec.getReplicatedJob().getTotalCompletions());
-      case GLOBAL, GLOBAL_JOB, MODE_NOT_SET -> 0;
-    };
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.scheduler.store;
 
 import dev.swarmsim.scheduler.model.Meta;
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.StoreActions;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.StoreException.Reason;
@@ -112,6 +113,15 @@ final class Overlay implements Transaction {
   @Override
   public List<Task> tasksOfNode(String nodeId) {
     return tasksWith(Task::getNodeId, nodeId, base.tasksOfNode(nodeId));
+  }
+
+  @Override
+  public long replicas() {
+    long replicas = base.replicas();
+    for (Write<Service> write : writes(ObjectKind.SERVICE).values()) {
+      replicas += Replicas.of(write.after) - Replicas.of(write.before);
+    }
+    return replicas;
   }
 
   private List<Task> tasksWith(Function<Task, String> key, String value, List<Task> below) {

@@ -111,6 +111,11 @@ public final class Store implements StoreView {
   }
 
   @Override
+  public long replicas() {
+    return tables.replicas();
+  }
+
+  @Override
   public List<Task> tasksInSlotOf(Task task) {
     return tables.tasksInSlotOf(task);
   }

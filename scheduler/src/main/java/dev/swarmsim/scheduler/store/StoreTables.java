@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.store;
 
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tables of all kinds and their indexes: unique names, tasks by service and tasks by node. Writes
- * are not validated here; {@link Overlay} does that.
+ * Tables of all kinds and their indexes: unique names, tasks by service and by node, and the sum of
+ * replicas. Writes are not validated here; {@link Overlay} does that.
  */
 final class StoreTables implements StoreView {
   /** A table for each kind, at the kind's position. */
@@ -23,6 +24,8 @@ final class StoreTables implements StoreView {
 
   /** The indexes in use. Most stores are never read by slot, so that one is added on first use. */
   private final List<TaskIndex> indexes = new ArrayList<>(List.of(tasksByService, tasksByNode));
+
+  private long replicas;
 
   StoreTables() {
     ObjectKind.ALL.forEach(kind -> tables.add(new StoreTable<>()));
@@ -72,6 +75,11 @@ final class StoreTables implements StoreView {
     return tasksBySlot.of(TaskIndex.slotKey(task));
   }
 
+  @Override
+  public long replicas() {
+    return replicas;
+  }
+
   /** Inserts or replaces an object and returns the previous one, if any. */
   <T> Optional<T> put(ObjectKind<T> kind, T object) {
     String id = kind.id(object);
@@ -81,6 +89,7 @@ final class StoreTables implements StoreView {
     } else if (kind.isUniquelyNamed()) {
       before.ifPresent(old -> forgetName(kind, old));
       idByName.get(kind).put(nameKey(kind.name(object)), id);
+      replicas += replicasOf(object) - (before.isPresent() ? replicasOf(before.get()) : 0);
     }
     return before;
   }
@@ -96,9 +105,14 @@ final class StoreTables implements StoreView {
             }
           } else if (kind.isUniquelyNamed()) {
             forgetName(kind, old);
+            replicas -= replicasOf(old);
           }
         });
     return before;
+  }
+
+  private static long replicasOf(Object object) {
+    return object instanceof Service service ? Replicas.of(service.getSpec()) : 0;
   }
 
   private void indexTask(String id, Optional<Task> before, Task after) {

@@ -35,6 +35,13 @@ public interface StoreView {
         .toList();
   }
 
+  /** Returns the replicas that all services request together. */
+  default long replicas() {
+    return all(ObjectKind.SERVICE).stream()
+        .mapToLong(service -> Replicas.of(service.getSpec()))
+        .sum();
+  }
+
   /** Returns the cluster object, once the first leader has created it. */
   default Optional<Cluster> cluster() {
     List<Cluster> clusters = all(ObjectKind.CLUSTER);

@@ -70,6 +70,36 @@ final class StoreTest {
   }
 
   @Test
+  void sumOfReplicasFollowsEveryChangeAndSnapshot() {
+    commit(
+        tx -> {
+          tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("a"), 3));
+          tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("b"), 40));
+        });
+    assertEquals(43, store.replicas());
+
+    commit(
+        tx -> {
+          tx.update(
+              ObjectKind.SERVICE,
+              withReplicas(tx.get(ObjectKind.SERVICE, "a").orElseThrow().toBuilder(), 5));
+          tx.delete(ObjectKind.SERVICE, "b");
+          tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("c"), 600));
+          assertEquals(605, tx.replicas());
+          assertEquals(43, store.replicas());
+        });
+
+    assertEquals(605, store.replicas());
+    assertEquals(605, Store.restore(store.save()).replicas());
+  }
+
+  private static Service withReplicas(Service.Builder service, long replicas) {
+    service.getSpecBuilder().getAnnotationsBuilder().setName(service.getId());
+    service.getSpecBuilder().getReplicatedBuilder().setReplicas(replicas);
+    return service.build();
+  }
+
+  @Test
   void aTaskThatIsGivenANodeIsFoundThereAfterwards() {
     commit(tx -> tx.create(ObjectKind.TASK, task("t1", "s1", "")));
     assertEquals(List.of(), store.tasksOfNode(""));
