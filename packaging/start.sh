@@ -5,16 +5,17 @@
 # shellcheck shell=sh disable=SC2154
 
 # A search spends its first minutes waiting for the optimising compiler. Less inlining shortens that
-# wait and is no slower afterwards; more compiler threads finish before the slow code has run for long.
+# wait and is no slower afterwards. More compiler threads shorten it too, but delay a search of seconds.
 # Tried without gain: huge pages, a small young generation, no tiers, no uncommon traps, lower thresholds.
 # An AOT cache trained on a campaign saves about 6 s of each search, and takes 40 s to write.
-search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8 -XX:CICompilerCount=12'
+search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8'
 
 # A single run ends before the optimising compiler pays for itself.
 # Tried without gain for a run: less inlining, huge pages, fewer picocli converters.
 # Higher compile thresholds save a tenth of the CPU time, but the verdict comes a quarter later.
 case ${1:-help} in
-  fuzz | shrink | cause | survive) tuning=$search ;;
+  fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
+  shrink | survive) tuning=$search ;;
   quorum | serve) tuning= ;;
   *) tuning=-XX:TieredStopAtLevel=1 ;;
 esac
@@ -28,7 +29,12 @@ case $user_options in *-Xshare:* | *SharedArchiveFile*) cache= ;; esac
 classes=
 if [ -s "$cache" ]; then
   case $cache in
-    *.aot) classes=-XX:AOTCache=$cache ;;
+    *.aot)
+      classes=-XX:AOTCache=$cache
+      # The cache also records that a short run needed no optimising compiler. A campaign that
+      # follows this record is a third slower in its first minute; shorter searches are faster.
+      [ "${1:-}" != fuzz ] || tuning="$tuning -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+      ;;
     *) classes=-XX:SharedArchiveFile=$cache ;;
   esac
 fi

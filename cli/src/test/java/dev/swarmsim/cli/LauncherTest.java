@@ -149,6 +149,8 @@ class LauncherTest {
   @Test
   void searchGetsOtherCompilerOptionsThanARun() throws Exception {
     house.jdk("fit", "25");
+    house.start("version");
+    LauncherHouse.write(house.file("cli/target/classes-fit.aot"), "classes");
     house.set("SWARMSIM_JVM", "-XX:MaxInlineLevel=15");
 
     String search = house.start("fuzz").out();
@@ -157,6 +159,8 @@ class LauncherTest {
     assertFalse(search.contains("-XX:TieredStopAtLevel=1"), search);
     assertTrue(search.contains("-XX:MaxInlineLevel=8"), search);
     assertTrue(search.indexOf("Level=8") < search.indexOf("Level=15"), "the last one counts");
+    assertTrue(search.contains("-XX:-AOTReplayTraining"), search);
+    assertFalse(run.contains("-XX:-AOTReplayTraining"), run);
     assertTrue(run.contains("-XX:TieredStopAtLevel=1"), run);
     assertFalse(run.contains("-XX:MaxInlineLevel=8"), run);
   }
