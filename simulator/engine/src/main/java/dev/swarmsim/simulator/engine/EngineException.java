@@ -12,8 +12,7 @@ public final class EngineException extends RuntimeException {
    * @param status the HTTP status, 400 to 599
    */
   public EngineException(int status, String message) {
-    // No stack trace: this is a response, and a run under faults has hundreds.
-    super(message, null, true, false);
+    super(message);
     this.status = status;
   }
 

@@ -10,6 +10,6 @@ public final class EngineLostException extends RuntimeException {
    * @param hostname the node whose daemon stopped
    */
   public EngineLostException(String hostname) {
-    super(Phrase.ENGINE_ENDED.with(hostname), null, true, false);
+    super(Phrase.ENGINE_ENDED.with(hostname));
   }
 }
