@@ -78,8 +78,7 @@ final class ExpectationWatch {
 
   /** Evaluates the active conditions. Call it after the last event of an instant. */
   void evaluate() {
-    for (int i = 0; i < open.size(); i++) {
-      Span span = open.get(i);
+    for (Span span : open) {
       if (ledger.open(span.number()) && span.that().holds(facts) != span.required()) {
         decide(span.number(), span.that(), span.required());
       }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +10,7 @@ import java.util.TreeMap;
 /** Results of a run's checks, in order of registration. */
 final class Ledger {
   private final List<CheckResult> results = new ArrayList<>();
-  private final BitSet excused = new BitSet();
-  private final BitSet decided = new BitSet();
+  private final List<Boolean> excused = new ArrayList<>();
   private final Map<Integer, String> named = new TreeMap<>();
 
   /**
@@ -30,7 +28,7 @@ final class Ledger {
    * @param mayFail whether a failure counts as held; its detail is kept
    */
   int enter(String name, int line, boolean mayFail) {
-    excused.set(results.size(), mayFail);
+    excused.add(mayFail);
     results.add(new CheckResult(name, Outcome.UNDECIDED, Optional.empty(), "", line));
     return results.size() - 1;
   }
@@ -61,8 +59,7 @@ final class Ledger {
   /** Decides a check. Later decisions are ignored. */
   void decide(int number, Outcome outcome, long timeNanos, String detail) {
     CheckResult open = results.get(number);
-    if (open(number)) {
-      decided.set(number, outcome != Outcome.UNDECIDED);
+    if (open.outcome() == Outcome.UNDECIDED) {
       results.set(
           number,
           new CheckResult(
@@ -76,7 +73,6 @@ final class Ledger {
 
   /** Records why a check remains undecided. */
   void leaveOpen(int number, String why) {
-    decided.clear(number);
     CheckResult open = results.get(number);
     results.set(
         number,
@@ -84,11 +80,7 @@ final class Ledger {
   }
 
   boolean open(int number) {
-    return !decided.get(number);
-  }
-
-  int size() {
-    return results.size();
+    return results.get(number).outcome() == Outcome.UNDECIDED;
   }
 
   List<CheckResult> results() {
