@@ -15,10 +15,7 @@ import dev.swarmsim.simulator.history.ClientOperation;
  * marks and client logs are all observers.
  */
 public interface Observer extends SwarmObserver {
-  /**
-   * Returns whether this observer only needs {@link #recorded}. The trace calls such observers
-   * directly, which makes them cheap enough for every run.
-   */
+  /** Returns whether this observer only needs {@link #recorded}; it then receives nothing else. */
   default boolean onlyRecords() {
     return false;
   }

@@ -8,9 +8,10 @@
  * {@link TasksHaveServices}), or implement {@link StepCheck} to check Raft steps (example: {@link
  * OneLeaderPerTerm}). Checks outside this project implement {@link CustomCheck}.
  *
- * <p>Checks only observe, so enabling one does not change what the swarm does. They see each Raft
- * step before its effects are executed, and each committed transaction once. {@link SharedHistory}
- * keeps logs as chained {@link Fingerprints}, so a comparison costs a few numbers per entry.
+ * <p>Checks only observe, so enabling one does not change what the swarm does. They see a Raft step
+ * of the {@link StepKind}s that they read before its effects are executed, and each committed
+ * transaction once. {@link SharedHistory} keeps logs as chained {@link Fingerprints}, so a
+ * comparison costs a few numbers per entry.
  *
  * <p>A scenario's own conditions and the linearizability of client histories are evaluated by the
  * runner, not here.
