@@ -11,11 +11,17 @@ import java.util.concurrent.TimeUnit;
  * synced while the other waits, so every command takes two syncs. Here proposals wait until the
  * commands in flight are applied and as many new ones have arrived. A single client never waits.
  *
+ * <p>Such clients fall silent before their results arrive. If proposals keep arriving instead,
+ * waiting gains nothing, and none is held.
+ *
  * <p>All limits are multiples of the measured sync time. It has no clock; time is an argument.
  */
 final class GroupCommit {
   /** Longest wait of a proposal, in syncs. A commit over a fast network takes two to three. */
   private static final int MAX_SYNCS = 3;
+
+  /** Clients count as waiting if they are silent for a third of a sync before a result. */
+  private static final int SILENT_FRACTION = 3;
 
   /** A longer sync counts as this long, so that a stalled disk delays no later proposals. */
   private static final long MAX_SYNC_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -26,7 +32,7 @@ final class GroupCommit {
   /** Counted for each command, so that empty ones fill a group too. */
   private static final int ENTRY_BYTES = 16;
 
-  /** The newest sync counts an eighth in the average, as in TCP's estimate of a round trip. */
+  /** The newest sample counts an eighth in an average, as in TCP's estimate of a round trip. */
   private static final int SMOOTHING = 8;
 
   private List<Request> held = new ArrayList<>();
@@ -37,6 +43,10 @@ final class GroupCommit {
   private int inFlight;
   private int expected;
   private long appliedNanos;
+  private long addedNanos;
+
+  /** Average time from the last request to a result, up to one sync. */
+  private long silenceNanos;
 
   /** Records the duration of a sync. Nothing is held before the first. */
   void synced(long nanos) {
@@ -48,6 +58,7 @@ final class GroupCommit {
     if (held.isEmpty()) {
       firstHeldNanos = nowNanos;
     }
+    addedNanos = nowNanos;
     for (Request request : requests) {
       if (request instanceof Request.Propose proposal) {
         heldBytes += ENTRY_BYTES + proposal.command().size();
@@ -63,6 +74,7 @@ final class GroupCommit {
     if (commands < inFlight) {
       expected = Math.max(expected, held.size() + inFlight);
       appliedNanos = nowNanos;
+      silenceNanos += (Math.min(nowNanos - addedNanos, syncNanos) - silenceNanos) / SMOOTHING;
     }
     inFlight = commands;
   }
@@ -72,7 +84,8 @@ final class GroupCommit {
     if (held.isEmpty()) {
       return Long.MAX_VALUE;
     }
-    if (urgent || heldBytes >= FULL_BYTES || (inFlight == 0 && held.size() >= expected)) {
+    boolean complete = heldBytes >= FULL_BYTES || (inFlight == 0 && held.size() >= expected);
+    if (urgent || complete || silenceNanos < syncNanos / SILENT_FRACTION) {
       return firstHeldNanos;
     }
     long latest = firstHeldNanos + MAX_SYNCS * syncNanos;

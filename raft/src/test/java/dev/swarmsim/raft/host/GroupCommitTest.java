@@ -99,12 +99,40 @@ class GroupCommitTest {
     assertEquals(requests, group.take());
   }
 
+  @Test
+  void nothingWaitsWhileProposalsKeepArriving() {
+    commit(group, MILLISECOND, MILLISECOND / 10);
+    group.inFlight(NOW, 1);
+    group.add(NOW, proposals(1, 100));
+
+    assertEquals(NOW, group.deadlineNanos());
+  }
+
+  @Test
+  void proposalsWaitAgainOnceClientsDo() {
+    commit(group, MILLISECOND, MILLISECOND / 10);
+    commit(group, MILLISECOND, MILLISECOND);
+    group.inFlight(NOW, 1);
+    group.add(NOW, proposals(1, 100));
+
+    assertTrue(group.deadlineNanos() > NOW);
+  }
+
   private static GroupCommit afterSyncsOf(long nanos) {
     var made = new GroupCommit();
-    for (int i = 0; i < 200; i++) {
-      made.synced(nanos);
-    }
+    commit(made, nanos, nanos);
     return made;
+  }
+
+  /** Commits enough single commands to settle the averages. */
+  private static void commit(GroupCommit group, long syncNanos, long silenceNanos) {
+    for (int i = 0; i < 200; i++) {
+      group.add(-silenceNanos, proposals(1, 100));
+      group.inFlight(-silenceNanos, group.take().size());
+      group.synced(syncNanos);
+      group.inFlight(0, 0);
+    }
+    group.take();
   }
 
   private static List<Request> proposals(int count, int bytes) {

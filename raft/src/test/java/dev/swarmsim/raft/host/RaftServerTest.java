@@ -190,24 +190,6 @@ class RaftServerTest {
   }
 
   @Test
-  void proposalsThatWaitForAGroupCommitFailWhenTheLeaderCloses() throws Exception {
-    group.found(3, id -> new Storage.Files(directory.resolve("member-" + id)));
-    group.propose("measures a sync");
-    RaftServer leader = group.awaitLeader();
-    group.members().stream().filter(one -> !one.equals(leader)).toList().forEach(RaftServer::close);
-    List<CompletableFuture<ByteString>> results = new ArrayList<>();
-    for (int i = 0; i < 1000; i++) {
-      results.add(leader.propose(bytes("c" + i)));
-    }
-
-    leader.close();
-
-    for (CompletableFuture<ByteString> result : results) {
-      assertInstanceOf(RaftException.class, cause(result));
-    }
-  }
-
-  @Test
   void manyAtOnceKeepTheirOrder() throws Exception {
     group.found(3, id -> new Storage.Files(directory.resolve("member-" + id)));
     RaftServer leader = group.awaitLeader();

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * The library's key-value store in a simulated world: its own hosts of members, its requests,
@@ -116,6 +117,14 @@ final class SimulatedStore {
 
   boolean up(int place) {
     return places.get(place).up;
+  }
+
+  /** Returns the place of the one member that leads. */
+  int leader() {
+    return IntStream.range(0, size())
+        .filter(place -> places.get(place).member.status().leads())
+        .findFirst()
+        .orElseThrow();
   }
 
   boolean paused(int place) {
@@ -236,6 +245,15 @@ final class SimulatedStore {
   void kill(int number) {
     wires.kill(places.get(number).host);
     places.get(number).up = false;
+  }
+
+  /** Closes the member, as its application would. */
+  void stop(int number) {
+    Place place = places.get(number);
+    place.gate.execute(
+        () -> {
+          var unused = place.member.stop("it was closed");
+        });
   }
 
   void pause(int number) {
