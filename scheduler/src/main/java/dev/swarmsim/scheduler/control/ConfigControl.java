@@ -2,11 +2,11 @@ package dev.swarmsim.scheduler.control;
 
 import dev.swarmsim.scheduler.Ids;
 import dev.swarmsim.scheduler.model.Config;
-import dev.swarmsim.scheduler.model.ConfigReference;
 import dev.swarmsim.scheduler.model.ConfigSpec;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest.CreateConfig;
+import dev.swarmsim.scheduler.model.ControlRequest.ListConfigs;
 import dev.swarmsim.scheduler.model.ControlRequest.RemoveConfig;
 import dev.swarmsim.scheduler.model.ControlRequest.UpdateConfig;
 import dev.swarmsim.scheduler.store.ObjectKind;
@@ -76,13 +76,20 @@ final class ConfigControl {
         view -> Write.DONE);
   }
 
-  ControlReply list(StoreView view) {
-    var configs = ControlReply.Configs.newBuilder().addAllConfigs(view.all(ObjectKind.CONFIG));
+  ControlReply list(StoreView view, ListConfigs request) {
+    var configs =
+        ControlReply.Configs.newBuilder()
+            .addAllConfigs(Candidates.of(view, ObjectKind.CONFIG, request.getReferencesList()));
     return ControlReply.newBuilder().setConfigs(configs).build();
   }
 
   private static boolean uses(ContainerSpec spec, String id) {
-    return spec.getConfigsList().stream().map(ConfigReference::getConfigId).anyMatch(id::equals);
+    for (int i = 0; i < spec.getConfigsCount(); i++) {
+      if (spec.getConfigs(i).getConfigId().equals(id)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Config stored(StoreView view, String id) {

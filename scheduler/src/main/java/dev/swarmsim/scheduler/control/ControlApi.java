@@ -63,26 +63,26 @@ public final class ControlApi implements RequestDesk {
       case CREATE_SERVICE -> write(services.create(request.getCreateService()), reply);
       case UPDATE_SERVICE -> write(services.update(request.getUpdateService()), reply);
       case REMOVE_SERVICE -> write(services.remove(request.getRemoveService()), reply);
-      case LIST_SERVICES -> reply.accept(services.list(view));
-      case LIST_TASKS -> reply.accept(tasks.list(view));
+      case LIST_SERVICES -> reply.accept(services.list(view, request.getListServices()));
+      case LIST_TASKS -> reply.accept(tasks.list(view, request.getListTasks()));
       case REMOVE_TASK -> write(tasks.remove(request.getRemoveTask()), reply);
-      case LIST_NODES -> reply.accept(nodes.list(view));
+      case LIST_NODES -> reply.accept(nodes.list(view, request.getListNodes()));
       case UPDATE_NODE -> write(nodes.update(request.getUpdateNode()), reply);
       case REMOVE_NODE -> write(nodes.remove(request.getRemoveNode()), reply);
       case GET_CLUSTER -> reply.accept(clusters.get(view));
       case UPDATE_CLUSTER -> write(clusters.update(request.getUpdateCluster()), reply);
       case CREATE_NETWORK -> write(networks.create(request.getCreateNetwork()), reply);
       case REMOVE_NETWORK -> write(networks.remove(request.getRemoveNetwork()), reply);
-      case LIST_NETWORKS -> reply.accept(networks.list(view));
+      case LIST_NETWORKS -> reply.accept(networks.list(view, request.getListNetworks()));
       case GET_UNLOCK_KEY -> reply.accept(clusters.unlockKey(view));
       case CREATE_SECRET -> write(secrets.create(request.getCreateSecret()), reply);
       case UPDATE_SECRET -> write(secrets.update(request.getUpdateSecret()), reply);
       case REMOVE_SECRET -> write(secrets.remove(request.getRemoveSecret()), reply);
-      case LIST_SECRETS -> reply.accept(secrets.list(view));
+      case LIST_SECRETS -> reply.accept(secrets.list(view, request.getListSecrets()));
       case CREATE_CONFIG -> write(configs.create(request.getCreateConfig()), reply);
       case UPDATE_CONFIG -> write(configs.update(request.getUpdateConfig()), reply);
       case REMOVE_CONFIG -> write(configs.remove(request.getRemoveConfig()), reply);
-      case LIST_CONFIGS -> reply.accept(configs.list(view));
+      case LIST_CONFIGS -> reply.accept(configs.list(view, request.getListConfigs()));
       case EXPLAIN_TASK -> write(explanations.task(request.getExplainTask()), reply);
       case OPERATION_NOT_SET ->
           throw new ControlException(

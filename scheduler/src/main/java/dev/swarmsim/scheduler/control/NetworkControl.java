@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest.CreateNetwork;
+import dev.swarmsim.scheduler.model.ControlRequest.ListNetworks;
 import dev.swarmsim.scheduler.model.ControlRequest.RemoveNetwork;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
@@ -112,11 +113,13 @@ final class NetworkControl {
             .anyMatch(attachment -> attachment.getNetwork().getId().equals(networkId));
   }
 
-  /** Lists all networks, including the predefined ones, which the Engine filters out. */
-  ControlReply list(StoreView view) {
+  /** Lists networks, including the predefined ones, which the Engine filters out. */
+  ControlReply list(StoreView view, ListNetworks request) {
     return ControlReply.newBuilder()
         .setNetworks(
-            ControlReply.Networks.newBuilder().addAllNetworks(view.all(ObjectKind.NETWORK)))
+            ControlReply.Networks.newBuilder()
+                .addAllNetworks(
+                    Candidates.of(view, ObjectKind.NETWORK, request.getReferencesList())))
         .build();
   }
 

@@ -3,6 +3,7 @@ package dev.swarmsim.scheduler.control;
 import dev.swarmsim.scheduler.leader.Member;
 import dev.swarmsim.scheduler.leader.MemberList;
 import dev.swarmsim.scheduler.model.ControlReply;
+import dev.swarmsim.scheduler.model.ControlRequest.ListNodes;
 import dev.swarmsim.scheduler.model.ControlRequest.RemoveNode;
 import dev.swarmsim.scheduler.model.ControlRequest.UpdateNode;
 import dev.swarmsim.scheduler.model.Node;
@@ -24,10 +25,10 @@ final class NodeControl {
     this.members = members;
   }
 
-  ControlReply list(StoreView view) {
+  ControlReply list(StoreView view, ListNodes request) {
     var nodes = ControlReply.Nodes.newBuilder();
     List<String> managers = members.members().stream().map(Member::nodeId).toList();
-    for (Node node : view.all(ObjectKind.NODE)) {
+    for (Node node : Candidates.nodes(view, request.getReferencesList())) {
       nodes.addNodes(managers.contains(node.getId()) ? withManagerStatus(node) : node);
     }
     return ControlReply.newBuilder().setNodes(nodes).build();

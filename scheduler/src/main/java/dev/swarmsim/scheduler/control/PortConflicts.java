@@ -8,7 +8,6 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * Detects port conflicts between services. An ingress port belongs to one service in the swarm and
@@ -32,34 +31,38 @@ final class PortConflicts {
     if (requested.isEmpty()) {
       return;
     }
+    // Like SwarmKit, this reads all services; so it allocates nothing for each.
     for (Service other : view.all(ObjectKind.SERVICE)) {
       if (!other.getId().equals(ownId)) {
-        published(other).forEach(taken -> requireApart(requested, taken, other));
+        requireApart(requested, other.getSpec().getEndpoint().getPortsList(), other);
+        requireApart(requested, other.getEndpoint().getPortsList(), other);
       }
     }
   }
 
-  private static Stream<PortConfig> published(Service service) {
-    return Stream.concat(
-            service.getSpec().getEndpoint().getPortsList().stream(),
-            service.getEndpoint().getPortsList().stream())
-        .filter(port -> port.getPublishedPort() != 0);
+  private static void requireApart(
+      List<PortConfig> requested, List<PortConfig> taken, Service holder) {
+    for (int i = 0; i < taken.size(); i++) {
+      for (int j = 0; j < requested.size(); j++) {
+        requireApart(requested.get(j), taken.get(i), holder);
+      }
+    }
   }
 
-  private static void requireApart(List<PortConfig> requested, PortConfig taken, Service holder) {
+  private static void requireApart(PortConfig port, PortConfig taken, Service holder) {
+    boolean same =
+        port.getPublishedPort() == taken.getPublishedPort()
+            && port.getProtocol() == taken.getProtocol();
     boolean takenByIngress = taken.getPublishMode() == PublishMode.INGRESS;
-    for (PortConfig port : requested) {
-      boolean requestedByIngress = port.getPublishMode() == PublishMode.INGRESS;
-      if (key(port).equals(key(taken)) && (takenByIngress || requestedByIngress)) {
-        throw ControlException.invalid(
-            String.format(
-                Locale.ROOT,
-                "port '%d' is already in use by service '%s' (%s) as %s port",
-                taken.getPublishedPort(),
-                ObjectKind.SERVICE.name(holder),
-                holder.getId(),
-                takenByIngress ? "an ingress" : "a host-published"));
-      }
+    if (same && (takenByIngress || port.getPublishMode() == PublishMode.INGRESS)) {
+      throw ControlException.invalid(
+          String.format(
+              Locale.ROOT,
+              "port '%d' is already in use by service '%s' (%s) as %s port",
+              taken.getPublishedPort(),
+              ObjectKind.SERVICE.name(holder),
+              holder.getId(),
+              takenByIngress ? "an ingress" : "a host-published"));
     }
   }
 }

@@ -5,10 +5,10 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest.CreateSecret;
+import dev.swarmsim.scheduler.model.ControlRequest.ListSecrets;
 import dev.swarmsim.scheduler.model.ControlRequest.RemoveSecret;
 import dev.swarmsim.scheduler.model.ControlRequest.UpdateSecret;
 import dev.swarmsim.scheduler.model.Secret;
-import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
@@ -84,14 +84,20 @@ final class SecretControl {
         view -> Write.DONE);
   }
 
-  ControlReply list(StoreView view) {
+  ControlReply list(StoreView view, ListSecrets request) {
     var secrets = ControlReply.Secrets.newBuilder();
-    view.all(ObjectKind.SECRET).forEach(secret -> secrets.addSecrets(withoutData(secret)));
+    Candidates.of(view, ObjectKind.SECRET, request.getReferencesList())
+        .forEach(secret -> secrets.addSecrets(withoutData(secret)));
     return ControlReply.newBuilder().setSecrets(secrets).build();
   }
 
   private static boolean uses(ContainerSpec spec, String id) {
-    return spec.getSecretsList().stream().map(SecretReference::getSecretId).anyMatch(id::equals);
+    for (int i = 0; i < spec.getSecretsCount(); i++) {
+      if (spec.getSecrets(i).getSecretId().equals(id)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Secret stored(StoreView view, String id) {

@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.Ids;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest.CreateService;
+import dev.swarmsim.scheduler.model.ControlRequest.ListServices;
 import dev.swarmsim.scheduler.model.ControlRequest.RemoveService;
 import dev.swarmsim.scheduler.model.ControlRequest.UpdateService;
 import dev.swarmsim.scheduler.model.JobStatus;
@@ -26,7 +27,7 @@ import java.util.random.RandomGenerator;
 final class ServiceControl {
   private final RandomGenerator random;
 
-  /** The last count of each service, by id. Every command that names a service lists them all. */
+  /** The last count of each service, by id. */
   private final Map<String, Counted> counts = new LinkedHashMap<>();
 
   private record Counted(Service service, List<Task> tasks, ControlReply.ServiceCount count) {}
@@ -95,9 +96,9 @@ final class ServiceControl {
         view -> Write.DONE);
   }
 
-  ControlReply list(StoreView view) {
+  ControlReply list(StoreView view, ListServices request) {
     var services = ControlReply.Services.newBuilder();
-    for (Service service : view.all(ObjectKind.SERVICE)) {
+    for (Service service : Candidates.of(view, ObjectKind.SERVICE, request.getReferencesList())) {
       services.addServices(service).addCounts(cachedCount(view, service));
     }
     return ControlReply.newBuilder().setServices(services).build();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.scheduler.leader.FakeHost;
 import dev.swarmsim.scheduler.model.ControlError.Code;
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.List;
@@ -32,6 +33,22 @@ final class TaskControlTest {
                 .build());
 
     assertEquals(host.store().all(ObjectKind.TASK), reply.getTasks().getTasksList());
+  }
+
+  @Test
+  void tasksOfRemovedServicesAreFoundByTheirIds() {
+    host.write(
+        tx -> {
+          tx.create(ObjectKind.TASK, task("t1", "s2", TaskState.RUNNING, TaskState.RUNNING));
+          tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.RUNNING, TaskState.RUNNING));
+          tx.create(ObjectKind.TASK, task("t3", "s3", TaskState.RUNNING, TaskState.RUNNING));
+        });
+    var request = ControlRequest.newBuilder();
+    request.getListTasksBuilder().addServices("s1").addServices("s2").addServices("s1");
+
+    List<Task> listed = host.ask(request.build()).getTasks().getTasksList();
+
+    assertEquals(List.of("t1", "t2"), listed.stream().map(Task::getId).toList());
   }
 
   @Test

@@ -16,9 +16,9 @@ final class ConfigBackend extends PayloadBackend<Config, ConfigSpec> {
   }
 
   @Override
-  public CompletableFuture<List<Config>> list() {
+  public CompletableFuture<List<Config>> candidates(List<String> references) {
     return control
-        .send(r -> r.getListConfigsBuilder())
+        .send(r -> r.getListConfigsBuilder().addAllReferences(references))
         .thenApply(reply -> reply.getConfigs().getConfigsList());
   }
 

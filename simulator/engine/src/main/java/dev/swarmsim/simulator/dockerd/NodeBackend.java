@@ -26,8 +26,13 @@ public final class NodeBackend {
   }
 
   public CompletableFuture<List<Node>> list() {
+    return candidates(List.of());
+  }
+
+  /** Returns the nodes among which {@link Lookup} finds these references; all if there are none. */
+  public CompletableFuture<List<Node>> candidates(List<String> references) {
     return control
-        .send(r -> r.getListNodesBuilder())
+        .send(r -> r.getListNodesBuilder().addAllReferences(references))
         .thenApply(reply -> reply.getNodes().getNodesList());
   }
 
@@ -40,7 +45,7 @@ public final class NodeBackend {
 
   /** Finds a node by id, host name or id prefix. */
   public CompletableFuture<Node> find(String reference) {
-    return list().thenApply(all -> Lookup.NODES.find(all, reference));
+    return candidates(List.of(reference)).thenApply(all -> Lookup.NODES.find(all, reference));
   }
 
   /** Replaces the spec, unless the node has changed since it was read. */

@@ -21,7 +21,14 @@ public abstract class PayloadBackend<T, S> {
     this.annotations = annotations;
   }
 
-  public abstract CompletableFuture<List<T>> list();
+  public final CompletableFuture<List<T>> list() {
+    return candidates(List.of());
+  }
+
+  /**
+   * Returns the objects among which {@link Lookup} finds these references; all if there are none.
+   */
+  public abstract CompletableFuture<List<T>> candidates(List<String> references);
 
   public CompletableFuture<List<T>> list(PayloadFilter filter) {
     return list()
@@ -34,7 +41,7 @@ public abstract class PayloadBackend<T, S> {
 
   /** Finds an object by id, name or id prefix. */
   public final CompletableFuture<T> find(String reference) {
-    return list().thenApply(all -> lookup.find(all, reference));
+    return candidates(List.of(reference)).thenApply(all -> lookup.find(all, reference));
   }
 
   /** Creates an object and returns its id. */

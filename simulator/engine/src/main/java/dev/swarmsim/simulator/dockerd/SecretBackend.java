@@ -16,9 +16,9 @@ final class SecretBackend extends PayloadBackend<Secret, SecretSpec> {
   }
 
   @Override
-  public CompletableFuture<List<Secret>> list() {
+  public CompletableFuture<List<Secret>> candidates(List<String> references) {
     return control
-        .send(r -> r.getListSecretsBuilder())
+        .send(r -> r.getListSecretsBuilder().addAllReferences(references))
         .thenApply(reply -> reply.getSecrets().getSecretsList());
   }
 

@@ -26,11 +26,18 @@ public final class ServiceBackend {
   public record Listed(Service service, ControlReply.ServiceCount count) {}
 
   public CompletableFuture<List<Service>> list() {
-    return fetch().thenApply(ControlReply.Services::getServicesList);
+    return candidates(List.of());
+  }
+
+  /**
+   * Returns the services among which {@link Lookup} finds these references; all if there are none.
+   */
+  public CompletableFuture<List<Service>> candidates(List<String> references) {
+    return fetch(references).thenApply(ControlReply.Services::getServicesList);
   }
 
   public CompletableFuture<List<Listed>> list(ServiceFilter filter) {
-    return fetch()
+    return fetch(List.of())
         .thenApply(
             all ->
                 IntStream.range(0, all.getServicesCount())
@@ -45,13 +52,15 @@ public final class ServiceBackend {
         : ControlReply.ServiceCount.getDefaultInstance();
   }
 
-  private CompletableFuture<ControlReply.Services> fetch() {
-    return control.send(r -> r.getListServicesBuilder()).thenApply(ControlReply::getServices);
+  private CompletableFuture<ControlReply.Services> fetch(List<String> references) {
+    return control
+        .send(r -> r.getListServicesBuilder().addAllReferences(references))
+        .thenApply(ControlReply::getServices);
   }
 
   /** Finds a service by id, name or id prefix. */
   public CompletableFuture<Service> find(String reference) {
-    return list().thenApply(all -> Lookup.SERVICES.find(all, reference));
+    return candidates(List.of(reference)).thenApply(all -> Lookup.SERVICES.find(all, reference));
   }
 
   /** Returns the spec with a generated name if it has none. */

@@ -25,19 +25,28 @@ public final class TaskBackend {
   }
 
   public CompletableFuture<List<Task>> list() {
+    return ofServices(List.of());
+  }
+
+  /**
+   * Returns the tasks of the services that these references may name; all tasks if there are none.
+   */
+  public CompletableFuture<List<Task>> ofServices(List<String> references) {
     return control
-        .send(r -> r.getListTasksBuilder())
+        .send(r -> r.getListTasksBuilder().addAllServices(references))
         .thenApply(reply -> reply.getTasks().getTasksList());
   }
 
   /** Returns the matching tasks. Also reads services and nodes, which the filter may name. */
   public CompletableFuture<List<Task>> list(TaskFilter filter) {
     record Names(List<Service> services, List<Node> nodes) {}
+    List<String> named = filter.filters().get("service");
     return services
-        .list()
+        .candidates(named)
         .thenCombine(nodes.list(), Names::new)
         .thenCombine(
-            list(), (names, tasks) -> filter.select(tasks, names.services(), names.nodes()));
+            ofServices(named),
+            (names, tasks) -> filter.select(tasks, names.services(), names.nodes()));
   }
 
   /** Finds a task by id, full name or id prefix. */

@@ -62,7 +62,7 @@ final class PendingOperation {
 
   private void read(Consumer<Optional<Entry>> then) {
     send(
-        Registers.list(),
+        Registers.list(key),
         result -> {
           switch (result) {
             case RequestResult.Success(var reply) -> {

@@ -25,9 +25,9 @@ final class Registers {
    */
   record Entry(String id, long version, ObjectModel.Held held) {}
 
-  static ControlRequest list() {
+  static ControlRequest list(String key) {
     return ControlRequest.newBuilder()
-        .setListConfigs(ControlRequest.ListConfigs.getDefaultInstance())
+        .setListConfigs(ControlRequest.ListConfigs.newBuilder().addReferences(key))
         .build();
   }
 

@@ -22,7 +22,9 @@ final class NodeInspectCommand extends InspectingCommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return orEmpty(context, pretty, context.daemon().nodes().list())
+    List<String> references =
+        arguments().stream().map(given -> NodeReference.resolve(context, given)).toList();
+    return orEmpty(context, pretty, context.daemon().nodes().candidates(references))
         .thenAccept(nodes -> print(context, nodes));
   }
 

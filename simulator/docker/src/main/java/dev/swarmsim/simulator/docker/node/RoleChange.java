@@ -1,11 +1,9 @@
 package dev.swarmsim.simulator.docker.node;
 
-import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.engine.Lookup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,10 +26,9 @@ record RoleChange(NodeSpec.Role role, String changed) {
     var daemon = context.daemon();
     return daemon
         .nodes()
-        .list()
+        .find(reference)
         .thenCompose(
-            nodes -> {
-              Node node = Lookup.NODES.find(nodes, reference);
+            node -> {
               if (node.getSpec().getDesiredRole() == role) {
                 context.print(
                     "Node " + node.getId() + " is already a " + DisplayText.lower(role) + ".");

@@ -20,8 +20,8 @@ final class ConfigInspectCommand extends PayloadInspectCommand<Config> {
   }
 
   @Override
-  CompletableFuture<List<Config>> all(Dockerd daemon) {
-    return daemon.configs().list();
+  CompletableFuture<List<Config>> candidates(Dockerd daemon) {
+    return daemon.configs().candidates(arguments());
   }
 
   @Override

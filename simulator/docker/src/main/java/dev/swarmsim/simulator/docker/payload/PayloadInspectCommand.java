@@ -22,8 +22,8 @@ abstract class PayloadInspectCommand<T> extends InspectingCommand {
     this.lookup = lookup;
   }
 
-  /** Lists all objects of this kind. */
-  abstract CompletableFuture<List<T>> all(Dockerd daemon);
+  /** Lists the objects that the arguments may name. */
+  abstract CompletableFuture<List<T>> candidates(Dockerd daemon);
 
   abstract Map<String, Object> json(T payload);
 
@@ -31,7 +31,8 @@ abstract class PayloadInspectCommand<T> extends InspectingCommand {
 
   @Override
   public final CompletableFuture<Void> run(CommandContext context) {
-    return orEmpty(context, pretty, all(context.daemon())).thenAccept(all -> print(context, all));
+    return orEmpty(context, pretty, candidates(context.daemon()))
+        .thenAccept(all -> print(context, all));
   }
 
   private void print(CommandContext context, List<T> all) {

@@ -20,8 +20,8 @@ final class SecretInspectCommand extends PayloadInspectCommand<Secret> {
   }
 
   @Override
-  CompletableFuture<List<Secret>> all(Dockerd daemon) {
-    return daemon.secrets().list();
+  CompletableFuture<List<Secret>> candidates(Dockerd daemon) {
+    return daemon.secrets().candidates(arguments());
   }
 
   @Override

@@ -69,7 +69,7 @@ public final class Convergence {
             service ->
                 daemon
                     .tasks()
-                    .list()
+                    .ofServices(List.of(service.getId()))
                     .thenCompose(
                         tasks ->
                             daemon.nodes().list().thenApply(nodes -> look(service, tasks, nodes))));

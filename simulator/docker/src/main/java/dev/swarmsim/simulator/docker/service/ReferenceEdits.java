@@ -70,7 +70,7 @@ final class ReferenceEdits {
     return context
         .daemon()
         .networks()
-        .listInSwarm()
+        .candidatesInSwarm(networkRm)
         .thenApply(
             networks -> {
               List<NetworkAttachmentConfig> kept = new ArrayList<>(task.getNetworksList());

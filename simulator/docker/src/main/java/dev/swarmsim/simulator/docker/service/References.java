@@ -39,7 +39,7 @@ final class References {
     return context
         .daemon()
         .secrets()
-        .list()
+        .candidates(requested.stream().map(SecretReference::getSecretName).toList())
         .thenApply(
             secrets -> {
               List<SecretReference> found = new ArrayList<>();
@@ -69,7 +69,7 @@ final class References {
     return context
         .daemon()
         .configs()
-        .list()
+        .candidates(requested.stream().map(ConfigReference::getConfigName).toList())
         .thenApply(
             configs -> {
               List<ConfigReference> found = new ArrayList<>();

@@ -28,9 +28,10 @@ final class ServiceInspectCommand extends InspectingCommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     var daemon = context.daemon();
-    return orEmpty(context, pretty, daemon.services().list())
+    return orEmpty(context, pretty, daemon.services().candidates(pretty ? List.of() : arguments()))
         .thenCompose(
             services -> {
+              // Any service counts here, so that recorded runs keep their sequence of requests.
               boolean named =
                   pretty
                       && services.stream()

@@ -16,7 +16,9 @@ import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Lookup;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -68,8 +70,8 @@ final class ServiceLogsCommand extends Subcommand {
             });
   }
 
-  /** The requested tasks and the nodes that they may be on. */
-  private record Found(List<Task> tasks, List<Node> nodes) {}
+  /** The requested tasks and the host names of all nodes by id. */
+  private record Found(List<Task> tasks, Map<String, String> hostnames) {}
 
   private CompletableFuture<Found> look(CommandContext context) {
     var daemon = context.daemon();
@@ -86,7 +88,15 @@ final class ServiceLogsCommand extends Subcommand {
                             daemon
                                 .nodes()
                                 .list()
-                                .thenApply(nodes -> new Found(requested(services, tasks), nodes))));
+                                .thenApply(
+                                    nodes ->
+                                        new Found(requested(services, tasks), hostnames(nodes)))));
+  }
+
+  private static Map<String, String> hostnames(List<Node> nodes) {
+    var hostnames = new TreeMap<String, String>();
+    nodes.forEach(node -> hostnames.put(node.getId(), node.getDescription().getHostname()));
+    return hostnames;
   }
 
   /** Follows the current tasks, and polls every second for new ones. */
@@ -152,10 +162,7 @@ final class ServiceLogsCommand extends Subcommand {
     String node =
         noResolve
             ? task.getNodeId()
-            : Lookup.NODES
-                .search(found.nodes(), task.getNodeId())
-                .map(one -> one.getDescription().getHostname())
-                .orElse(task.getNodeId());
+            : found.hostnames().getOrDefault(task.getNodeId(), task.getNodeId());
     return name
         + "."
         + slot

@@ -26,6 +26,11 @@ final class ServicePsCommand extends TasksCommand {
   }
 
   @Override
+  protected List<String> namedServices() {
+    return arguments();
+  }
+
+  @Override
   protected void print(CommandContext context, Swarm swarm) {
     List<String> missing = new ArrayList<>();
     SortedSet<String> found = new TreeSet<>();

@@ -28,17 +28,25 @@ public abstract class TasksCommand extends Subcommand {
   @Override
   public final CompletableFuture<Void> run(CommandContext context) {
     var daemon = context.daemon();
+    List<String> named = namedServices();
+    // A filter may name further services, which must be found.
+    boolean all = named.isEmpty() || !options.list().filters().get("service").isEmpty();
     return daemon
         .services()
-        .list()
+        .candidates(all ? List.of() : named)
         .thenCompose(
             services ->
                 daemon
                     .tasks()
-                    .list()
+                    .ofServices(all ? List.of() : services.stream().map(Service::getId).toList())
                     .thenCombine(
                         daemon.nodes().list(), (tasks, nodes) -> new Swarm(services, tasks, nodes)))
-        .thenAccept(all -> print(context, all));
+        .thenAccept(swarm -> print(context, swarm));
+  }
+
+  /** Returns references to the only services whose tasks are needed; empty for all. */
+  protected List<String> namedServices() {
+    return List.of();
   }
 
   /** Returns the tasks that match {@code --filter}; the node {@code self} is this node. */
