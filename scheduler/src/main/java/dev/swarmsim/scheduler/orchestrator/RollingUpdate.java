@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.UpdateConfig.FailureAction;
-import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -96,12 +95,14 @@ final class RollingUpdate {
     return phase == Phase.DONE ? Long.MAX_VALUE : Math.min(deadline, workers.deadlineNanos());
   }
 
-  void committed(long nowNanos, List<StoreEvent<?>> events) {
-    for (StoreEvent<?> event : events) {
-      event.about(ObjectKind.TASK).flatMap(StoreEvent::after).ifPresent(this::noteTask);
-      event.about(ObjectKind.TASK).ifPresent(task -> workers.taskChanged(task.object().getId()));
+  /** Records a change to a task of this service; {@link #advance} acts on it. */
+  void taskChanged(StoreEvent<Task> change) {
+    Task task = change.object();
+    boolean ended = change.after().filter(Tasks::hasEnded).isPresent();
+    if (ended && settings.failureAction() != FailureAction.CONTINUE) {
+      pendingFailures.addLast(task.getId());
     }
-    advance(nowNanos);
+    workers.taskChanged(task.getId());
   }
 
   void advance(long nowNanos) {
@@ -122,13 +123,6 @@ final class RollingUpdate {
     }
     if (phase == Phase.MONITORING) {
       monitor();
-    }
-  }
-
-  private void noteTask(Task task) {
-    boolean ours = task.getServiceId().equals(service.getId());
-    if (ours && Tasks.hasEnded(task) && settings.failureAction() != FailureAction.CONTINUE) {
-      pendingFailures.addLast(task.getId());
     }
   }
 

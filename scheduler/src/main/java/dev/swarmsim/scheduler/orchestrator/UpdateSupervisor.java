@@ -64,8 +64,16 @@ final class UpdateSupervisor {
           .about(ObjectKind.SERVICE)
           .filter(change -> change.after().isEmpty())
           .ifPresent(change -> forget(change.object().getId()));
+      event.about(ObjectKind.TASK).ifPresent(this::taskChanged);
     }
-    running().forEach(update -> update.committed(nowNanos, events));
+    wake(nowNanos);
+  }
+
+  private void taskChanged(StoreEvent<Task> change) {
+    RollingUpdate update = updates.get(change.object().getServiceId());
+    if (update != null) {
+      update.taskChanged(change);
+    }
   }
 
   void wake(long nowNanos) {

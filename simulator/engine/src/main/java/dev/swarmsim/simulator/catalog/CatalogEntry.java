@@ -10,10 +10,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,11 @@ import java.util.stream.Stream;
  * @param startupLines what its default command prints first
  */
 public record CatalogEntry(ImageConfig config, Variant variant, List<String> startupLines) {
+  private static final int MAX_PARSED = 1000;
+
+  /** Cache by name and tag, shared by all worlds. */
+  private static final Map<String, CatalogEntry> PARSED = new ConcurrentHashMap<>();
+
   /**
    * A group of tags with about the same content.
    *
@@ -86,8 +93,11 @@ public record CatalogEntry(ImageConfig config, Variant variant, List<String> sta
 
   /** Returns the facts for the most similar tag; empty if the repository is not well known. */
   public static Optional<CatalogEntry> of(ImageName name) {
+    if (PARSED.size() >= MAX_PARSED) {
+      PARSED.clear();
+    }
     return Optional.ofNullable(Resource.LINES.get(name.repository()))
-        .map(lines -> parse(lines, name.tag()));
+        .map(lines -> PARSED.computeIfAbsent(name.tagged(), unused -> parse(lines, name.tag())));
   }
 
   private static CatalogEntry parse(List<String> lines, String tag) {

@@ -83,6 +83,10 @@ final class Ledger {
     return results.get(number).outcome() == Outcome.UNDECIDED;
   }
 
+  int size() {
+    return results.size();
+  }
+
   List<CheckResult> results() {
     return List.copyOf(results);
   }

@@ -310,7 +310,7 @@ public final class ScenarioRunner {
       ledger.decide(number, Outcome.HELD, world.nowNanos(), "");
     }
     if (!broken) {
-      for (int number = 0; number < ledger.results().size(); number++) {
+      for (int number = 0; number < ledger.size(); number++) {
         if (!stoppedEarly()) {
           ledger.decide(
               number, Outcome.BROKEN, world.nowNanos(), "still unfinished when the run ended");

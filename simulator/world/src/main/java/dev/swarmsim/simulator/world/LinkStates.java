@@ -61,8 +61,12 @@ final class LinkStates {
   }
 
   private int heal(BiPredicate<DirectedLink, Hit> healed) {
+    return heal(List.copyOf(hits.keySet()), healed);
+  }
+
+  private int heal(List<DirectedLink> among, BiPredicate<DirectedLink, Hit> healed) {
     int count = 0;
-    for (DirectedLink link : List.copyOf(hits.keySet())) {
+    for (DirectedLink link : among) {
       boolean wasCut = isCut(link);
       List<Hit> left = hits.get(link).stream().filter(hit -> !healed.test(link, hit)).toList();
       if (left.size() == hits.get(link).size()) {
@@ -94,7 +98,9 @@ final class LinkStates {
 
   /** Ends one fault on one link. */
   void heal(String fault, DirectedLink link) {
-    var unused = heal((at, hit) -> at.equals(link) && hit.fault().equals(fault));
+    if (hits.containsKey(link)) {
+      var unused = heal(List.of(link), (at, hit) -> hit.fault().equals(fault));
+    }
   }
 
   /** Returns the delayed links, sorted by name. */
