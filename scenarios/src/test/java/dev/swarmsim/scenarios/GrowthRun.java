@@ -18,6 +18,8 @@ import java.util.Locale;
  * @param allocatedBytes a measure of work that does not depend on the machine's speed
  */
 record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
+  private static final String CREATE = "service create -d --constraint node.role==worker --name ";
+
   /** What happens once the swarm has formed. */
   enum Work {
     /** One service starts. */
@@ -31,7 +33,15 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     /** A service starts and is updated, a tenth at a time. */
     UPDATE,
     /** The same while explanations are collected, as in a served swarm. */
-    EXPLAINED
+    EXPLAINED,
+    /** One service starts while a condition on it is evaluated after every event. */
+    WATCHED,
+    /**
+     * Services of one task, each with a secret, are created, listed, updated and removed by name.
+     */
+    NAMED,
+    /** Standalone containers, each with a volume and a port, are run, listed and removed. */
+    STANDALONE
   }
 
   /**
@@ -77,47 +87,75 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
   private static String scenario(Work work, int workers, int tasks) {
     // Each join is one commit of about 5 ms.
     var script = new Script(5 + workers / 200);
-    String create = "service create -d --constraint node.role==worker --name ";
-    int ofWeb = tasks;
     switch (work) {
-      case START, UPDATE, EXPLAINED -> script.docker(create + "web --replicas " + tasks + " nginx");
-      case SERVICES, GLOBAL -> {
-        String mode = work == Work.GLOBAL ? " --mode global nginx" : " --replicas 10 nginx";
-        ofWeb = work == Work.GLOBAL ? workers : 10;
-        for (int i = 1; i < tasks / ofWeb; i++) {
-          script.docker(create + "web" + i + mode);
-          if (i % 3000 == 0) {
-            // More requests at one time would exceed the Engine's timeout.
-            script.second += Script.PHASE_SECONDS;
-          }
-        }
-        script.docker(create + "web" + mode);
+      case START -> start(script, tasks, "");
+      case WATCHED -> {
+        script.always = "running(web) <= " + tasks;
+        start(script, tasks, "");
       }
-      case CHURN -> {
-        script.docker("network create -d overlay --subnet 10.64.0.0/14 net");
-        script.second++;
-        script.docker(create + "web --network net --replicas " + tasks + " nginx");
-      }
-    }
-    script.awaitRunning(ofWeb);
-    if (work == Work.UPDATE || work == Work.EXPLAINED) {
-      script.docker("service update -d --force --update-parallelism " + tasks / 10 + " web");
-      // Each replaced task takes several commits.
-      script.second += Math.max(60, tasks / 150);
-      script.awaitRunning(tasks);
-    } else if (work == Work.CHURN) {
-      script.docker("node update --availability drain w1");
-      script.awaitRunning(tasks);
-      script.step("crash: m1");
-      // No count is expected here: a node that is slow to find the new leader has its tasks
-      // replaced.
-      script.second += 61;
-      script.docker("service scale -d web=" + tasks / 2);
-      script.awaitRunning(tasks / 2);
-      script.docker("service rm web");
-      script.awaitRunning(0);
+      case SERVICES -> services(script, tasks / 10, "--replicas 10", 10);
+      case GLOBAL -> services(script, tasks / workers, "--mode global", workers);
+      case UPDATE, EXPLAINED -> update(script, tasks);
+      case CHURN -> churn(script, tasks);
+      case NAMED -> named(script, tasks);
+      case STANDALONE -> standalone(script, tasks);
     }
     return script.text(workers);
+  }
+
+  private static void start(Script script, int tasks, String options) {
+    script.docker(CREATE + "web " + options + "--replicas " + tasks + " nginx");
+    script.awaitRunning(tasks);
+  }
+
+  private static void services(Script script, int count, String mode, int tasksOfEach) {
+    for (int i = 1; i < count; i++) {
+      script.docker(CREATE + "web" + i + " " + mode + " nginx");
+      if (i % 3000 == 0) {
+        // More requests at one time would exceed the Engine's timeout.
+        script.second += Script.PHASE_SECONDS;
+      }
+    }
+    script.docker(CREATE + "web " + mode + " nginx");
+    script.awaitRunning(tasksOfEach);
+  }
+
+  private static void update(Script script, int tasks) {
+    start(script, tasks, "");
+    script.docker("service update -d --force --update-parallelism " + tasks / 10 + " web");
+    // Each replaced task takes several commits.
+    script.second += Math.max(60, tasks / 150);
+    script.awaitRunning(tasks);
+  }
+
+  private static void churn(Script script, int tasks) {
+    script.docker("network create -d overlay --subnet 10.64.0.0/14 net");
+    script.second++;
+    start(script, tasks, "--network net ");
+    script.docker("node update --availability drain w1");
+    script.awaitRunning(tasks);
+    script.step("crash: m1");
+    // No count is expected here: a node that is slow to find the new leader has its tasks
+    // replaced.
+    script.second += 61;
+    script.docker("service scale -d web=" + tasks / 2);
+    script.awaitRunning(tasks / 2);
+    script.docker("service rm web");
+    script.awaitRunning(0);
+  }
+
+  private static void named(Script script, int count) {
+    script.each(count, "m2", "secret create key# - <<< hush");
+    script.each(count, "m2", CREATE + "web# --secret key# nginx");
+    script.each(count, "m2", "service ps web#");
+    script.each(count, "m2", "service update -d --force web#");
+    script.each(count, "m2", "service rm web#");
+  }
+
+  private static void standalone(Script script, int count) {
+    script.each(count, "w1", "run -d --name web# -v data#:/data -p 1#:80 nginx");
+    script.each(1, "w1", "system df -v");
+    script.each(count, "w1", "rm -f web#");
   }
 
   /** A scenario under construction. */
@@ -126,6 +164,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
 
     private final StringBuilder steps = new StringBuilder();
     private final StringBuilder expectations = new StringBuilder();
+    private String always = "";
     private int second;
 
     Script(int second) {
@@ -134,6 +173,15 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
 
     void docker(String line) {
       step("on: m2, docker: " + line);
+    }
+
+    /** Runs a command many times; {@code #} stands for a number of four digits. */
+    void each(int count, String node, String line) {
+      for (int i = 0; i < count; i++) {
+        String number = String.format(Locale.ROOT, "%04d", i);
+        step("on: " + node + ", docker: '" + line.replace("#", number) + "'");
+      }
+      second += PHASE_SECONDS;
     }
 
     void step(String action) {
@@ -155,7 +203,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
           "ends: " + second + "s",
           "steps:" + steps,
           "expect:",
-          "  at:" + expectations);
+          always.isEmpty() ? "" : "  always: [{that: '" + always + "'}]",
+          "  at:" + (expectations.isEmpty() ? " []" : expectations));
     }
   }
 }

@@ -8,7 +8,6 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.LocalImage;
-import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.ContainerJson;
@@ -63,7 +62,7 @@ public final class ContainerBackend {
 
   /** Finds a container by id, name or id prefix. */
   public Container find(String reference) {
-    return completed(Lookup.CONTAINERS.find(engine.containers(), reference));
+    return completed(engine.lifecycle().find(reference));
   }
 
   private Container completed(Container container) {

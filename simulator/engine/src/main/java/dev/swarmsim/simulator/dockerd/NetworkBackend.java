@@ -34,8 +34,16 @@ public final class NetworkBackend {
    * Returns the networks that the managers store, including their copies of the predefined ones.
    */
   public CompletableFuture<List<Network>> listInSwarm() {
+    return candidatesInSwarm(List.of());
+  }
+
+  /**
+   * Returns the swarm networks among which {@link Lookup} finds these references; all if there are
+   * none.
+   */
+  public CompletableFuture<List<Network>> candidatesInSwarm(List<String> references) {
     return control
-        .send(r -> r.getListNetworksBuilder())
+        .send(r -> r.getListNetworksBuilder().addAllReferences(references))
         .thenApply(reply -> reply.getNetworks().getNetworksList());
   }
 
@@ -48,7 +56,7 @@ public final class NetworkBackend {
   public CompletableFuture<NetworkInfo> find(String reference, String scope, boolean verbose) {
     return switch (scope) {
       case "swarm" ->
-          listInSwarm()
+          candidatesInSwarm(List.of(reference))
               .exceptionally(unavailable -> List.of())
               .thenApply(all -> Lookup.SWARM_NETWORKS.find(all, reference))
               .thenApply(network -> new NetworkInfo(network, true, Optional.empty()));
@@ -100,7 +108,7 @@ public final class NetworkBackend {
     if (customTargets(spec).findAny().isEmpty()) {
       return CompletableFuture.completedFuture(spec);
     }
-    return listInSwarm()
+    return candidatesInSwarm(customTargets(spec).toList())
         .thenApply(
             inSwarm -> {
               var resolved = spec.toBuilder();
@@ -113,10 +121,7 @@ public final class NetworkBackend {
 
   /** Resolves a spec only if it names a local network, which the managers do not know. */
   CompletableFuture<ServiceSpec> resolveIfLocal(ServiceSpec spec) {
-    boolean local =
-        customTargets(spec)
-            .anyMatch(
-                name -> networks.local().stream().map(NetworkInfo::name).anyMatch(name::equals));
+    boolean local = customTargets(spec).anyMatch(networks::hasLocal);
     return local ? resolve(spec) : CompletableFuture.completedFuture(spec);
   }
 

@@ -21,6 +21,11 @@ public interface EngineNetworks {
     return List.of();
   }
 
+  /** Returns whether one of the {@link #local} networks has this name. */
+  default boolean hasLocal(String name) {
+    return local().stream().anyMatch(network -> network.name().equals(name));
+  }
+
   /**
    * Finds a network by id, name or id prefix.
    *

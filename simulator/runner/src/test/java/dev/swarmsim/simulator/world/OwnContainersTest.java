@@ -59,6 +59,24 @@ class OwnContainersTest {
   }
 
   @Test
+  void renamingAndRemovalFreeAName() {
+    String first = run("web", SLEEPER.replace("HOST", ""));
+    got(engine().lifecycle().rename("web", "old"));
+    String second = run("web", SLEEPER.replace("HOST", ""));
+
+    assertEquals(first, now("/old").id());
+    assertEquals(second, now("web").id());
+    assertEquals(2, engine().images().find("alpine").orElseThrow().containers());
+
+    got(engine().lifecycle().remove("old", true, false));
+    got(engine().lifecycle().rename("web", "old"));
+
+    assertEquals(second, now("old").id());
+    assertEquals(1, engine().images().find("alpine").orElseThrow().containers());
+    assertThrows(EngineException.class, () -> now("web"));
+  }
+
+  @Test
   void aContainerIsMadeOnlyOfAnImageThatIsHere() {
     var plan = ContainerCreateJson.read(Json.parse("{\"Image\":\"nginx\"}"), "web");
 

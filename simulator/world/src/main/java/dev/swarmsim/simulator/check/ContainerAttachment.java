@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * A container that has started or has been connected to a network.
  *
  * @param onNode supplies the containers of its machine that may share a port or an address with it
- * @param everywhere supplies the containers of all machines
+ * @param everywhere supplies those of all machines
  */
 public record ContainerAttachment(
     long timeNanos,

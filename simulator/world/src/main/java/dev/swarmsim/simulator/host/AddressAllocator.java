@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /**
  * Allocates IP addresses for standalone containers.
@@ -14,18 +14,21 @@ import java.util.SortedSet;
  * tasks.
  */
 public final class AddressAllocator {
+  /** The offset after the network address and the gateway, even if none is configured. */
+  static final int FIRST_OFFSET = 2;
+
   private AddressAllocator() {}
 
   /**
    * Returns a free address with prefix length, such as {@code 172.17.0.2/16}, or an empty string if
    * the network has no subnet.
    *
-   * @param taken addresses in use, without prefix length
+   * @param taken whether an address, without prefix length, is in use
    * @param requested the requested address; empty for any
    * @return empty if the subnet is exhausted or the requested address is unavailable
    */
   public static Optional<String> next(
-      Network network, SortedSet<String> taken, String requested, boolean overlay) {
+      Network network, Predicate<String> taken, String requested, boolean overlay) {
     if (network.getIpam().getConfigsCount() == 0) {
       return Optional.of("");
     }
@@ -35,21 +38,19 @@ public final class AddressAllocator {
       return Optional.of("");
     }
     if (!requested.isEmpty()) {
-      boolean free = subnet.get().contains(requested) && !taken.contains(requested);
+      boolean free = subnet.get().contains(requested) && !taken.test(requested);
       return free ? Optional.of(requested + "/" + subnet.get().prefix()) : Optional.empty();
     }
     return search(subnet.get(), config.getGateway(), taken, overlay);
   }
 
   private static Optional<String> search(
-      Subnet subnet, String gateway, SortedSet<String> taken, boolean overlay) {
-    // The first address is reserved for the gateway, even if none is configured.
-    long first = 2;
+      Subnet subnet, String gateway, Predicate<String> taken, boolean overlay) {
     long last = subnet.size() - 2;
-    for (long step = 0; step <= last - first; step++) {
-      String address = subnet.address(overlay ? last - step : first + step);
+    for (long step = 0; step <= last - FIRST_OFFSET; step++) {
+      String address = subnet.address(overlay ? last - step : FIRST_OFFSET + step);
       String bare = address.substring(0, address.indexOf('/'));
-      if (!taken.contains(bare) && !bare.equals(gateway)) {
+      if (!taken.test(bare) && !bare.equals(gateway)) {
         return Optional.of(address);
       }
     }

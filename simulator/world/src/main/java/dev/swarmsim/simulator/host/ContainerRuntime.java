@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.host;
 
+import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.engine.Container;
@@ -8,7 +9,10 @@ import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +34,7 @@ public final class ContainerRuntime {
   public ContainerRuntime(MachinePlatform platform) {
     this.platform = platform;
     this.volumes = new Volumes(platform.randomStream("volumes"), platform.files());
-    this.tasks = new TaskContainers(platform, volumes, this::active);
+    this.tasks = new TaskContainers(platform, volumes, this::hostPorts);
     this.standalone = new StandaloneContainers(platform);
   }
 
@@ -65,20 +69,54 @@ public final class ContainerRuntime {
     return List.copyOf(all);
   }
 
+  /** Returns all containers, for callers that need no order. */
+  public Stream<Container> unsorted() {
+    return Stream.concat(
+        tasks.unsorted(), standalone.all().stream().map(StandaloneContainer::container));
+  }
+
   /** Returns the starting and running containers, which hold addresses and host ports. */
   public List<Container> active() {
-    return activeWithStandalone(tasks.lifecycles());
+    return activeOf(
+        tasks.lifecycles(), standalone.all().stream().map(StandaloneContainer::lifecycle));
   }
 
   /**
    * Returns those of {@link #active} that may share a host port or an address with the container.
    */
   public List<Container> competingWith(Container container) {
-    return activeWithStandalone(tasks.active().competingWith(container).stream());
+    return activeOf(
+        tasks.active().competingWith(container).stream(),
+        standalone.active().competingWith(container).stream());
   }
 
-  private List<Container> activeWithStandalone(Stream<ContainerLifecycle> ofTasks) {
-    return Stream.concat(ofTasks, standalone.all().stream().map(StandaloneContainer::lifecycle))
+  /** Returns an allocator of the host ports that are free. */
+  public HostPorts hostPorts() {
+    return new HostPorts(port -> tasks.active().holds(port) || standalone.active().holds(port));
+  }
+
+  /** Returns views of the addresses in use on a network, without prefix length; none is empty. */
+  public Stream<Set<String>> addressesOn(String networkId) {
+    return Stream.of(tasks.active(), standalone.active())
+        .map(index -> index.addressesOn(networkId))
+        .filter(addresses -> !addresses.isEmpty());
+  }
+
+  /** Returns the lowest free address of the default bridge; empty if its subnet is exhausted. */
+  public Optional<String> freeBridgeAddress(String bridgeId) {
+    int offset = AddressAllocator.FIRST_OFFSET;
+    int tried;
+    do {
+      tried = tasks.active().freeBridgeOffset(bridgeId, offset);
+      offset = standalone.active().freeBridgeOffset(bridgeId, tried);
+    } while (offset != tried);
+    Subnet subnet = LocalNetworks.BRIDGE_SUBNET;
+    return offset < subnet.size() - 1 ? Optional.of(subnet.address(offset)) : Optional.empty();
+  }
+
+  private static List<Container> activeOf(
+      Stream<ContainerLifecycle> ofTasks, Stream<ContainerLifecycle> ofStandalone) {
+    return Stream.concat(ofTasks, ofStandalone)
         .filter(ContainerLifecycle::isActive)
         .map(lifecycle -> lifecycle.container().orElseThrow())
         .toList();
@@ -102,8 +140,35 @@ public final class ContainerRuntime {
    * @throws dev.swarmsim.simulator.engine.EngineException if none or several match
    */
   public HostContainer find(String reference) {
-    return withId(Lookup.CONTAINERS.find(all(), reference).id())
+    return withId(reference).orElseGet(() -> findByNameOrPrefix(reference));
+  }
+
+  private HostContainer findByNameOrPrefix(String reference) {
+    List<Container> candidates =
+        Stream.concat(
+                tasks.unsorted(),
+                standalone.candidates(reference).map(StandaloneContainer::container))
+            .toList();
+    return withId(Lookup.CONTAINERS.find(candidates, reference).id())
         .orElseThrow(() -> Refusals.noSuchContainer(reference));
+  }
+
+  /** Returns the container with exactly this name. */
+  public Optional<Container> named(String name) {
+    return standalone
+        .named(name)
+        .map(StandaloneContainer::container)
+        .or(() -> tasks.unsorted().filter(one -> one.name().equals(name)).findFirst());
+  }
+
+  /** Returns how many containers were created from each image, by image id. */
+  public Map<String, Integer> countByImageId() {
+    var counts = new TreeMap<>(standalone.countByImageId());
+    tasks
+        .lifecycles()
+        .filter(lifecycle -> lifecycle.container().isPresent())
+        .forEach(lifecycle -> counts.merge(lifecycle.program().image().id(), 1, Integer::sum));
+    return counts;
   }
 
   /** Detaches the daemon's listeners. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -18,13 +19,12 @@ public final class HostPorts {
   private static final int FIRST_FREE = 32_768;
   private static final int LAST = 65_535;
 
-  private final TreeSet<HostModePort> taken = new TreeSet<>();
+  private final Predicate<HostModePort> inUse;
+  private final TreeSet<HostModePort> allocated = new TreeSet<>();
 
-  /** Creates an allocator in which the ports of the given containers are taken. */
-  public HostPorts(List<Container> containers) {
-    containers.stream()
-        .flatMap(container -> container.hostPorts().stream())
-        .forEach(port -> taken.add(new HostModePort(port.getProtocol(), port.getPublishedPort())));
+  /** Creates an allocator for one container, given the ports that others hold. */
+  HostPorts(Predicate<HostModePort> inUse) {
+    this.inUse = inUse;
   }
 
   /**
@@ -52,16 +52,20 @@ public final class HostPorts {
     if (given.number() == 0) {
       given = free(requested.getProtocol());
     }
-    return taken.add(given)
+    return !inUse.test(given) && allocated.add(given)
         ? Optional.of(requested.toBuilder().setPublishedPort(given.number()).build())
         : Optional.empty();
   }
 
   private HostModePort free(PortConfig.Protocol protocol) {
     int number = FIRST_FREE;
-    while (number < LAST && taken.contains(new HostModePort(protocol, number))) {
+    while (number < LAST && isTaken(new HostModePort(protocol, number))) {
       number++;
     }
     return new HostModePort(protocol, number);
+  }
+
+  private boolean isTaken(HostModePort port) {
+    return inUse.test(port) || allocated.contains(port);
   }
 }

@@ -102,6 +102,16 @@ public final class LocalNetworks {
     return List.copyOf(byName.values());
   }
 
+  /** Returns whether one of the {@link #own} networks has this name. */
+  public boolean has(String name) {
+    return byName.containsKey(name);
+  }
+
+  /** Returns the network of containers that name none. */
+  public Network defaultBridge() {
+    return byName.get("bridge");
+  }
+
   /** Returns the attached overlays, sorted by id. */
   public List<Overlay> overlays() {
     return List.copyOf(overlays.values());

@@ -3,18 +3,29 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineException;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The standalone containers of one machine: those that belong to no swarm task. */
 public final class StandaloneContainers {
   private static final int UNAVAILABLE = 503;
 
   private final ContainerPlatform platform;
-  private final List<StandaloneContainer> containers = new ArrayList<>();
+  private final ActiveContainers active = new ActiveContainers((container, by) -> {});
+
+  /** By id, oldest first. */
+  private final Map<String, StandaloneContainer> containers = new LinkedHashMap<>();
+
+  private final Map<String, StandaloneContainer> byName = new HashMap<>();
+  private final Map<String, Integer> countByImageId = new TreeMap<>();
   private final RandomGenerator names;
   private Listener listener = Listener.NONE;
   private int created;
@@ -72,14 +83,10 @@ public final class StandaloneContainers {
   /** Generates an unused container name. */
   public String freeName() {
     String name = ContainerNames.draw(names);
-    while (named(name)) {
+    while (byName.containsKey(name)) {
       name = ContainerNames.draw(names);
     }
     return name;
-  }
-
-  private boolean named(String name) {
-    return containers.stream().anyMatch(own -> own.exists() && own.container().name().equals(name));
   }
 
   /** Creates a container without starting it. */
@@ -106,27 +113,64 @@ public final class StandaloneContainers {
                 listener.onAutoRemove(container);
               }
             });
+    own.lifecycle().onChange(() -> active.update(own.lifecycle()));
     return own.create(platform.command(plan.task()))
         .thenApply(
             done -> {
-              containers.add(own);
+              containers.put(own.container().id(), own);
+              byName.put(own.container().name(), own);
+              countImage(own, 1);
               return own;
             });
   }
 
   /** Returns all standalone containers, oldest first. */
   public List<StandaloneContainer> all() {
-    return List.copyOf(containers);
+    return List.copyOf(containers.values());
   }
 
   /** Returns the container with this full id. */
   public Optional<StandaloneContainer> of(String id) {
-    return containers.stream().filter(own -> own.container().id().equals(id)).findFirst();
+    return Optional.ofNullable(containers.get(id));
+  }
+
+  /** Returns the containers that a reference may name: all, unless one has that name. */
+  Stream<StandaloneContainer> candidates(String reference) {
+    String name = reference.startsWith("/") ? reference.substring(1) : reference;
+    return named(name).map(Stream::of).orElseGet(containers.values()::stream);
+  }
+
+  Optional<StandaloneContainer> named(String name) {
+    return Optional.ofNullable(byName.get(name));
+  }
+
+  ActiveContainers active() {
+    return active;
+  }
+
+  /** Returns how many containers were created from each image, by image id. */
+  Map<String, Integer> countByImageId() {
+    return Collections.unmodifiableMap(countByImageId);
+  }
+
+  private void countImage(StandaloneContainer own, int by) {
+    countByImageId.merge(
+        own.lifecycle().program().image().id(), by, (a, b) -> a + b == 0 ? null : a + b);
+  }
+
+  /** Gives a container a name that is free. */
+  public void rename(StandaloneContainer own, String name) {
+    byName.remove(own.container().name(), own);
+    own.edit(known -> known.with(known.own().orElseThrow().named(name)));
+    byName.put(name, own);
   }
 
   /** Removes a container, even if it is running. */
   public void remove(StandaloneContainer own) {
-    containers.remove(own);
+    if (containers.remove(own.container().id(), own)) {
+      byName.remove(own.container().name(), own);
+      countImage(own, -1);
+    }
     own.remove();
   }
 
@@ -136,8 +180,8 @@ public final class StandaloneContainers {
    * @return the number of containers that were running
    */
   public int end(int exitCode) {
-    int ran = (int) containers.stream().filter(own -> own.container().state().alive()).count();
-    containers.forEach(own -> own.end(exitCode));
+    int ran = (int) all().stream().filter(own -> own.container().state().alive()).count();
+    all().forEach(own -> own.end(exitCode));
     return ran;
   }
 
@@ -157,7 +201,6 @@ public final class StandaloneContainers {
 
   /** Removes all containers when the machine is replaced. */
   public void wipe() {
-    containers.forEach(StandaloneContainer::remove);
-    containers.clear();
+    all().forEach(this::remove);
   }
 }

@@ -25,9 +25,13 @@ public final class TaskContainers {
   private final ContainerPlatform platform;
   private final ContainerHost host;
   private final Volumes volumes;
-  private final ActiveTaskIndex active = new ActiveTaskIndex();
-  private final Supplier<List<Container>> activeContainers;
+  private final RunningTasks running = new RunningTasks();
+  private final ActiveContainers active = new ActiveContainers(running::count);
+  private final Supplier<HostPorts> hostPorts;
   private final TreeMap<String, ContainerLifecycle> byTask = new TreeMap<>();
+
+  /** Looked up only, never iterated. */
+  private final Map<String, ContainerLifecycle> byContainerId = new HashMap<>();
 
   /** The number of containers created on this machine for each service slot. */
   private final Map<String, Integer> countBySlot = new HashMap<>();
@@ -38,15 +42,14 @@ public final class TaskContainers {
   /**
    * Creates an empty set of task containers.
    *
-   * @param activeContainers supplies the machine's starting and running containers, to find free
-   *     ports
+   * @param hostPorts supplies an allocator of the machine's free ports
    */
   public TaskContainers(
-      ContainerPlatform platform, Volumes volumes, Supplier<List<Container>> activeContainers) {
+      ContainerPlatform platform, Volumes volumes, Supplier<HostPorts> hostPorts) {
     this.platform = platform;
     this.host = platform.containerHost(this::onEvent, task -> {}, task -> payloads.apply(task));
     this.volumes = volumes;
-    this.activeContainers = activeContainers;
+    this.hostPorts = hostPorts;
   }
 
   /**
@@ -66,9 +69,14 @@ public final class TaskContainers {
 
   private void onEvent(ContainerEvent event) {
     if (event instanceof ContainerEvent.Prepared(var taskId)) {
-      of(taskId).ifPresent(this::createVolumes);
+      of(taskId).ifPresent(this::created);
     }
     listener.accept(event);
+  }
+
+  private void created(Container container) {
+    byContainerId.put(container.id(), byTask.get(container.task().getId()));
+    createVolumes(container);
   }
 
   /** Creates the container's named volumes if they do not exist. */
@@ -87,8 +95,7 @@ public final class TaskContainers {
       return;
     }
     List<PortConfig> ports =
-        new HostPorts(activeContainers.get())
-            .allocateAll(container, lifecycle.task().getEndpoint().getPortsList());
+        hostPorts.get().allocateAll(container, lifecycle.task().getEndpoint().getPortsList());
     Task.Builder task = container.task().toBuilder();
     task.getEndpointBuilder().clearPorts().addAllPorts(ports);
     lifecycle.edit(known -> known.with(task.build()));
@@ -106,7 +113,7 @@ public final class TaskContainers {
   /** Takes over the container of an imported task; see {@link ContainerLifecycle#adopt}. */
   public void adopt(Task task, OptionalLong startedNanos) {
     lifecycle(task).adopt(platform.command(task), startedNanos);
-    of(task.getId()).ifPresent(this::createVolumes);
+    of(task.getId()).ifPresent(this::created);
   }
 
   private ContainerLifecycle lifecycle(Task task) {
@@ -124,8 +131,13 @@ public final class TaskContainers {
   }
 
   /** Returns the index of the containers that are starting, running or paused. */
-  public ActiveTaskIndex active() {
+  public ActiveContainers active() {
     return active;
+  }
+
+  /** Returns the numbers of running containers. */
+  public RunningTasks runningCounts() {
+    return running;
   }
 
   /** Replaces the state of an existing container. */
@@ -160,6 +172,7 @@ public final class TaskContainers {
   public void remove(String taskId) {
     ContainerLifecycle lifecycle = byTask.remove(taskId);
     if (lifecycle != null) {
+      lifecycle.container().map(Container::id).ifPresent(byContainerId::remove);
       lifecycle.end(ContainerLifecycle.KILLED, false);
     }
   }
@@ -171,8 +184,7 @@ public final class TaskContainers {
 
   /** Returns all task containers, newest first. */
   public List<Container> all() {
-    return byTask.values().stream()
-        .flatMap(lifecycle -> lifecycle.container().stream())
+    return unsorted()
         .sorted(
             Comparator.comparingLong(Container::createdAtNanos)
                 .reversed()
@@ -180,13 +192,13 @@ public final class TaskContainers {
         .toList();
   }
 
+  Stream<Container> unsorted() {
+    return byTask.values().stream().flatMap(lifecycle -> lifecycle.container().stream());
+  }
+
   /** Returns the container with this full id. */
   public Optional<TaskContainer> withId(String containerId) {
-    return byTask.values().stream()
-        .filter(
-            lifecycle -> lifecycle.container().filter(c -> c.id().equals(containerId)).isPresent())
-        .findFirst()
-        .map(TaskContainer::new);
+    return Optional.ofNullable(byContainerId.get(containerId)).map(TaskContainer::new);
   }
 
   /**
@@ -226,6 +238,7 @@ public final class TaskContainers {
   public void forget() {
     var unused = end(ContainerLifecycle.KILLED);
     byTask.clear();
+    byContainerId.clear();
   }
 
   Optional<ContainerLifecycle> lifecycleOf(String taskId) {

@@ -13,7 +13,6 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -131,14 +130,9 @@ public final class WorldFacts implements Facts {
 
   @Override
   public int running(Optional<String> service, Optional<String> node) {
-    int running = 0;
-    for (String name : node.map(List::of).orElse(world.names())) {
-      Machine machine = world.machine(name);
-      if (machine.powered()) {
-        running += machine.containers().tasks().active().running(service);
-      }
-    }
-    return running;
+    return node.map(name -> world.machine(name).containers().tasks().runningCounts())
+        .orElse(world.machines().running())
+        .of(service);
   }
 
   @Override

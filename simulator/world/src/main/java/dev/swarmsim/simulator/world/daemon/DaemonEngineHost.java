@@ -10,8 +10,10 @@ import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.engine.EventLog;
 import dev.swarmsim.simulator.world.engine.KnownTask;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Gives the local parts of an Engine access to their daemon process and to other machines. */
 final class DaemonEngineHost implements EngineHost {
@@ -84,10 +86,8 @@ final class DaemonEngineHost implements EngineHost {
   }
 
   @Override
-  public List<Container> containersEverywhere() {
-    return daemon.world().machines().all().stream()
-        .flatMap(machine -> machine.containers().active().stream())
-        .toList();
+  public Stream<ContainerRuntime> containersEverywhere() {
+    return daemon.world().machines().all().stream().map(Machine::containers);
   }
 
   @Override
@@ -117,6 +117,9 @@ final class DaemonEngineHost implements EngineHost {
                 hostname(),
                 container,
                 () -> containers().competingWith(container),
-                this::containersEverywhere));
+                () ->
+                    containersEverywhere()
+                        .flatMap(each -> each.competingWith(container).stream())
+                        .toList()));
   }
 }

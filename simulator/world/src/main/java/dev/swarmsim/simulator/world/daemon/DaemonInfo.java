@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.world.daemon;
 
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.world.manager.Manager;
@@ -45,8 +44,8 @@ final class DaemonInfo {
         saved.map(known -> managers(daemon.world(), known)).orElse(List.of()),
         AgentHost.description(daemon.machine()),
         EngineInfo.SERVER_VERSION,
-        running(daemon),
-        stopped(daemon));
+        count(daemon, /* alive= */ true),
+        count(daemon, /* alive= */ false));
   }
 
   private static String state(Daemon daemon) {
@@ -81,16 +80,17 @@ final class DaemonInfo {
         List.of(),
         AgentHost.description(daemon.machine()),
         EngineInfo.SERVER_VERSION,
-        running(daemon),
-        stopped(daemon));
+        count(daemon, /* alive= */ true),
+        count(daemon, /* alive= */ false));
   }
 
-  private static int running(Daemon daemon) {
-    List<Container> all = daemon.machine().containers().all();
-    return (int) all.stream().filter(container -> container.state().alive()).count();
-  }
-
-  private static int stopped(Daemon daemon) {
-    return daemon.machine().containers().all().size() - running(daemon);
+  private static int count(Daemon daemon, boolean alive) {
+    return (int)
+        daemon
+            .machine()
+            .containers()
+            .unsorted()
+            .filter(one -> one.state().alive() == alive)
+            .count();
   }
 }

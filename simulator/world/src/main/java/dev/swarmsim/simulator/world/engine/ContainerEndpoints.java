@@ -12,15 +12,14 @@ import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.host.AddressAllocator;
-import dev.swarmsim.simulator.host.HostPorts;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Assigns networks, addresses and host ports to standalone containers. */
 final class ContainerEndpoints {
@@ -83,7 +82,7 @@ final class ContainerEndpoints {
 
   private CompletableFuture<NetworkInfo> network(String reference) {
     String name = reference.isEmpty() || reference.equals("default") ? "bridge" : reference;
-    return networks.find(name, false);
+    return networks.identify(name);
   }
 
   private static NetworkAttachment attachment(NetworkInfo network, Map<?, ?> endpoint) {
@@ -124,9 +123,7 @@ final class ContainerEndpoints {
 
   /** Rejects a swarm network that is not attachable. Docker checks at start, not at create. */
   private void requireAttachable(Network network) {
-    boolean ofMachine =
-        host.networks().own().stream().anyMatch(own -> own.getId().equals(network.getId()));
-    if (!ofMachine && !network.getSpec().getAttachable()) {
+    if (!isLocal(network) && !network.getSpec().getAttachable()) {
       throw ContainerRefusals.notAttachable(network.getSpec().getAnnotations().getName());
     }
   }
@@ -135,36 +132,38 @@ final class ContainerEndpoints {
     String before = attachment.getAddressesCount() == 0 ? "" : attachment.getAddresses(0);
     String requested =
         before.contains("/") ? staticAddress(container, attachment.getNetwork()) : before;
-    return AddressAllocator.next(
-            attachment.getNetwork(),
-            taken(attachment.getNetwork().getId(), container),
-            requested,
-            Networks.OVERLAY.equals(attachment.getNetwork().getDriverState().getName()))
+    return freeAddress(attachment.getNetwork(), requested)
         .orElseThrow(
             () ->
                 ContainerRefusals.noAddress(
                     attachment.getNetwork().getSpec().getAnnotations().getName()));
   }
 
-  /** Returns the addresses of the other active containers on a network, on all machines. */
-  private SortedSet<String> taken(String networkId, Container except) {
-    var taken = new TreeSet<String>();
-    for (Container container : host.containersEverywhere()) {
-      boolean holds = !container.id().equals(except.id());
-      for (NetworkAttachment at : container.task().getNetworksList()) {
-        if (holds && at.getNetwork().getId().equals(networkId) && at.getAddressesCount() > 0) {
-          taken.add(at.getAddresses(0).split("/", 2)[0]);
-        }
-      }
+  private Optional<String> freeAddress(Network network, String requested) {
+    if (requested.isEmpty() && network.getId().equals(host.networks().defaultBridge().getId())) {
+      return host.containers().freeBridgeAddress(network.getId());
     }
-    return taken;
+    List<Set<String>> taken =
+        (isLocal(network) ? Stream.of(host.containers()) : host.containersEverywhere())
+            .flatMap(containers -> containers.addressesOn(network.getId()))
+            .toList();
+    return AddressAllocator.next(
+        network,
+        address -> taken.stream().anyMatch(addresses -> addresses.contains(address)),
+        requested,
+        Networks.OVERLAY.equals(network.getDriverState().getName()));
+  }
+
+  private boolean isLocal(Network network) {
+    return host.networks().own().stream().anyMatch(own -> own.getId().equals(network.getId()));
   }
 
   private Endpoint ports(Container container) {
     Endpoint requested = container.own().orElseThrow().task().getEndpoint();
     return requested.toBuilder()
         .addAllPorts(
-            new HostPorts(host.containers().active())
+            host.containers()
+                .hostPorts()
                 .allocateAll(container, requested.getSpec().getPortsList()))
         .build();
   }
@@ -205,7 +204,7 @@ final class ContainerEndpoints {
 
   CompletableFuture<Void> disconnect(String network, StandaloneContainer own) {
     return networks
-        .find(network, false)
+        .identify(network)
         .thenAccept(
             found -> {
               NetworkAttachment attachment =

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The view that Engine operations have of their daemon, its machine and the other machines. */
 public interface EngineHost {
@@ -52,8 +53,8 @@ public interface EngineHost {
   /** Returns whether the node's manager is running. */
   boolean managerRuns();
 
-  /** Returns the starting and running containers of all machines. */
-  List<Container> containersEverywhere();
+  /** Returns the containers of each machine of the world. */
+  Stream<ContainerRuntime> containersEverywhere();
 
   /** Returns the machines that are reachable over an overlay network, including this one. */
   List<String> peersOn(String networkId);

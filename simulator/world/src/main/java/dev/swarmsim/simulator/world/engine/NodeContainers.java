@@ -145,10 +145,9 @@ public final class NodeContainers implements EngineContainers {
     if (!name.matches(NAME)) {
       throw ContainerRefusals.badName(name);
     }
-    for (Container other : containers().all()) {
-      if (other.name().equals(name)) {
-        throw ContainerRefusals.nameTaken(name, other.id());
-      }
+    Optional<Container> holder = containers().named(name);
+    if (holder.isPresent()) {
+      throw ContainerRefusals.nameTaken(name, holder.get().id());
     }
   }
 
@@ -328,7 +327,7 @@ public final class NodeContainers implements EngineContainers {
           StandaloneContainer container = own(reference, "rename");
           checkName(name);
           String before = container.container().name();
-          container.edit(known -> known.with(known.own().orElseThrow().named(name)));
+          own().rename(container, name);
           events.publish(container.container(), "rename", Map.of("oldName", "/" + before));
           return null;
         });

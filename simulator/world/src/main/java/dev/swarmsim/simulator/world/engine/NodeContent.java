@@ -13,9 +13,9 @@ import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -55,12 +55,7 @@ public final class NodeContent implements EngineContent {
             store().images(host.nowNanos()).stream()
                 .map(ImageStore.StoredImage::parentId)
                 .toList());
-    var users = new TreeMap<String, Integer>();
-    host.containers()
-        .all()
-        .forEach(
-            container ->
-                imageOf(container).ifPresent(image -> users.merge(image.id(), 1, Integer::sum)));
+    Map<String, Integer> users = host.containers().countByImageId();
     return stored -> {
       Image image = stored.image();
       // Nothing is known about such an image, not even its age.

@@ -17,10 +17,10 @@ import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.LocalNetworks;
 import dev.swarmsim.simulator.scenario.InstalledPlugin;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -50,7 +50,8 @@ public final class NodeNetworks implements EngineNetworks {
 
   @Override
   public CompletableFuture<List<NetworkInfo>> list() {
-    return ofSwarm().thenApply(this::merged);
+    return ofSwarm(List.of())
+        .thenApply(all -> merged(all, overlay -> here(overlay, false), this::here));
   }
 
   @Override
@@ -58,15 +59,25 @@ public final class NodeNetworks implements EngineNetworks {
     return onMachine().own().stream().map(this::here).toList();
   }
 
-  /** Lists the swarm's networks, or none if the request to the managers fails. */
-  private CompletableFuture<List<Network>> ofSwarm() {
+  @Override
+  public boolean hasLocal(String name) {
+    return onMachine().has(name);
+  }
+
+  /**
+   * Lists the swarm's networks, or none if the request to the managers fails.
+   *
+   * @param references narrow the list to the networks that they may name; empty for all
+   */
+  private CompletableFuture<List<Network>> ofSwarm(List<String> references) {
     if (!host.managerRuns()) {
       return CompletableFuture.completedFuture(List.of());
     }
     return swarm
         .apply(
             ControlRequest.newBuilder()
-                .setListNetworks(ControlRequest.ListNetworks.getDefaultInstance())
+                .setListNetworks(
+                    ControlRequest.ListNetworks.newBuilder().addAllReferences(references))
                 .build())
         .handle(
             (reply, failure) ->
@@ -75,29 +86,58 @@ public final class NodeNetworks implements EngineNetworks {
   }
 
   /** Merges the swarm's networks with this node's overlays and local networks. */
-  private List<NetworkInfo> merged(List<Network> ofSwarm) {
-    var all = new ArrayList<NetworkInfo>();
-    ofSwarm.forEach(network -> all.add(new NetworkInfo(network, true, Optional.empty())));
-    for (LocalNetworks.Overlay overlay : onMachine().overlays()) {
-      if (all.stream().noneMatch(known -> known.id().equals(overlay.network().getId()))) {
-        all.add(here(overlay, false));
-      }
+  private List<NetworkInfo> merged(
+      List<Network> ofSwarm,
+      Function<LocalNetworks.Overlay, NetworkInfo> describeOverlay,
+      Function<Network, NetworkInfo> describeLocal) {
+    var all = new LinkedHashMap<String, NetworkInfo>();
+    for (Network network : ofSwarm) {
+      all.put(network.getId(), new NetworkInfo(network, true, Optional.empty()));
     }
-    all.addAll(local());
-    return List.copyOf(all);
+    for (LocalNetworks.Overlay overlay : onMachine().overlays()) {
+      all.computeIfAbsent(overlay.network().getId(), id -> describeOverlay.apply(overlay));
+    }
+    onMachine().own().forEach(own -> all.put(own.getId(), describeLocal.apply(own)));
+    return List.copyOf(all.values());
+  }
+
+  /** Lists the networks that a reference may name, without reading their containers. */
+  private CompletableFuture<List<NetworkInfo>> candidates(String reference) {
+    return ofSwarm(List.of(reference))
+        .thenApply(
+            all ->
+                merged(
+                    all,
+                    overlay -> new NetworkInfo(overlay.network(), true, Optional.empty()),
+                    own -> new NetworkInfo(own, false, Optional.empty())));
+  }
+
+  /** Like {@link #find}, but without the network's state on this node. */
+  CompletableFuture<NetworkInfo> identify(String reference) {
+    return candidates(reference)
+        .thenApply(
+            all -> {
+              NetworkInfo found = Lookup.NETWORKS.find(all, reference);
+              return onMachine()
+                  .overlay(found.id())
+                  .map(here -> new NetworkInfo(here.network(), true, Optional.empty()))
+                  .orElse(found);
+            });
   }
 
   @Override
   public CompletableFuture<NetworkInfo> find(String reference, boolean verbose) {
-    return ofSwarm()
+    return identify(reference)
         .thenApply(
-            all -> {
-              NetworkInfo found = Lookup.NETWORKS.find(merged(all), reference);
-              return onMachine()
-                  .overlay(found.id())
-                  .map(here -> here(here, verbose))
-                  .orElseGet(() -> withStandaloneContainers(found));
-            });
+            found ->
+                onMachine()
+                    .overlay(found.id())
+                    .map(overlay -> here(overlay, verbose))
+                    .orElseGet(
+                        () ->
+                            found.swarm()
+                                ? withStandaloneContainers(found)
+                                : here(found.network())));
   }
 
   /** Adds the local endpoints to an overlay that no task on this node uses. */
@@ -133,7 +173,7 @@ public final class NodeNetworks implements EngineNetworks {
     return new NetworkInfo.Attachment(
         "ingress-sbox",
         "gateway_ingress-sbox",
-        AddressAllocator.next(bridge, new TreeSet<>(), "", false).orElse(""));
+        AddressAllocator.next(bridge, address -> false, "", false).orElse(""));
   }
 
   /**
@@ -215,7 +255,7 @@ public final class NodeNetworks implements EngineNetworks {
     if (LocalNetworks.isPredefined(name)) {
       return CompletableFuture.failedFuture(Refusals.predefinedName(name));
     }
-    return list()
+    return candidates(name)
         .thenCompose(
             all -> {
               if (all.stream().anyMatch(network -> network.name().equals(name))) {
@@ -272,7 +312,7 @@ public final class NodeNetworks implements EngineNetworks {
 
   @Override
   public CompletableFuture<Void> remove(String reference) {
-    return ofSwarm().thenCompose(all -> remove(Lookup.NETWORKS.find(merged(all), reference)));
+    return candidates(reference).thenCompose(all -> remove(Lookup.NETWORKS.find(all, reference)));
   }
 
   private CompletableFuture<Void> remove(NetworkInfo network) {
@@ -323,7 +363,7 @@ public final class NodeNetworks implements EngineNetworks {
 
   @Override
   public CompletableFuture<List<String>> prune(Predicate<NetworkInfo> filter) {
-    return ofSwarm()
+    return ofSwarm(List.of())
         .thenCompose(
             all -> {
               var removed = new ArrayList<String>();

@@ -30,10 +30,21 @@ public final class NodeVolumes implements EngineVolumes {
 
   @Override
   public List<VolumeInfo> list() {
-    return volumes().all().stream().map(this::counted).toList();
+    Map<String, Integer> users = countUsers();
+    return volumes().all().stream().map(volume -> counted(volume, users)).toList();
   }
 
-  private VolumeInfo counted(VolumeInfo volume) {
+  /** Returns the number of containers that mount each volume. */
+  private Map<String, Integer> countUsers() {
+    var users = new TreeMap<String, Integer>();
+    host.containers()
+        .unsorted()
+        .flatMap(container -> mounts(container).stream().distinct())
+        .forEach(name -> users.merge(name, 1, Integer::sum));
+    return users;
+  }
+
+  private static VolumeInfo counted(VolumeInfo volume, Map<String, Integer> users) {
     return new VolumeInfo(
         volume.name(),
         volume.driver(),
@@ -41,7 +52,7 @@ public final class NodeVolumes implements EngineVolumes {
         volume.options(),
         volume.anonymous(),
         volume.createdAtNanos(),
-        users(host.containers(), volume.name()).size());
+        users.getOrDefault(volume.name(), 0));
   }
 
   private static List<Container> users(ContainerRuntime containers, String name) {
@@ -59,7 +70,7 @@ public final class NodeVolumes implements EngineVolumes {
   public VolumeInfo find(String name) {
     return volumes()
         .of(name)
-        .map(this::counted)
+        .map(volume -> counted(volume, countUsers()))
         .orElseThrow(() -> ContainerRefusals.noSuchVolume(name));
   }
 
@@ -79,11 +90,12 @@ public final class NodeVolumes implements EngineVolumes {
     }
     var requested =
         new VolumeInfo(chosen, resolved, labels, options, anonymous, host.nowNanos(), 0);
+    boolean isNew = volumes().of(chosen).isEmpty();
     VolumeInfo kept = volumes().addIfAbsent(requested);
     if (kept.equals(requested)) {
       publish("create", kept);
     }
-    return counted(kept);
+    return isNew ? kept : counted(kept, countUsers());
   }
 
   private void publish(String action, VolumeInfo volume) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.simulator.container.RegistryDirectory;
+import dev.swarmsim.simulator.host.RunningTasks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,14 +14,21 @@ import java.util.TreeSet;
 /** The machines of a world, with lookup by name and by address. */
 public final class Machines {
   private final RegistryDirectory registries = new RegistryDirectory();
+  private final RunningTasks running = new RunningTasks();
   private final Map<String, Machine> machines = new HashMap<>();
 
   private final List<Machine> inPlanOrder = new ArrayList<>();
 
   public void add(Machine machine) {
     machine.containers().platform().share(registries);
+    machine.containers().tasks().runningCounts().addTo(running);
     inPlanOrder.add(machine);
     machines.put(machine.hostname(), machine);
+  }
+
+  /** Returns the numbers of running task containers on all machines. */
+  public RunningTasks running() {
+    return running;
   }
 
   /** Returns all machines in the order of the plan. */

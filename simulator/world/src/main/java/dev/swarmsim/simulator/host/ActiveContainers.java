@@ -2,28 +2,32 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /**
- * Index of a machine's starting, running and paused task containers, so that starting one costs the
- * same however many there are.
+ * Index of starting, running and paused containers, so that starting one costs the same however
+ * many there are. A machine has one for its tasks and one for its standalone containers.
  */
-public final class ActiveTaskIndex {
+public final class ActiveContainers {
   private final IdentityHashMap<ContainerLifecycle, Container> indexed = new IdentityHashMap<>(2);
-  private final Map<String, ContainerLifecycle> withHostPorts = new TreeMap<>();
+  private final Map<HostModePort, List<ContainerLifecycle>> byHostPort = new HashMap<>();
   private final Map<String, NetworkUse> byNetwork = new HashMap<>();
-  private final Map<String, Integer> runningByService = new HashMap<>();
+  private final ObjIntConsumer<Container> counter;
 
   private static final class NetworkUse {
     private final Map<String, List<ContainerLifecycle>> byAddress = new HashMap<>();
@@ -32,7 +36,14 @@ public final class ActiveTaskIndex {
     private final BitSet bridgeOffsets = new BitSet();
   }
 
-  ActiveTaskIndex() {}
+  /**
+   * Creates an empty index.
+   *
+   * @param counter receives each container that enters the index with 1, and that leaves it with -1
+   */
+  ActiveContainers(ObjIntConsumer<Container> counter) {
+    this.counter = counter;
+  }
 
   @SuppressWarnings("ReferenceEquality") // An equal copy is only indexed again.
   void update(ContainerLifecycle lifecycle) {
@@ -40,31 +51,22 @@ public final class ActiveTaskIndex {
     Container before = now == null ? indexed.remove(lifecycle) : indexed.put(lifecycle, now);
     boolean sameEndpoints = before != null && now != null && before.task() == now.task();
     if (before != null) {
-      count(before, -1);
+      counter.accept(before, -1);
       if (!sameEndpoints) {
-        removeEndpoints(lifecycle, before.task());
+        removeEndpoints(lifecycle, before);
       }
     }
     if (now != null) {
-      count(now, 1);
+      counter.accept(now, 1);
       if (!sameEndpoints) {
         addEndpoints(lifecycle, now);
       }
     }
   }
 
-  private void count(Container container, int by) {
-    if (container.state() == Container.State.RUNNING) {
-      runningByService.merge(
-          container.task().getServiceAnnotations().getName(),
-          by,
-          (a, b) -> a + b == 0 ? null : a + b);
-    }
-  }
-
   private void addEndpoints(ContainerLifecycle lifecycle, Container container) {
-    if (!container.hostPorts().isEmpty()) {
-      withHostPorts.put(container.task().getId(), lifecycle);
+    for (HostModePort port : HostModePort.of(container.task())) {
+      byHostPort.computeIfAbsent(port, key -> new ArrayList<>(1)).add(lifecycle);
     }
     eachAddress(
         container.task(),
@@ -77,10 +79,16 @@ public final class ActiveTaskIndex {
         });
   }
 
-  private void removeEndpoints(ContainerLifecycle lifecycle, Task task) {
-    withHostPorts.remove(task.getId());
+  private void removeEndpoints(ContainerLifecycle lifecycle, Container container) {
+    for (HostModePort port : HostModePort.of(container.task())) {
+      List<ContainerLifecycle> holders = byHostPort.get(port);
+      holders.remove(lifecycle);
+      if (holders.isEmpty()) {
+        byHostPort.remove(port);
+      }
+    }
     eachAddress(
-        task,
+        container.task(),
         (networkId, address) -> {
           NetworkUse use = byNetwork.get(networkId);
           List<ContainerLifecycle> holders = use.byAddress.get(address);
@@ -97,6 +105,10 @@ public final class ActiveTaskIndex {
         });
   }
 
+  boolean holds(HostModePort port) {
+    return byHostPort.containsKey(port);
+  }
+
   /** Passes each network id and address, without prefix length. */
   private static void eachAddress(Task task, BiConsumer<String, String> action) {
     for (NetworkAttachment attachment : task.getNetworksList()) {
@@ -108,11 +120,10 @@ public final class ActiveTaskIndex {
     }
   }
 
-  /** Counts the running containers of the named service, or of all services. */
-  public int running(Optional<String> service) {
-    return service.isPresent()
-        ? runningByService.getOrDefault(service.get(), 0)
-        : runningByService.values().stream().mapToInt(Integer::intValue).sum();
+  /** Returns a view of the addresses in use on a network, without prefix length. */
+  Set<String> addressesOn(String networkId) {
+    NetworkUse use = byNetwork.get(networkId);
+    return use == null ? Set.of() : Collections.unmodifiableSet(use.byAddress.keySet());
   }
 
   /** Whether a running or paused container has an address on the network. */
@@ -123,30 +134,28 @@ public final class ActiveTaskIndex {
   }
 
   /**
-   * Returns the lowest offset in the default bridge's subnet, at least {@code from}, that no task
-   * uses.
+   * Returns the lowest offset in the default bridge's subnet, at least {@code from}, that is free
+   * here.
    */
-  public int freeBridgeOffset(String bridgeId, int from) {
+  int freeBridgeOffset(String bridgeId, int from) {
     NetworkUse use = byNetwork.get(bridgeId);
     return use == null ? from : use.bridgeOffsets.nextClearBit(from);
   }
 
-  /**
-   * Returns the containers that may share a host port or an address with the given one, by task id.
-   */
+  /** Returns the containers that may share a host port or an address with the given one, by id. */
   Collection<ContainerLifecycle> competingWith(Container container) {
     var found = new TreeMap<String, ContainerLifecycle>();
-    if (!container.hostPorts().isEmpty()) {
-      found.putAll(withHostPorts);
+    Consumer<ContainerLifecycle> add =
+        holder -> found.put(holder.container().orElseThrow().id(), holder);
+    for (HostModePort port : HostModePort.of(container.task())) {
+      byHostPort.getOrDefault(port, List.of()).forEach(add);
     }
     eachAddress(
         container.task(),
         (networkId, address) -> {
           NetworkUse use = byNetwork.get(networkId);
           if (use != null) {
-            use.byAddress
-                .getOrDefault(address, List.of())
-                .forEach(holder -> found.put(holder.task().getId(), holder));
+            use.byAddress.getOrDefault(address, List.of()).forEach(add);
           }
         });
     return found.values();
