@@ -8,7 +8,9 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.why.Chronicle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The cost of one large world with all checks, from boot. The benchmark scripts run this file with
@@ -36,6 +38,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     EXPLAINED,
     /** One service starts while a condition on it is evaluated after every event. */
     WATCHED,
+    /** One service starts; half of the workers are cut off, and return. */
+    PARTITIONED,
     /**
      * Services of one task, each with a secret, are created, listed, updated and removed by name.
      */
@@ -97,6 +101,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       case GLOBAL -> services(script, tasks / workers, "--mode global", workers);
       case UPDATE, EXPLAINED -> update(script, tasks);
       case CHURN -> churn(script, tasks);
+      case PARTITIONED -> partition(script, workers, tasks);
       case NAMED -> named(script, tasks);
       case STANDALONE -> standalone(script, tasks);
     }
@@ -142,6 +147,14 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     script.awaitRunning(tasks / 2);
     script.docker("service rm web");
     script.awaitRunning(0);
+  }
+
+  private static void partition(Script script, int workers, int tasks) {
+    start(script, tasks, "");
+    List<String> half = IntStream.rangeClosed(1, workers / 2).mapToObj(i -> "w" + i).toList();
+    script.step("isolate: " + half + ", for: 40s");
+    script.second += 90;
+    script.awaitRunning(tasks);
   }
 
   private static void named(Script script, int count) {

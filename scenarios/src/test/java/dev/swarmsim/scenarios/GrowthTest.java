@@ -22,7 +22,8 @@ class GrowthTest {
     "EXPLAINED, 30, 30, 2000, c1ef6d1d12d8ac4e",
     "GLOBAL, 75, 300, 1500, 0943cea13c8480d6",
     "NAMED, 10, 10, 600, 56184c2f629d6d0c",
-    "STANDALONE, 1, 1, 400, 827badf19a59d2ce"
+    "STANDALONE, 1, 1, 400, 827badf19a59d2ce",
+    "PARTITIONED, 100, 400, 400, ddcc16990dacc0f5"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(
       GrowthRun.Work work, int fewWorkers, int workers, int tasks, String traceHash)

@@ -4,10 +4,13 @@ import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.RandomStreams;
 import io.netty.buffer.ByteBuf;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 
@@ -28,6 +31,7 @@ public final class SimNetwork {
   private final Map<String, Map<String, Link>> links = new HashMap<>();
   private final Map<Long, SimConnection> connections = new LinkedHashMap<>();
   private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
+  private BiConsumer<String, String> newLinks = (from, to) -> {};
   private long connectionIds;
   private long channelIds;
   private LinkDelay usualDelay = Delay.DEFAULT;
@@ -62,6 +66,18 @@ public final class SimNetwork {
     handshake = test;
   }
 
+  /** Sets the listener that receives source and target of each link before its first use. */
+  public void onNewLink(BiConsumer<String, String> listener) {
+    newLinks = listener;
+  }
+
+  /**
+   * Returns a view of the hosts to which a link from this one has been used or set, in no order.
+   */
+  public Set<String> targetsInUse(String from) {
+    return Collections.unmodifiableSet(links.getOrDefault(from, Map.of()).keySet());
+  }
+
   void notifyDelivered(Link link, Object payload) {
     int bytes = payload instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
     deliveries.delivered(queue.nowNanos(), link.from, link.to, bytes);
@@ -69,8 +85,13 @@ public final class SimNetwork {
 
   /** Applies a partition to one direction: blocks traffic from one host to another. */
   public void block(String from, String to) {
+    block(from, to, queue.nowNanos());
+  }
+
+  /** Blocks a direction that counts as blocked since an earlier time. */
+  public void block(String from, String to, long sinceNanos) {
     link(from, to).blocked = true;
-    link(from, to).changedAtNanos = queue.nowNanos();
+    link(from, to).changedAtNanos = sinceNanos;
   }
 
   /** Heals one direction and retransmits stalled bytes. */
@@ -187,10 +208,13 @@ public final class SimNetwork {
 
   Link link(String from, String to) {
     Map<String, Link> row = links.computeIfAbsent(from, name -> new HashMap<>());
-    Link known = row.get(to);
-    return known != null
-        ? known
-        : row.computeIfAbsent(to, name -> new Link(streams, from, name, usualDelay));
+    Link link = row.get(to);
+    if (link == null) {
+      link = new Link(streams, from, to, usualDelay);
+      row.put(to, link);
+      newLinks.accept(from, to);
+    }
+    return link;
   }
 
   private Host host(String name) {

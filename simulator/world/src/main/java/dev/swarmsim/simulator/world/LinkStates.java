@@ -1,23 +1,62 @@
 package dev.swarmsim.simulator.world;
 
+import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
  * Tracks which faults cut or delay each link. A link recovers only when all its faults have ended.
+ *
+ * <p>Only links that are in use exist in the {@link SimNetwork}. Any other gets its state from here
+ * when it is first used.
  */
 final class LinkStates {
-  private record Hit(String fault, Optional<Distribution> extraDelay) {}
+  private record Delay(String fault, LinkSet links, Distribution by) {}
+
+  /** Links that have been cut without interruption since the same time. */
+  private record Outage(long sinceNanos, LinkSet links) {}
 
   private final SimWorld world;
-  private final TreeMap<DirectedLink, List<Hit>> hits = new TreeMap<>();
+  private final TreeMap<String, LinkSet> cutByFault = new TreeMap<>();
+  private final List<Outage> outages = new ArrayList<>();
+
+  /** In order of their start, which is the order of their draws. */
+  private final List<Delay> delays = new ArrayList<>();
+
+  private List<String> sortedNames = List.of();
 
   LinkStates(SimWorld world) {
     this.world = world;
+  }
+
+  /** Returns an empty set of this world's links. */
+  LinkSet none() {
+    if (sortedNames.isEmpty()) {
+      sortedNames = world.names().stream().sorted().toList();
+      world.network().onNewLink((from, to) -> initialize(new DirectedLink(from, to)));
+    }
+    return new LinkSet(sortedNames);
+  }
+
+  /** Returns those of the links that exist in the network, in their natural order. */
+  List<DirectedLink> inUse(LinkSet links) {
+    return links.restrictedTo(world.network()::targetsInUse).toList();
+  }
+
+  private void initialize(DirectedLink link) {
+    for (Outage outage : outages) {
+      if (outage.links().contains(link)) {
+        world.network().block(link.from(), link.to(), outage.sinceNanos());
+      }
+    }
+    if (!delays.isEmpty()) {
+      setDelay(link);
+    }
   }
 
   /**
@@ -26,24 +65,19 @@ final class LinkStates {
    * @param fault the id by which the fault can be ended
    * @return the number of newly cut links
    */
-  int cut(String fault, List<DirectedLink> links) {
-    int cut = 0;
-    for (DirectedLink link : links) {
-      if (!isCut(link)) {
-        world.network().block(link.from(), link.to());
-        cut++;
-      }
-      add(link, new Hit(fault, Optional.empty()));
-    }
-    return cut;
+  int cut(String fault, LinkSet links) {
+    LinkSet newly = none().addAll(links);
+    cutByFault.values().forEach(newly::removeAll);
+    cutByFault.computeIfAbsent(fault, unused -> none()).addAll(links);
+    outages.add(new Outage(world.nowNanos(), newly));
+    inUse(newly).forEach(link -> world.network().block(link.from(), link.to()));
+    return newly.size();
   }
 
   /** Adds a delay to links. */
-  void delay(String fault, List<DirectedLink> links, Distribution by) {
-    for (DirectedLink link : links) {
-      add(link, new Hit(fault, Optional.of(by)));
-      setDelay(link);
-    }
+  void delay(String fault, LinkSet links, Distribution by) {
+    delays.add(new Delay(fault, none().addAll(links), by));
+    inUse(links).forEach(this::setDelay);
   }
 
   /**
@@ -52,93 +86,84 @@ final class LinkStates {
    * @return how many links it touched
    */
   int heal(Optional<String> fault) {
-    return heal((link, hit) -> fault.isEmpty() || hit.fault().equals(fault.get()));
+    return heal(name -> fault.isEmpty() || name.equals(fault.get()), affected());
   }
 
   /** Ends all faults on the links among these machines. */
   int healAmong(List<String> names) {
-    return heal((link, hit) -> names.contains(link.from()) && names.contains(link.to()));
+    return heal(name -> true, none().addBetween(names, names));
   }
 
-  private int heal(BiPredicate<DirectedLink, Hit> healed) {
-    return heal(List.copyOf(hits.keySet()), healed);
-  }
-
-  private int heal(List<DirectedLink> among, BiPredicate<DirectedLink, Hit> healed) {
-    int count = 0;
-    for (DirectedLink link : among) {
-      boolean wasCut = isCut(link);
-      List<Hit> left = hits.get(link).stream().filter(hit -> !healed.test(link, hit)).toList();
-      if (left.size() == hits.get(link).size()) {
-        continue;
-      }
-      count++;
-      if (left.isEmpty()) {
-        hits.remove(link);
-      } else {
-        hits.put(link, new ArrayList<>(left));
-      }
-      if (wasCut && !isCut(link)) {
-        world.network().unblock(link.from(), link.to());
-      }
-      setDelay(link);
-    }
-    return count;
-  }
-
-  /** Returns how many links are cut or slow now. */
-  int hit() {
-    return hits.size();
-  }
-
-  /** Returns the cut links, sorted by name. */
-  List<DirectedLink> cut() {
-    return hits.keySet().stream().filter(this::isCut).toList();
-  }
-
-  /** Ends one fault on one link. */
+  /** Ends a fault on one link. */
   void heal(String fault, DirectedLink link) {
-    if (hits.containsKey(link)) {
-      var unused = heal(List.of(link), (at, hit) -> hit.fault().equals(fault));
-    }
+    var unused = heal(fault::equals, none().add(link));
   }
 
-  /** Returns the delayed links, sorted by name. */
-  List<DirectedLink> slow() {
-    return hits.keySet().stream()
-        .filter(link -> hits.get(link).stream().anyMatch(hit -> hit.extraDelay().isPresent()))
-        .toList();
-  }
-
-  private void add(DirectedLink link, Hit hit) {
-    hits.computeIfAbsent(link, unused -> new ArrayList<>()).add(hit);
-  }
-
-  private boolean isCut(DirectedLink link) {
-    for (Hit hit : hits.getOrDefault(link, List.of())) {
-      if (hit.extraDelay().isEmpty()) {
-        return true;
+  private int heal(Predicate<String> ends, LinkSet within) {
+    LinkSet freed = none();
+    cutByFault.forEach(
+        (fault, links) -> {
+          if (ends.test(fault)) {
+            freed.addAll(links.intersection(within));
+            links.removeAll(within);
+          }
+        });
+    cutByFault.values().removeIf(LinkSet::isEmpty);
+    LinkSet touched = none().addAll(freed);
+    cutByFault.values().forEach(freed::removeAll);
+    outages.removeIf(outage -> outage.links().removeAll(freed).isEmpty());
+    for (Delay delay : delays) {
+      if (ends.test(delay.fault())) {
+        touched.addAll(delay.links().intersection(within));
+        delay.links().removeAll(within);
       }
     }
-    return false;
+    delays.removeIf(delay -> delay.links().isEmpty());
+    inUse(freed).forEach(link -> world.network().unblock(link.from(), link.to()));
+    inUse(touched).forEach(this::setDelay);
+    return touched.size();
+  }
+
+  /** Returns the number of links that are cut or delayed. */
+  int hit() {
+    return affected().size();
+  }
+
+  /** Returns the links that are cut, in their natural order. */
+  List<DirectedLink> cut() {
+    LinkSet cut = none();
+    cutByFault.values().forEach(cut::addAll);
+    return cut.toList();
+  }
+
+  /** Returns the links that are delayed, in their natural order. */
+  List<DirectedLink> slow() {
+    return delayed().toList();
+  }
+
+  private LinkSet delayed() {
+    LinkSet delayed = none();
+    delays.forEach(delay -> delayed.addAll(delay.links()));
+    return delayed;
+  }
+
+  private LinkSet affected() {
+    LinkSet affected = delayed();
+    cutByFault.values().forEach(affected::addAll);
+    return affected;
   }
 
   private void setDelay(DirectedLink link) {
     List<Distribution> extra =
-        hits.getOrDefault(link, List.of()).stream()
-            .flatMap(hit -> hit.extraDelay().stream())
-            .toList();
-    if (extra.isEmpty()) {
-      world.network().extraDelay(link.from(), link.to(), random -> 0);
-    } else if (extra.size() == 1) {
-      world.network().extraDelay(link.from(), link.to(), extra.getFirst()::draw);
-    } else {
-      world
-          .network()
-          .extraDelay(
-              link.from(),
-              link.to(),
-              random -> extra.stream().mapToLong(delay -> delay.draw(random)).sum());
+        delays.stream().filter(delay -> delay.links().contains(link)).map(Delay::by).toList();
+    world.network().extraDelay(link.from(), link.to(), random -> sum(extra, random));
+  }
+
+  private static long sum(List<Distribution> delays, RandomGenerator random) {
+    long sum = 0;
+    for (int i = 0; i < delays.size(); i++) {
+      sum += delays.get(i).draw(random);
     }
+    return sum;
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.simulator.net.NetCounters;
 import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,14 +41,14 @@ public final class NetworkFaults {
    */
   public Supplier<String> partition(
       String fault, List<List<String>> groups, boolean in, boolean out) {
-    var cut = new ArrayList<DirectedLink>();
+    LinkSet cut = links.none();
     for (List<String> group : groups) {
       for (List<String> other : groups) {
         boolean first = group.equals(groups.getFirst());
         boolean towardsFirst = other.equals(groups.getFirst());
         boolean spared = (first && !out) || (towardsFirst && !in);
         if (!group.equals(other) && !spared) {
-          cut.addAll(between(group, other));
+          cut.addBetween(group, other);
         }
       }
     }
@@ -63,7 +64,7 @@ public final class NetworkFaults {
   public Supplier<String> ring(String fault, List<String> names) {
     int nodes = names.size();
     int reach = (nodes / 2 + 1) / 2;
-    var cut = new ArrayList<DirectedLink>();
+    LinkSet cut = links.none();
     for (int i = 0; i < nodes; i++) {
       for (int j = 0; j < nodes; j++) {
         int apart = Math.abs(i - j);
@@ -80,8 +81,7 @@ public final class NetworkFaults {
     List<String> rest = among.stream().filter(name -> !name.equals(bridge)).toList();
     List<String> left = rest.subList(0, rest.size() / 2);
     List<String> right = rest.subList(rest.size() / 2, rest.size());
-    var cut = new ArrayList<>(between(left, right));
-    cut.addAll(between(right, left));
+    LinkSet cut = links.none().addBetween(left, right).addBetween(right, left);
     return cut(
         fault,
         cut,
@@ -97,13 +97,15 @@ public final class NetworkFaults {
    */
   public Supplier<String> isolate(String fault, List<String> names, boolean in, boolean out) {
     String way = in && out ? "cut off" : in ? "unable to receive" : "unable to send";
+    var rest = new TreeSet<>(world.names());
+    names.forEach(rest::remove);
     return cut(
         fault,
-        ways(names, List.of(), in, out),
+        set(names, rest, in, out),
         "%s %s %s".formatted(String.join(", ", names), names.size() == 1 ? "is" : "are", way));
   }
 
-  private Supplier<String> cut(String fault, List<DirectedLink> cut, String text) {
+  private Supplier<String> cut(String fault, LinkSet cut, String text) {
     Supplier<String> effect = effect(cut);
     int count = links.cut(fault, cut);
     world.faults().log("%s (%s)".formatted(text, count(count)));
@@ -114,7 +116,7 @@ public final class NetworkFaults {
   /** Adds a delay to links. */
   public Supplier<String> delay(
       String fault, List<String> from, List<String> to, Distribution by, boolean in, boolean out) {
-    List<DirectedLink> slow = all(from, to, in, out);
+    LinkSet slow = set(from, orAll(to), in, out);
     Supplier<String> effect = effect(slow);
     links.delay(fault, slow, by);
     world.faults().log("messages of %s take %s longer".formatted(String.join(", ", from), by));
@@ -124,7 +126,7 @@ public final class NetworkFaults {
   /** Rejects new connections, or accepts them again unless another fault rejects them. */
   public Supplier<String> refuse(List<String> from, List<String> to, boolean rejects) {
     List<DirectedLink> both = all(from, to, true, true);
-    Supplier<String> effect = effect(both);
+    Supplier<String> effect = effect(set(from, orAll(to), true, true));
     boolean changed = rejects;
     for (DirectedLink link : both) {
       boolean rejected = rejecting.merge(link, rejects ? 1 : -1, Integer::sum) > 0;
@@ -146,7 +148,7 @@ public final class NetworkFaults {
       String fault, List<String> from, List<String> to, Distribution spells, Distribution every) {
     running.add(fault);
     List<DirectedLink> both = all(from, to, true, true);
-    Supplier<String> effect = effect(both);
+    Supplier<String> effect = effect(set(from, orAll(to), true, true));
     for (DirectedLink link : both) {
       RandomGenerator random = world.streams().stream("clog", fault, link.from(), link.to());
       world.queue().after(every.draw(random), () -> stall(fault, link, spells, every, random));
@@ -164,7 +166,7 @@ public final class NetworkFaults {
     if (!running.contains(fault)) {
       return;
     }
-    var unused = links.cut(fault, List.of(link));
+    var unused = links.cut(fault, links.none().add(link));
     world.changed();
     world
         .queue()
@@ -188,7 +190,7 @@ public final class NetworkFaults {
    */
   public Supplier<String> swizzle(String fault, List<String> names, long forNanos) {
     running.add(fault);
-    Supplier<String> effect = effect(all(names, List.of(), true, true));
+    Supplier<String> effect = effect(set(names, world.names(), true, true));
     RandomGenerator random = world.streams().stream("swizzle", fault);
     long step = forNanos / 2 / names.size();
     List<String> going = shuffled(names, random);
@@ -255,7 +257,7 @@ public final class NetworkFaults {
    */
   void clearAmong(List<String> names) {
     running.clear();
-    for (DirectedLink link : between(names, names)) {
+    for (DirectedLink link : links.inUse(links.none().addBetween(names, names))) {
       rejecting.remove(link);
       world.network().rejectConnections(link.from(), link.to(), false);
       if (world.carriesDatagrams()) {
@@ -278,29 +280,35 @@ public final class NetworkFaults {
 
   // ---- Link selection
 
-  private Supplier<String> effect(List<DirectedLink> touched) {
+  private Supplier<String> effect(LinkSet touched) {
     NetCounters before = counters(touched);
     return () -> EffectText.of(counters(touched).minus(before));
   }
 
-  private NetCounters counters(List<DirectedLink> touched) {
-    return touched.stream()
+  private NetCounters counters(LinkSet touched) {
+    return links.inUse(touched).stream()
         .map(link -> world.network().counters(link.from(), link.to()))
         .reduce(NetCounters.NONE, NetCounters::plus);
   }
 
-  /** Returns the links between {@code from} and {@code to}; an empty {@code to} means all nodes. */
-  List<DirectedLink> all(List<String> from, List<String> to, boolean in, boolean out) {
-    return ways(from, to.isEmpty() ? world.names() : to, in, out);
+  private LinkSet set(List<String> from, Collection<String> peers, boolean in, boolean out) {
+    LinkSet set = links.none();
+    if (in) {
+      set.addBetween(peers, from);
+    }
+    return out ? set.addBetween(from, peers) : set;
+  }
+
+  private List<String> orAll(List<String> names) {
+    return names.isEmpty() ? world.names() : names;
   }
 
   /**
-   * Returns the links between {@code from} and {@code to}; an empty {@code to} means all nodes
-   * outside {@code from}.
+   * Lists the links between {@code from} and {@code to}, for faults that act on each in turn; an
+   * empty {@code to} means all nodes.
    */
-  private List<DirectedLink> ways(List<String> from, List<String> to, boolean in, boolean out) {
-    List<String> peers =
-        to.isEmpty() ? world.names().stream().filter(name -> !from.contains(name)).toList() : to;
+  List<DirectedLink> all(List<String> from, List<String> to, boolean in, boolean out) {
+    List<String> peers = orAll(to);
     var ways = new ArrayList<DirectedLink>();
     if (in) {
       ways.addAll(between(peers, from));

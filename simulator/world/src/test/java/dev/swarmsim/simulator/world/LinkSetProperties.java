@@ -1,0 +1,64 @@
+package dev.swarmsim.simulator.world;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+class LinkSetProperties {
+  private static final List<String> NAMES = List.of("m1", "m2", "w1", "w10", "w2");
+
+  @Property(tries = 200)
+  void behavesAsASortedSetOfLinks(@ForAll long seed) {
+    var random = new SplittableRandom(seed);
+    var set = new LinkSet(NAMES);
+    var expected = new TreeSet<DirectedLink>();
+    for (int i = 0; i < 20; i++) {
+      List<String> from = some(random);
+      List<String> to = some(random);
+      LinkSet other = new LinkSet(NAMES).addBetween(from, to);
+      Set<DirectedLink> links = between(from, to);
+      switch (random.nextInt(6)) {
+        case 0 -> {
+          set.removeAll(other);
+          expected.removeAll(links);
+        }
+        case 1 -> {
+          set = set.intersection(other);
+          expected.retainAll(links);
+        }
+        case 2 -> {
+          var targets = new TreeSet<>(to);
+          targets.add("outsider");
+          set = set.restrictedTo(source -> from.contains(source) ? targets : Set.of());
+          expected.retainAll(links);
+        }
+        default -> {
+          set.addAll(other);
+          expected.addAll(links);
+        }
+      }
+
+      assertEquals(List.copyOf(expected), set.toList());
+      assertEquals(expected.size(), set.size());
+      assertEquals(expected.isEmpty(), set.isEmpty());
+      assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(set::contains).toList());
+    }
+  }
+
+  private static List<String> some(RandomGenerator random) {
+    return NAMES.stream().filter(name -> random.nextInt(3) > 0).toList();
+  }
+
+  private static Set<DirectedLink> between(List<String> from, List<String> to) {
+    var links = new TreeSet<DirectedLink>();
+    from.forEach(one -> to.forEach(other -> links.add(new DirectedLink(one, other))));
+    links.removeIf(link -> link.from().equals(link.to()));
+    return links;
+  }
+}
