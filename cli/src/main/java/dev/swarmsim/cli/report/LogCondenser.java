@@ -79,12 +79,13 @@ public final class LogCondenser implements Consumer<StoryLine> {
     if (!waiting.isEmpty() && line.timeNanos() - waiting.get(0).sinceNanos() > GROUP_NANOS) {
       flushGroups();
     }
+    var single = new LogLineGroup(line);
     for (LogLineGroup group : waiting) {
-      if (group.tryAdd(line)) {
+      if (group.tryAdd(single)) {
         return;
       }
     }
-    waiting.add(new LogLineGroup(line));
+    waiting.add(single);
   }
 
   private void flushGroups() {

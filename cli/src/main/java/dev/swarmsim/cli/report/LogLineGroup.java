@@ -26,12 +26,13 @@ final class LogLineGroup {
     return first.timeNanos();
   }
 
-  /** Adds a line if it reports the same change, and returns whether it was added. */
-  boolean tryAdd(StoryLine line) {
+  /** Adds a group of one line if it reports the same change, and returns whether it was added. */
+  boolean tryAdd(LogLineGroup single) {
+    StoryLine line = single.first;
     boolean same =
         line.kind() == first.kind()
             && switch (first.kind()) {
-              case TASK -> task.isPresent() && task(line).filter(this::isLike).isPresent();
+              case TASK -> single.task.filter(this::isLike).isPresent();
               case NODE -> line.text().equals(first.text());
               case FAULT, COMMAND, LATE, OUTPUT, RAFT, CHECK -> false;
             };

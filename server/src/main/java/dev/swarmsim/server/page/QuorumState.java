@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Quorum status, computed from machines, links and membership. It does not rely on a manager's view
@@ -57,7 +58,10 @@ public record QuorumState(List<String> voters, List<String> together, String lea
         voters = member.voters().stream().sorted().toList();
       }
     }
-    Set<CutLink> blocked = Set.copyOf(cut);
+    Set<CutLink> blocked =
+        cut.stream()
+            .filter(link -> members.containsKey(link.from()) && members.containsKey(link.to()))
+            .collect(Collectors.toSet());
     List<String> best = List.of();
     String leader = "";
     long term = -1;

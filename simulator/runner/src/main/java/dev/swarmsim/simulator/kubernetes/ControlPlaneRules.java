@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kubernetes;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,8 @@ final class ControlPlaneRules {
 
   void machinesChanged(WorldChange change) {
     machines = change.machines();
-    cut = Set.copyOf(change.cut());
+    // Set.copyOf probes linearly, and the hash codes of numbered machines cluster.
+    cut = new HashSet<>(change.cut());
     update();
   }
 
