@@ -5,10 +5,13 @@
 # shellcheck shell=sh disable=SC2154
 
 # A search spends its first minutes waiting for the optimising compiler. Less inlining shortens that
-# wait and is no slower afterwards. More compiler threads shorten it too, but delay a search of seconds.
-# Tried without gain: huge pages, a small young generation, no tiers, no uncommon traps, lower thresholds.
+# wait by a minute; fully compiled code is a tenth slower. More compiler threads shorten it too, but delay a
+# search of seconds. Tried without gain: a small young generation, a larger first heap, compact headers,
+# type profiles, no tiers, no uncommon traps, no loop optimisations, other thresholds.
 # An AOT cache trained on a campaign saves about 6 s of each search, and takes 40 s to write.
 search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8'
+# Huge pages gain a twentieth. Only Linux has the option.
+[ ! -d /sys/kernel/mm/transparent_hugepage ] || search="$search -XX:+UseTransparentHugePages"
 
 # A single run ends before the optimising compiler pays for itself.
 # Tried without gain for a run: less inlining, huge pages, fewer picocli converters.
