@@ -94,7 +94,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     switch (work) {
       case START -> start(script, tasks, "");
       case WATCHED -> {
-        script.always = "running(web) <= " + tasks;
+        script.always = "running(web) <= " + tasks + " and pending(web) <= " + tasks;
         start(script, tasks, "");
       }
       case SERVICES -> services(script, tasks / 10, "--replicas 10", 10);
@@ -188,17 +188,23 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       step("on: m2, docker: " + line);
     }
 
-    /** Runs a command many times; {@code #} stands for a number of four digits. */
+    /** Runs a command many times in 20 s; {@code #} stands for a number of four digits. */
     void each(int count, String node, String line) {
       for (int i = 0; i < count; i++) {
         String number = String.format(Locale.ROOT, "%04d", i);
-        step("on: " + node + ", docker: '" + line.replace("#", number) + "'");
+        step(
+            1000L * second + 20_000L * i / count + "ms",
+            "on: " + node + ", docker: '" + line.replace("#", number) + "'");
       }
       second += PHASE_SECONDS;
     }
 
     void step(String action) {
-      steps.append("\n  - {at: " + second + "s, " + action + "}");
+      step(second + "s", action);
+    }
+
+    private void step(String time, String action) {
+      steps.append("\n  - {at: " + time + ", " + action + "}");
     }
 
     void awaitRunning(int tasks) {

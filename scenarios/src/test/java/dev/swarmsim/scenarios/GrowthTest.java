@@ -21,8 +21,8 @@ class GrowthTest {
     "CHURN, 30, 30, 3000, cca0b40202a33ca2",
     "EXPLAINED, 30, 30, 2000, c1ef6d1d12d8ac4e",
     "GLOBAL, 75, 300, 1500, 0943cea13c8480d6",
-    "NAMED, 10, 10, 600, 56184c2f629d6d0c",
-    "STANDALONE, 1, 1, 400, 827badf19a59d2ce",
+    "NAMED, 10, 10, 600, 51e84da5e59e307d",
+    "STANDALONE, 1, 1, 400, 01a8202125dac5a2",
     "PARTITIONED, 100, 400, 400, ddcc16990dacc0f5"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(

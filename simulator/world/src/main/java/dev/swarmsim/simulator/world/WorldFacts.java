@@ -14,7 +14,9 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,6 +28,26 @@ import java.util.Optional;
 public final class WorldFacts implements Facts {
   private final SimWorld world;
   private final WorldTargets targets;
+
+  /** The last counts by service name, since a condition may be evaluated after every event. */
+  private final Map<String, TaskCounts> counted = new HashMap<>();
+
+  private record TaskCounts(List<Task> tasks, int desired, int pending, int unserved) {
+    static TaskCounts of(List<Task> tasks) {
+      long desired =
+          tasks.stream().filter(task -> task.getDesiredState() == TaskState.RUNNING).count();
+      return new TaskCounts(
+          tasks, (int) desired, waiting(tasks, TaskState.PENDING), waiting(tasks, TaskState.NEW));
+    }
+
+    private static int waiting(List<Task> tasks, TaskState state) {
+      return (int)
+          tasks.stream()
+              .filter(task -> task.getStatus().getState() == state)
+              .filter(task -> task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE)
+              .count();
+    }
+  }
 
   public WorldFacts(SimWorld world) {
     this.world = world;
@@ -137,38 +159,35 @@ public final class WorldFacts implements Facts {
 
   @Override
   public int replicas(String name) {
-    return store()
-        .flatMap(store -> store.named(ObjectKind.SERVICE, name))
-        .map(service -> desired(service, store().orElseThrow()))
-        .orElse(0);
+    return service(name).map(this::desired).orElse(0);
   }
 
-  private static int desired(Service service, Store store) {
-    if (service.getSpec().hasReplicated()) {
-      return (int) service.getSpec().getReplicated().getReplicas();
-    }
-    return (int)
-        store.tasksOfService(service.getId()).stream()
-            .filter(task -> task.getDesiredState() == TaskState.RUNNING)
-            .count();
+  private int desired(Service service) {
+    return service.getSpec().hasReplicated()
+        ? (int) service.getSpec().getReplicated().getReplicas()
+        : counts(service).desired();
   }
 
   @Override
   public int pending(String name) {
-    return store()
-        .flatMap(store -> store.named(ObjectKind.SERVICE, name))
-        .map(service -> store().orElseThrow().tasksOfService(service.getId()))
-        .map(tasks -> waiting(tasks, TaskState.PENDING))
-        .orElse(0);
+    return service(name).map(service -> counts(service).pending()).orElse(0);
   }
 
   @Override
   public int unserved(String name) {
-    return store()
-        .flatMap(store -> store.named(ObjectKind.SERVICE, name))
-        .map(service -> store().orElseThrow().tasksOfService(service.getId()))
-        .map(tasks -> waiting(tasks, TaskState.NEW))
-        .orElse(0);
+    return service(name).map(service -> counts(service).unserved()).orElse(0);
+  }
+
+  private Optional<Service> service(String name) {
+    return store().flatMap(store -> store.named(ObjectKind.SERVICE, name));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The store returns the same list until a task changes.
+  private TaskCounts counts(Service service) {
+    List<Task> tasks = store().orElseThrow().tasksOfService(service.getId());
+    return counted.compute(
+        ObjectKind.SERVICE.name(service),
+        (name, known) -> known != null && known.tasks() == tasks ? known : TaskCounts.of(tasks));
   }
 
   @Override
@@ -176,14 +195,6 @@ public final class WorldFacts implements Facts {
     return (int)
         node.map(List::of).orElse(world.names()).stream()
             .filter(name -> world.mesh().answers(name, PortConfig.Protocol.TCP, port))
-            .count();
-  }
-
-  private static int waiting(List<Task> tasks, TaskState state) {
-    return (int)
-        tasks.stream()
-            .filter(task -> task.getStatus().getState() == state)
-            .filter(task -> task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE)
             .count();
   }
 
