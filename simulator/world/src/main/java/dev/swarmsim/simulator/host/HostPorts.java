@@ -22,7 +22,7 @@ public final class HostPorts {
   private final Predicate<HostModePort> inUse;
   private final TreeSet<HostModePort> allocated = new TreeSet<>();
 
-  /** Creates an allocator for one container, given the ports that others hold. */
+  /** Creates an allocator for one container, given the ports that are in use. */
   HostPorts(Predicate<HostModePort> inUse) {
     this.inUse = inUse;
   }

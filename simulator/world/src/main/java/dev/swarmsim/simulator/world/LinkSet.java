@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,9 +32,8 @@ final class LinkSet {
   /** Adds the links from each machine of one group to each other machine of the second. */
   LinkSet addBetween(Collection<String> from, Collection<String> to) {
     var targets = new BitSet();
-    to.forEach(name -> targets.set(position(name)));
-    for (String name : from) {
-      int source = position(name);
+    positions(to).forEach(targets::set);
+    for (int source : positions(from).toArray()) {
       BitSet row = rows.computeIfAbsent(source, unused -> new BitSet());
       row.or(targets);
       row.clear(source);
@@ -82,7 +82,7 @@ final class LinkSet {
           if (row.cardinality() < targets.size()) {
             row.stream().filter(at -> targets.contains(names.get(at))).forEach(keptRow::set);
           } else {
-            targets.stream().mapToInt(this::position).filter(at -> at >= 0).forEach(keptRow::set);
+            positions(targets).forEach(keptRow::set);
             keptRow.and(row);
           }
           kept.rows.put(source, keptRow);
@@ -125,6 +125,10 @@ final class LinkSet {
     if (rows.get(source).isEmpty()) {
       rows.remove(source);
     }
+  }
+
+  private IntStream positions(Collection<String> hosts) {
+    return hosts.stream().mapToInt(this::position).filter(at -> at >= 0);
   }
 
   /** Returns a negative number for a host that is not a machine. */
