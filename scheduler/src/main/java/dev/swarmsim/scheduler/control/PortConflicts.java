@@ -17,11 +17,6 @@ import java.util.Locale;
 final class PortConflicts {
   private PortConflicts() {}
 
-  /** Returns the identity of a published port: number and protocol. */
-  static String key(PortConfig port) {
-    return port.getPublishedPort() + "/" + port.getProtocol();
-  }
-
   /** Rejects a spec with a port that another service has requested or been allocated. */
   static void check(StoreView view, ServiceSpec spec, String ownId) {
     List<PortConfig> requested =
@@ -31,7 +26,7 @@ final class PortConflicts {
     if (requested.isEmpty()) {
       return;
     }
-    // Like SwarmKit, this reads all services; so it allocates nothing for each.
+    // Runs over all services, so it allocates nothing for each.
     for (Service other : view.all(ObjectKind.SERVICE)) {
       if (!other.getId().equals(ownId)) {
         requireApart(requested, other.getSpec().getEndpoint().getPortsList(), other);

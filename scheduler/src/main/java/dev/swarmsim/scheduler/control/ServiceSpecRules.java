@@ -96,7 +96,8 @@ final class ServiceSpecRules {
     }
     for (PortConfig port : endpoint.getPortsList()) {
       // Port 0 is assigned dynamically and cannot conflict.
-      if (port.getPublishedPort() != 0 && !published.add(PortConflicts.key(port))) {
+      if (port.getPublishedPort() != 0
+          && !published.add(port.getPublishedPort() + "/" + port.getProtocol())) {
         throw ControlException.invalid("EndpointSpec: duplicate published ports provided");
       }
     }

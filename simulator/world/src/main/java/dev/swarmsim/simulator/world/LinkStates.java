@@ -22,24 +22,21 @@ final class LinkStates {
   private record Outage(long sinceNanos, LinkSet links) {}
 
   private final SimWorld world;
+  private final List<String> sortedNames;
   private final TreeMap<String, LinkSet> cutByFault = new TreeMap<>();
   private final List<Outage> outages = new ArrayList<>();
 
   /** In order of their start, which is the order of their draws. */
   private final List<Delay> delays = new ArrayList<>();
 
-  private List<String> sortedNames = List.of();
-
   LinkStates(SimWorld world) {
     this.world = world;
+    this.sortedNames = world.names().stream().sorted().toList();
+    world.network().onNewLink((from, to) -> initialize(new DirectedLink(from, to)));
   }
 
   /** Returns an empty set of this world's links. */
   LinkSet none() {
-    if (sortedNames.isEmpty()) {
-      sortedNames = world.names().stream().sorted().toList();
-      world.network().onNewLink((from, to) -> initialize(new DirectedLink(from, to)));
-    }
     return new LinkSet(sortedNames);
   }
 
