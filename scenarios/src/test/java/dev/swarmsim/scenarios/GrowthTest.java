@@ -23,7 +23,7 @@ class GrowthTest {
     "GLOBAL, 75, 300, 1500, 0943cea13c8480d6",
     "NAMED, 10, 10, 600, 51e84da5e59e307d",
     "STANDALONE, 1, 1, 400, 01a8202125dac5a2",
-    "PARTITIONED, 100, 400, 400, ddcc16990dacc0f5"
+    "PARTITIONED, 200, 800, 800, cb4cda4d846ddb40"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(
       GrowthRun.Work work, int fewWorkers, int workers, int tasks, String traceHash)
