@@ -3,14 +3,14 @@ package dev.swarmsim.scheduler.control;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.store.StoreException;
 
-/** Rejection of a request, with the error code and message for the client. */
+/** Rejection of a request, with the error code and message for the client. No stack trace. */
 final class ControlException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ControlError.Code code;
 
   ControlException(ControlError.Code code, String message) {
-    super(message);
+    super(message, null, true, false);
     this.code = code;
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.store;
 
-/** Signals that the store rejected a write. */
+/** Signals that the store rejected a write. This is frequent, so it has no stack trace. */
 public final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ public final class StoreException extends RuntimeException {
   private final Reason reason;
 
   public StoreException(Reason reason, String message) {
-    super(message);
+    super(message, null, true, false);
     this.reason = reason;
   }
 

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** Thrown if a target currently matches no node; the message gives the reason. */
+/** Thrown if a target currently matches no node; the message gives the reason. No stack trace. */
 public final class UnresolvedTargetException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public UnresolvedTargetException(Target target, String reason) {
-    super(Phrase.NO_TARGET.with(target, reason));
+    super(Phrase.NO_TARGET.with(target, reason), null, true, false);
   }
 }
