@@ -60,10 +60,9 @@ record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object) {
 
   /** Applies the change and returns its event; empty if there was nothing to delete. */
   Optional<StoreEvent<T>> applyTo(StoreTables tables) {
-    String id = kind.id(object);
     if (action == StoreAction.Kind.DELETE) {
       return tables
-          .remove(kind, id)
+          .remove(kind, kind.id(object))
           .map(before -> new StoreEvent<>(kind, Optional.of(before), Optional.empty()));
     }
     var before = tables.put(kind, object);

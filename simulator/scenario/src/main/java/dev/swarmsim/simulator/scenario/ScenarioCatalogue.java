@@ -37,6 +37,8 @@ public final class ScenarioCatalogue {
               COMMANDS.stream(), FaultCatalogue.kinds().stream().map(ScenarioCatalogue::entry))
           .toList();
 
+  private static final List<String> ACTION_NAMES = ACTIONS.stream().map(ActionEntry::name).toList();
+
   private static final List<Entry> MARKS =
       List.of(
           new Entry("election", "a manager becomes leader"),
@@ -143,7 +145,7 @@ public final class ScenarioCatalogue {
   }
 
   static List<String> actionNames() {
-    return actions().stream().map(ActionEntry::name).toList();
+    return ACTION_NAMES;
   }
 
   static boolean isAction(String key) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.check;
 
+import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
@@ -8,6 +9,7 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
  * One member's log as a hash chain. The fingerprint at an index covers that entry and all earlier
@@ -17,6 +19,8 @@ final class Fingerprints {
   /** Fingerprint of the empty log. */
   static final long NOTHING = 0x5DEECE66DL;
 
+  private final CRC32C crc = new CRC32C();
+  private byte[] copy = {};
   private long base;
   private long basePrint = NOTHING;
   private boolean baseKnown = true;
@@ -98,15 +102,26 @@ final class Fingerprints {
     return terms[(int) (index - base - 1)];
   }
 
-  private static long chain(long before, Entry entry) {
+  private long chain(long before, Entry entry) {
     long own =
         switch (entry.payload()) {
           case Entry.Noop() -> 1;
-          case Entry.Command(var data) -> ((long) data.hashCode() << 32) ^ (data.size() + 2L);
+          case Entry.Command(var data) -> (checksum(data) << 32) ^ (data.size() + 2L);
           case Entry.Membership(var configuration) -> print(configuration);
         };
     long mixed = (before ^ own) * 0xBF58476D1CE4E5B9L + entry.term() * 0x94D049BB133111EBL;
     return mixed ^ (mixed >>> 29);
+  }
+
+  /** Several times faster than {@code hashCode}, which reads one byte at a time. */
+  private long checksum(ByteString data) {
+    if (copy.length < data.size()) {
+      copy = new byte[2 * data.size()];
+    }
+    data.copyTo(copy, 0);
+    crc.reset();
+    crc.update(copy, 0, data.size());
+    return crc.getValue();
   }
 
   /**

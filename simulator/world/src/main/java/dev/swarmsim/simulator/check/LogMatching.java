@@ -1,10 +1,7 @@
 package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.raft.Entry;
-import dev.swarmsim.raft.LogPosition;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -14,8 +11,7 @@ import java.util.function.Consumer;
 final class LogMatching implements StepCheck {
   private record Seen(long print, String node) {}
 
-  // Looked up only, never iterated.
-  private final Map<LogPosition, Seen> seen = new HashMap<>();
+  private final ByPosition<Seen> seen = new ByPosition<>();
   private final SharedHistory shared;
   private final Consumer<Violation> violations;
 
@@ -36,21 +32,21 @@ final class LogMatching implements StepCheck {
 
   @Override
   public void stepped(MemberStep step) {
-    for (Entry entry : step.entries()) {
-      compare(step, entry);
+    Fingerprints log = shared.log(step.node());
+    List<Entry> entries = step.entries();
+    for (int i = 0; i < entries.size(); i++) {
+      compare(step, log, entries.get(i));
     }
   }
 
-  private void compare(MemberStep step, Entry entry) {
-    Fingerprints log = shared.log(step.node());
+  private void compare(MemberStep step, Fingerprints log, Entry entry) {
     if (!log.covers(entry.index()) || log.term(entry.index()) != entry.term()) {
       return;
     }
     long print = log.print(entry.index());
-    LogPosition position = entry.position();
-    Seen first = seen.get(position);
+    Seen first = seen.get(entry.index(), entry.term());
     if (first == null) {
-      seen.put(position, new Seen(print, step.node()));
+      seen.add(entry.index(), entry.term(), new Seen(print, step.node()));
     } else if (first.print() != print) {
       violations.accept(
           new Violation(

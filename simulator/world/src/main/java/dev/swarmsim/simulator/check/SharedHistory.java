@@ -5,6 +5,7 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -106,6 +107,7 @@ public final class SharedHistory {
     if (write.isPresent()) {
       write(seen, write.get());
       kinds |= StepKind.ENTRIES.bitIf(!write.get().entries().isEmpty());
+      kinds |= StepKind.SYNCED_WRITE.bitIf(write.get().sync());
     }
     Configuration configuration = raft.configuration();
     configurationIsNew = first || seen.configuration != configuration;
@@ -119,7 +121,10 @@ public final class SharedHistory {
         | StepKind.ROLE.bitIf(newRole)
         | StepKind.COMMIT.bitIf(seen.changesCommit(raft))
         | StepKind.BY_LEADER.bitIf(raft.role() == Effect.Role.LEADER)
-        | StepKind.PROPOSAL.bitIf(step.input() instanceof Input.Propose);
+        | StepKind.PROPOSAL.bitIf(step.input() instanceof Input.Propose)
+        | StepKind.VOTE_REQUEST.bitIf(
+            step.input() instanceof Input.Received received
+                && received.message() instanceof Message.VoteRequest);
   }
 
   /** Records a durable write. The member may crash before it is notified. */

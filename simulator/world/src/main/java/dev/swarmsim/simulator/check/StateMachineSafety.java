@@ -45,13 +45,13 @@ final class StateMachineSafety implements StepCheck {
       return;
     }
     checked.put(step.node(), commit);
+    Fingerprints log = shared.log(step.node());
     for (long index = from + 1; index <= commit; index++) {
-      compare(step, index);
+      compare(step, log, index);
     }
   }
 
-  private void compare(MemberStep step, long index) {
-    Fingerprints log = shared.log(step.node());
+  private void compare(MemberStep step, Fingerprints log, long index) {
     if (!log.covers(index)) {
       return;
     }

@@ -18,7 +18,11 @@ public enum StepKind {
   /** It was notified that a write is durable. */
   PERSISTED,
   /** It received a proposal. */
-  PROPOSAL;
+  PROPOSAL,
+  /** It requests a write that must be synced: of entries, a snapshot, or its term and vote. */
+  SYNCED_WRITE,
+  /** It received a request for its vote. */
+  VOTE_REQUEST;
 
   /** The number of sets of kinds. */
   static final int SETS = 1 << values().length;

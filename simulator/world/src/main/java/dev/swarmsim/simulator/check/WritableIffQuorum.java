@@ -3,11 +3,9 @@ package dev.swarmsim.simulator.check;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
-import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +45,7 @@ final class WritableIffQuorum implements StepCheck {
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
   private final ElectionDelays delays = new ElectionDelays();
-  // Looked up only, never iterated.
-  private final Map<LogPosition, Long> writtenNanos = new HashMap<>();
+  private final ByPosition<Long> writtenNanos = new ByPosition<>();
   private Optional<Connectivity> world = Optional.empty();
   private long majoritySinceNanos = -1;
   private long leaderSeenNanos;
@@ -62,6 +59,18 @@ final class WritableIffQuorum implements StepCheck {
   @Override
   public String name() {
     return "writable-iff-quorum";
+  }
+
+  @Override
+  public List<StepKind> readsSteps() {
+    return List.of(
+        StepKind.BY_LEADER,
+        StepKind.ROLE,
+        StepKind.COMMIT,
+        StepKind.ENTRIES,
+        StepKind.SYNCED_WRITE,
+        StepKind.PERSISTED,
+        StepKind.VOTE_REQUEST);
   }
 
   @Override
@@ -80,7 +89,10 @@ final class WritableIffQuorum implements StepCheck {
     }
     List<Entry> entries = step.entries();
     for (int i = 0; i < entries.size(); i++) {
-      writtenNanos.putIfAbsent(entries.get(i).position(), step.timeNanos());
+      Entry entry = entries.get(i);
+      if (writtenNanos.get(entry.index(), entry.term()) == null) {
+        writtenNanos.add(entry.index(), entry.term(), step.timeNanos());
+      }
     }
     if (step.raft().role() == Effect.Role.LEADER) {
       overdue(step.timeNanos());
@@ -99,7 +111,7 @@ final class WritableIffQuorum implements StepCheck {
       // The entry is part of the group's initial snapshot.
       return;
     }
-    Long written = writtenNanos.get(new LogPosition(entry.index(), entry.term()));
+    Long written = writtenNanos.get(entry.index(), entry.term());
     Configuration configuration = step.raft().configuration();
     if (written == null || !reachability.known() || configuration.voters().isEmpty()) {
       return;
@@ -175,11 +187,20 @@ final class WritableIffQuorum implements StepCheck {
           group.add(member);
         }
       }
-      if (!group.isEmpty() && group.stream().allMatch(one -> isMajority(group, one))) {
+      if (!group.isEmpty() && isMajorityForAll(group)) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean isMajorityForAll(List<RaftNode> group) {
+    for (RaftNode member : group) {
+      if (!isMajority(group, member)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean isMajority(List<RaftNode> group, RaftNode forOne) {

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftConfig;
@@ -57,11 +58,16 @@ class StepKindTest {
     var append =
         new Message.AppendRequest(2, raft.log().last(), List.of(History.entry(2, 2, "a")), 1);
 
-    assertEquals(List.of(StepKind.ANY, StepKind.ROLE), receive(new Message.Heartbeat(2, 1, 1)));
+    assertEquals(
+        List.of(StepKind.ANY, StepKind.ROLE, StepKind.SYNCED_WRITE),
+        receive(new Message.Heartbeat(2, 1, 1)));
     assertEquals(List.of(StepKind.ANY), receive(new Message.Heartbeat(2, 1, 2)));
-    assertEquals(List.of(StepKind.ANY, StepKind.ENTRIES), receive(append));
+    assertEquals(List.of(StepKind.ANY, StepKind.ENTRIES, StepKind.SYNCED_WRITE), receive(append));
     assertEquals(List.of(StepKind.ANY, StepKind.PERSISTED), step(new Input.Persisted(2)));
     assertEquals(List.of(StepKind.ANY, StepKind.COMMIT), receive(new Message.Heartbeat(2, 2, 3)));
+    assertEquals(
+        List.of(StepKind.ANY, StepKind.VOTE_REQUEST),
+        receive(new Message.VoteRequest(2, LogPosition.ORIGIN, false)));
   }
 
   @Test
@@ -72,10 +78,20 @@ class StepKindTest {
     step(new Input.Persisted(1));
 
     assertEquals(
-        List.of(StepKind.ANY, StepKind.BY_LEADER, StepKind.ROLE, StepKind.ENTRIES),
+        List.of(
+            StepKind.ANY,
+            StepKind.BY_LEADER,
+            StepKind.ROLE,
+            StepKind.ENTRIES,
+            StepKind.SYNCED_WRITE),
         receive(new Message.VoteReply(raft.term(), true)));
     assertEquals(
-        List.of(StepKind.ANY, StepKind.BY_LEADER, StepKind.ENTRIES, StepKind.PROPOSAL),
+        List.of(
+            StepKind.ANY,
+            StepKind.BY_LEADER,
+            StepKind.ENTRIES,
+            StepKind.PROPOSAL,
+            StepKind.SYNCED_WRITE),
         step(new Input.Propose(1, ByteString.EMPTY)));
   }
 

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.world.manager;
 
-import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
@@ -18,6 +17,7 @@ import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.StoreActions;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.AgentTalk;
@@ -70,7 +70,8 @@ public final class Leadership {
 
   /** A proposal or membership change submitted to Raft. */
   private sealed interface RaftRequest {
-    record Proposal(long number, Input.Propose input) implements RaftRequest {}
+    record Proposal(long number, StoreActions actions, Input.Propose input)
+        implements RaftRequest {}
 
     record Change(long number, MemberId member, Input.Change input) implements RaftRequest {}
   }
@@ -216,6 +217,12 @@ public final class Leadership {
     if (request != null) {
       appended.put(accepted.position().index(), new Appended(request, accepted.position()));
     }
+    if (request instanceof RaftRequest.Proposal(var number, var actions, var input)) {
+      daemon
+          .world()
+          .transactions()
+          .put(accepted.position().index(), input.commands().getFirst(), actions);
+    }
   }
 
   void rejected(Effect.Refused rejected) {
@@ -237,7 +244,7 @@ public final class Leadership {
   private void fail(RaftRequest request, ControlError error) {
     long now = daemon.nowNanos();
     switch (request) {
-      case RaftRequest.Proposal(var number, var input) ->
+      case RaftRequest.Proposal(var number, var actions, var input) ->
           perform(
               leader.proposalFailed(
                   now, number, "raft: raft message is too large and can't be sent"));
@@ -279,9 +286,8 @@ public final class Leadership {
   private void perform(LeaderEffect effect) {
     switch (effect) {
       case LeaderEffect.Propose(var number, var actions, var name) -> {
-        ByteString entry = actions.toByteString();
-        daemon.world().transactions().written(entry, actions);
-        submit(new RaftRequest.Proposal(number, new Input.Propose(++lastToken, entry)));
+        var input = new Input.Propose(++lastToken, actions.toByteString());
+        submit(new RaftRequest.Proposal(number, actions, input));
       }
       case LeaderEffect.Reply(var token, var reply) ->
           Optional.ofNullable(controlReplies.remove(token))
@@ -329,7 +335,7 @@ public final class Leadership {
       return;
     }
     switch (request) {
-      case RaftRequest.Proposal(var number, var input) -> {
+      case RaftRequest.Proposal(var number, var actions, var input) -> {
         submitted.put(input.request(), request);
         manager.input(input);
       }

@@ -227,9 +227,11 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   public void unreachable(String address) {
     peerTracker.unreachable(address);
-    raft().configuration().members().stream()
-        .filter(member -> member.address().equals(address))
-        .forEach(member -> host.input(new Input.Unreachable(member.id())));
+    for (dev.swarmsim.raft.Member member : raft().configuration().members()) {
+      if (member.address().equals(address)) {
+        host.input(new Input.Unreachable(member.id()));
+      }
+    }
   }
 
   /** Passes a request of the {@link Leadership} to Raft. */
@@ -344,7 +346,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   private void apply(Entry entry) {
     switch (entry.payload()) {
       case Entry.Command(var data) -> {
-        List<StoreEvent<?>> events = replica.apply(data);
+        List<StoreEvent<?>> events = replica.apply(entry.index(), data);
         publishCommit(entry, events);
         if (leadership.isPresent()) {
           leadership.get().applied(entry, events);

@@ -48,8 +48,8 @@ final class Replica {
   }
 
   /** Applies a transaction and returns the changes. */
-  List<StoreEvent<?>> apply(ByteString entry) {
-    List<StoreEvent<?>> events = store.apply(transactions.of(entry));
+  List<StoreEvent<?>> apply(long index, ByteString entry) {
+    List<StoreEvent<?>> events = store.apply(transactions.of(index, entry));
     for (StoreEvent<?> event : events) {
       if (event.kind() == ObjectKind.CLUSTER) {
         learnCluster();

@@ -1,0 +1,46 @@
+package dev.swarmsim.simulator.world;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import dev.swarmsim.scheduler.model.Config;
+import dev.swarmsim.scheduler.model.StoreAction;
+import dev.swarmsim.scheduler.model.StoreActions;
+import dev.swarmsim.simulator.world.node.TransactionCache;
+import org.junit.jupiter.api.Test;
+
+class TransactionCacheTest {
+  private final TransactionCache cache = new TransactionCache();
+
+  @Test
+  void copyOfAnEntryIsNotParsedAgain() {
+    StoreActions written = transaction("a");
+    cache.put(5000, written.toByteString(), written);
+
+    assertSame(written, cache.of(5000, written.toByteString()));
+  }
+
+  @Test
+  void otherEntryAtTheSameIndexIsParsed() {
+    cache.put(7, transaction("a").toByteString(), transaction("a"));
+
+    assertEquals(transaction("b"), cache.of(7, transaction("b").toByteString()));
+  }
+
+  @Test
+  void logLongerThanTheCacheIsReadCorrectly() {
+    for (int pass = 0; pass < 2; pass++) {
+      for (int index = 1; index < 40_000; index++) {
+        StoreActions written = transaction("c" + index);
+
+        assertEquals(written, cache.of(index, written.toByteString()));
+      }
+    }
+  }
+
+  private static StoreActions transaction(String id) {
+    return StoreActions.newBuilder()
+        .addActions(StoreAction.newBuilder().setConfig(Config.newBuilder().setId(id)))
+        .build();
+  }
+}
