@@ -1,6 +1,5 @@
 package dev.swarmsim.raft.transport;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
@@ -63,55 +62,39 @@ record AppendBody(Message.AppendRequest request) implements WireBody {
   }
 
   /** Decodes a body, or returns empty if it is not in the form that {@link #write} produces. */
-  static Optional<Message> read(long term, CodedInputStream in) throws IOException {
-    LogPosition previous = LogPosition.ORIGIN;
-    long commit = 0;
+  static Optional<Message> read(long term, FieldReader in) throws IOException {
+    if (!in.skipTag(PREVIOUS)) {
+      return Optional.empty();
+    }
+    int outer = in.enter();
+    long previousIndex = in.number(PREVIOUS_INDEX);
+    long previousTerm = in.number(PREVIOUS_TERM);
+    in.leave(outer);
+    if (previousIndex < 0 || previousTerm < 0) {
+      return Optional.empty();
+    }
     List<Entry> entries = new ArrayList<>();
-    while (!in.isAtEnd()) {
-      int tag = in.readTag();
-      if (tag == EnvelopeBytes.nestedTag(PREVIOUS) && entries.isEmpty()) {
-        int limit = in.pushLimit(in.readRawVarint32());
-        previous = WireTypes.fromWire(WirePosition.parseFrom(in));
-        in.popLimit(limit);
-      } else if (tag == EnvelopeBytes.nestedTag(ENTRIES)) {
-        Optional<Entry> entry = readEntry(in);
-        if (entry.isEmpty() || entry.get().index() != previous.index() + entries.size() + 1) {
-          return Optional.empty();
-        }
-        entries.add(entry.get());
-      } else if (tag == EnvelopeBytes.numberTag(COMMIT)) {
-        commit = in.readUInt64();
-      } else {
+    while (in.skipTag(ENTRIES)) {
+      outer = in.enter();
+      var entry = new Entry(in.number(INDEX), in.number(TERM), readPayload(in));
+      in.leave(outer);
+      if (entry.index() <= 0
+          || entry.term() <= 0
+          || entry.index() != previousIndex + entries.size() + 1) {
         return Optional.empty();
       }
+      entries.add(entry);
     }
-    return Optional.of(new Message.AppendRequest(term, previous, entries, commit));
+    var previous = new LogPosition(previousIndex, previousTerm);
+    return Optional.of(new Message.AppendRequest(term, previous, entries, in.number(COMMIT)));
   }
 
-  private static Optional<Entry> readEntry(CodedInputStream in) throws IOException {
-    long index = 0;
-    long term = 0;
-    Entry.Payload payload = NOOP;
-    int outer = in.pushLimit(in.readRawVarint32());
-    while (!in.isAtEnd()) {
-      int tag = in.readTag();
-      if (tag == EnvelopeBytes.numberTag(INDEX)) {
-        index = in.readUInt64();
-      } else if (tag == EnvelopeBytes.numberTag(TERM)) {
-        term = in.readUInt64();
-      } else if (tag == EnvelopeBytes.nestedTag(COMMAND)) {
-        payload = new Entry.Command(in.readBytes());
-      } else if (tag == EnvelopeBytes.nestedTag(MEMBERSHIP)) {
-        int limit = in.pushLimit(in.readRawVarint32());
-        payload = new Entry.Membership(WireTypes.fromWire(WireConfiguration.parseFrom(in)));
-        in.popLimit(limit);
-      } else {
-        return Optional.empty();
-      }
+  private static Entry.Payload readPayload(FieldReader in) throws IOException {
+    if (in.skipTag(COMMAND)) {
+      return new Entry.Command(in.bytes());
     }
-    in.popLimit(outer);
-    return index <= 0 || term <= 0
-        ? Optional.empty()
-        : Optional.of(new Entry(index, term, payload));
+    return in.skipTag(MEMBERSHIP)
+        ? new Entry.Membership(WireTypes.fromWire(WireConfiguration.parseFrom(in.bytes())))
+        : NOOP;
   }
 }

@@ -1,6 +1,5 @@
 package dev.swarmsim.raft.transport;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.swarmsim.raft.MemberId;
@@ -48,41 +47,21 @@ final class EnvelopeBytes {
    * @return empty for anything else, which the generated classes must parse
    * @throws IllegalArgumentException if a field is invalid
    */
-  static Optional<RaftEnvelope> read(CodedInputStream in) throws IOException {
-    long from = 0;
-    long to = 0;
-    long term = 0;
-    while (true) {
-      int tag = in.readTag();
-      if (tag == numberTag(FROM)) {
-        from = in.readUInt64();
-      } else if (tag == numberTag(TO)) {
-        to = in.readUInt64();
-      } else if (tag == numberTag(TERM)) {
-        term = in.readUInt64();
-      } else {
-        Optional<Message> message = readBody(tag, term, in);
-        if (message.isEmpty() || !in.isAtEnd()) {
-          return Optional.empty();
-        }
-        return Optional.of(new RaftEnvelope(new MemberId(from), new MemberId(to), message.get()));
-      }
-    }
-  }
-
-  private static Optional<Message> readBody(int tag, long term, CodedInputStream in)
-      throws IOException {
-    if (WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-      return Optional.empty();
-    }
-    int field = WireFormat.getTagFieldNumber(tag);
-    int outer = in.pushLimit(in.readRawVarint32());
+  static Optional<RaftEnvelope> read(byte[] bytes) throws IOException {
+    var in = new FieldReader(bytes);
+    long from = in.number(FROM);
+    long to = in.number(TO);
+    long term = in.number(TERM);
+    long field = in.nestedField();
+    int outer = in.enter();
     Optional<Message> message =
         field == WireMessage.APPEND_REQUEST_FIELD_NUMBER
             ? AppendBody.read(term, in)
             : NumbersBody.read(field, term, in);
-    in.popLimit(outer);
-    return message;
+    in.leave(outer);
+    return message.isPresent() && in.isComplete()
+        ? Optional.of(new RaftEnvelope(new MemberId(from), new MemberId(to), message.get()))
+        : Optional.empty();
   }
 
   /** Returns the size of a nested message, including tag and length. */
@@ -95,13 +74,5 @@ final class EnvelopeBytes {
   static void beginNested(int field, int size, CodedOutputStream out) throws IOException {
     out.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     out.writeUInt32NoTag(size);
-  }
-
-  static int numberTag(int field) {
-    return field << 3 | WireFormat.WIRETYPE_VARINT;
-  }
-
-  static int nestedTag(int field) {
-    return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
   }
 }

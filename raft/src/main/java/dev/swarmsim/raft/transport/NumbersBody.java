@@ -35,20 +35,9 @@ record NumbersBody(int field, long first, long second) implements WireBody {
   }
 
   /** Decodes a body, or returns empty if it is not in the form that {@link #write} produces. */
-  static Optional<Message> read(int field, long term, CodedInputStream in) throws IOException {
-    long first = 0;
-    long second = 0;
-    while (!in.isAtEnd()) {
-      int tag = in.readTag();
-      if (tag == EnvelopeBytes.numberTag(FIRST)) {
-        first = in.readUInt64();
-      } else if (tag == EnvelopeBytes.numberTag(SECOND)) {
-        second = in.readUInt64();
-      } else {
-        return Optional.empty();
-      }
-    }
-    return Optional.ofNullable(new NumbersBody(field, first, second).message(term));
+  static Optional<Message> read(long field, long term, FieldReader in) {
+    var body = new NumbersBody((int) field, in.number(FIRST), in.number(SECOND));
+    return body.field() == field ? Optional.ofNullable(body.message(term)) : Optional.empty();
   }
 
   private Message message(long term) {

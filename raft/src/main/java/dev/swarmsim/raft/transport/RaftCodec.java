@@ -1,9 +1,6 @@
 package dev.swarmsim.raft.transport;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.wire.WireMessage;
@@ -77,11 +74,8 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
       // Copy the frame once; its commands are views of the copy.
       byte[] copy = new byte[in.readableBytes()];
       in.readBytes(copy);
-      ByteString bytes = UnsafeByteOperations.unsafeWrap(copy);
-      CodedInputStream stream = bytes.newCodedInput();
-      stream.enableAliasing(true);
-      Optional<RaftEnvelope> frequent = EnvelopeBytes.read(stream);
-      return frequent.isPresent() ? frequent.get() : decode(WireMessage.parseFrom(bytes));
+      Optional<RaftEnvelope> frequent = EnvelopeBytes.read(copy);
+      return frequent.isPresent() ? frequent.get() : decode(WireMessage.parseFrom(copy));
     } catch (IOException notProtobuf) {
       throw new CorruptFrameException("a frame holds no Raft message", notProtobuf);
     } catch (IllegalArgumentException senseless) {

@@ -11,11 +11,14 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.wire.WireMessage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -66,6 +69,38 @@ class RaftCodecProperties {
     bytes.setByte(Math.floorMod(place, bytes.readableBytes()), wrong);
 
     decodeOrRefuse(bytes);
+  }
+
+  @Property(tries = 5000, seed = "20260101")
+  void fastPathAcceptsOnlyWhatTheGeneratedClassesRead(
+      @ForAll("envelopes") RaftEnvelope envelope, @ForAll int place, @ForAll byte wrong)
+      throws IOException {
+    byte[] bytes = ByteBufUtil.getBytes(encoded(envelope));
+    bytes[Math.floorMod(place, bytes.length)] = wrong;
+    Optional<RaftEnvelope> fast;
+    try {
+      fast = EnvelopeBytes.read(bytes);
+    } catch (IOException | IllegalArgumentException corrupt) {
+      return;
+    }
+
+    if (fast.isPresent()) {
+      WireMessage wire = WireMessage.parseFrom(bytes);
+      assertEquals(
+          new RaftEnvelope(
+              new MemberId(wire.getFrom()),
+              new MemberId(wire.getTo()),
+              RaftMessages.fromWire(wire)),
+          fast.get());
+    }
+  }
+
+  @Property(tries = 500, seed = "20260101")
+  void frequentMessagesTakeTheFastPath(@ForAll("envelopes") RaftEnvelope envelope)
+      throws IOException {
+    assertEquals(
+        WireBody.of(envelope.message()).map(body -> envelope),
+        EnvelopeBytes.read(ByteBufUtil.getBytes(encoded(envelope))));
   }
 
   @Example
