@@ -34,9 +34,14 @@ final class Candidates {
         ObjectKind.NODE,
         references,
         name ->
-            view.all(ObjectKind.NODE).stream()
-                .filter(node -> node.getDescription().getHostname().equals(name))
-                .toList());
+            // A full id takes precedence, and spares the scan.
+            view.get(ObjectKind.NODE, name).isPresent() ? List.of() : withHostname(view, name));
+  }
+
+  private static List<Node> withHostname(StoreView view, String name) {
+    return view.all(ObjectKind.NODE).stream()
+        .filter(node -> node.getDescription().getHostname().equals(name))
+        .toList();
   }
 
   private static <T> List<T> select(

@@ -53,6 +53,18 @@ final class CandidatesTest {
         List.of(node("n1", "twin"), node("n3", "twin")), Candidates.nodes(store, List.of("twin")));
   }
 
+  @Test
+  void nodeIdTakesPrecedenceOverAHostName() {
+    Store named =
+        Store.restore(
+            StoreSnapshot.newBuilder()
+                .addNodes(node("n1", "n2"))
+                .addNodes(node("n2", "a"))
+                .build());
+
+    assertEquals(List.of(node("n2", "a")), Candidates.nodes(named, List.of("n2")));
+  }
+
   private static Secret secret(String id, String name) {
     Secret.Builder secret = Secret.newBuilder().setId(id);
     secret.getSpecBuilder().getAnnotationsBuilder().setName(name);

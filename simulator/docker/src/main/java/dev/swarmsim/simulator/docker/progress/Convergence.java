@@ -19,6 +19,9 @@ import java.util.concurrent.CompletableFuture;
 public final class Convergence {
   private static final long POLL_NANOS = 200_000_000L;
 
+  /** A reference that is neither an id nor a host name. */
+  private static final String NO_NODE = "?";
+
   private final CommandContext context;
   private final String reference;
   private final ProgressPrinter printer;
@@ -72,7 +75,20 @@ public final class Convergence {
                     .ofServices(List.of(service.getId()))
                     .thenCompose(
                         tasks ->
-                            daemon.nodes().list().thenApply(nodes -> look(service, tasks, nodes))));
+                            daemon
+                                .nodes()
+                                .candidates(nodeIds(tasks))
+                                .thenApply(nodes -> look(service, tasks, nodes))));
+  }
+
+  /**
+   * Returns the nodes whose state matters. The docker command lists all, so the request is sent
+   * even if no task has a node.
+   */
+  private static List<String> nodeIds(List<Task> tasks) {
+    List<String> ids =
+        tasks.stream().map(Task::getNodeId).filter(id -> !id.isEmpty()).distinct().toList();
+    return ids.isEmpty() ? List.of(NO_NODE) : ids;
   }
 
   private void sleep() {

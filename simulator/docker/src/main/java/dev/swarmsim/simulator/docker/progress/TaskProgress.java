@@ -30,7 +30,7 @@ abstract sealed class TaskProgress
    * Prints the current progress.
    *
    * @param tasks the service's up-to-date tasks
-   * @param activeNodes the ids of the nodes that are not down
+   * @param activeNodes the ids of the tasks' nodes that are not down
    * @return whether all tasks run or, for jobs, have completed
    */
   abstract boolean update(
