@@ -1,6 +1,7 @@
 package dev.swarmsim.scenarios;
 
 import com.sun.management.ThreadMXBean;
+import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -40,6 +41,10 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     WATCHED,
     /** One service starts; half of the workers are cut off, and return. */
     PARTITIONED,
+    /** The same, after five faults that hit all workers, while a report is recorded. */
+    REPORTED,
+    /** Services of one task are created, and each command waits until its service runs. */
+    AWAITED,
     /**
      * Services of one task, each with a secret, are created, listed, updated and removed by name.
      */
@@ -64,9 +69,11 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
   static GrowthRun measure(Work work, int workers, int tasks) throws ScenarioException {
     var scenario = ScenarioRunner.reader().read("growth", scenario(work, workers, tasks));
     RunOptions options =
-        work == Work.EXPLAINED
-            ? RunOptions.DEFAULT.withChronicle(new Chronicle())
-            : RunOptions.DEFAULT;
+        switch (work) {
+          case EXPLAINED -> RunOptions.DEFAULT.withChronicle(new Chronicle());
+          case REPORTED -> new TimelineRecorder(scenario).on(RunOptions.DEFAULT);
+          default -> RunOptions.DEFAULT;
+        };
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     double seconds = cpuSeconds(thread);
     long bytes = thread.getCurrentThreadAllocatedBytes();
@@ -102,6 +109,16 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       case UPDATE, EXPLAINED -> update(script, tasks);
       case CHURN -> churn(script, tasks);
       case PARTITIONED -> partition(script, workers, tasks);
+      case REPORTED -> {
+        script.step("refuse: workers, for: 5s");
+        script.step("reset: workers");
+        script.step("clock: workers, jump: 1s");
+        script.step("delay: workers, by: 1ms, for: 5s");
+        script.step("pause: workers, for: 1s");
+        script.second += Script.PHASE_SECONDS;
+        partition(script, workers, tasks);
+      }
+      case AWAITED -> script.each(tasks, "m2", "service create --name web# nginx");
       case NAMED -> named(script, tasks);
       case STANDALONE -> standalone(script, tasks);
     }

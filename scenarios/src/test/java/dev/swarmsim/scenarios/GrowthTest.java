@@ -23,7 +23,9 @@ class GrowthTest {
     "GLOBAL, 75, 300, 1500, 0943cea13c8480d6",
     "NAMED, 10, 10, 600, 51e84da5e59e307d",
     "STANDALONE, 1, 1, 400, 01a8202125dac5a2",
-    "PARTITIONED, 200, 800, 800, cb4cda4d846ddb40"
+    "PARTITIONED, 200, 800, 800, cb4cda4d846ddb40",
+    "REPORTED, 200, 800, 800, a6084cec86daff83",
+    "AWAITED, 50, 200, 40, 650ba3e6b5cb1f30"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(
       GrowthRun.Work work, int fewWorkers, int workers, int tasks, String traceHash)

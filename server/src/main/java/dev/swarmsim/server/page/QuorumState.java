@@ -5,11 +5,9 @@ import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Quorum status, computed from machines, links and membership. It does not rely on a manager's view
@@ -58,10 +56,6 @@ public record QuorumState(List<String> voters, List<String> together, String lea
         voters = member.voters().stream().sorted().toList();
       }
     }
-    Set<CutLink> blocked =
-        cut.stream()
-            .filter(link -> members.containsKey(link.from()) && members.containsKey(link.to()))
-            .collect(Collectors.toSet());
     List<String> best = List.of();
     String leader = "";
     long term = -1;
@@ -71,7 +65,7 @@ public record QuorumState(List<String> voters, List<String> together, String lea
       }
       var reached = new TreeSet<String>();
       for (String other : voters) {
-        if (members.containsKey(other) && connected(node, other, blocked)) {
+        if (members.containsKey(other) && connected(node, other, cut)) {
           reached.add(other);
         }
       }
@@ -95,9 +89,8 @@ public record QuorumState(List<String> voters, List<String> together, String lea
     return byGroup != 0 ? byGroup > 0 : one.log().commit() > other.log().commit();
   }
 
-  private static boolean connected(String a, String b, Set<CutLink> blocked) {
-    return a.equals(b)
-        || !(blocked.contains(new CutLink(a, b)) || blocked.contains(new CutLink(b, a)));
+  private static boolean connected(String a, String b, List<CutLink> cut) {
+    return a.equals(b) || !(cut.contains(new CutLink(a, b)) || cut.contains(new CutLink(b, a)));
   }
 
   /** Returns the size of a majority. */

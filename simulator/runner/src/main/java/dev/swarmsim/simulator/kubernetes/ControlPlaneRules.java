@@ -3,11 +3,9 @@ package dev.swarmsim.simulator.kubernetes;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Quorum of etcd, and leader election of the controller manager and the scheduler.
@@ -33,7 +31,7 @@ final class ControlPlaneRules {
   private final ModelTimers timers;
   private final ComparisonLog log;
   private Map<String, MachineState> machines = Map.of();
-  private Set<WorldChange.CutLink> cut = Set.of();
+  private List<WorldChange.CutLink> cut = List.of();
   private List<String> voters = List.of();
   private List<String> connected = List.of();
   private String leader = "";
@@ -51,7 +49,7 @@ final class ControlPlaneRules {
   void machinesChanged(WorldChange change) {
     machines = change.machines();
     // Set.copyOf probes linearly, and the hash codes of numbered machines cluster.
-    cut = new HashSet<>(change.cut());
+    cut = change.cut();
     update();
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 
 /** Writes the rows about machines, links and containers: the facts, whatever managers report. */
 final class StageMachines {
@@ -24,6 +24,7 @@ final class StageMachines {
   private final StageRows rows;
   private final StageLook look;
   private final Map<String, List<String>> containers = new HashMap<>();
+  private List<DirectedLink> slow = List.of();
   private long nextPollNanos;
 
   StageMachines(StageRows rows, StageLook look) {
@@ -47,21 +48,38 @@ final class StageMachines {
                 readContainers(name);
               }
             });
-    writeLinks("cut", change.cut().stream().map(link -> new DirectedLink(link.from(), link.to())));
+    writeLinks("cut", change.cut(), WorldChange.CutLink::new);
+    writeSlowLinks();
     pollSoon();
   }
 
+  /** Called for each log line of a fault, because a delay causes no {@link WorldChange}. */
+  @SuppressWarnings("ReferenceEquality") // The world returns the same list until a link changes.
   void readSlowLinks() {
-    writeLinks("slow", look.slowLinks().stream());
+    if (look.slowLinks() != slow) {
+      writeSlowLinks();
+    }
+  }
+
+  private void writeSlowLinks() {
+    slow = look.slowLinks();
+    writeLinks("slow", slow, DirectedLink::new);
   }
 
   /** Omits links between workers: the stage does not draw them, and their number is quadratic. */
-  private void writeLinks(String kind, Stream<DirectedLink> links) {
+  private <L> void writeLinks(String kind, List<L> links, BiFunction<String, String, L> link) {
     var targets = new TreeMap<String, List<String>>();
-    links
-        .filter(link -> look.isManager(link.from()) || look.isManager(link.to()))
-        .forEach(
-            link -> targets.computeIfAbsent(link.from(), from -> new ArrayList<>()).add(link.to()));
+    if (!links.isEmpty()) {
+      List<String> all = look.names().stream().sorted().toList();
+      List<String> managers = all.stream().filter(look::isManager).toList();
+      for (String from : all) {
+        for (String to : look.isManager(from) ? all : managers) {
+          if (links.contains(link.apply(from, to))) {
+            targets.computeIfAbsent(from, unused -> new ArrayList<>()).add(to);
+          }
+        }
+      }
+    }
     rows.retain(kind, targets.keySet());
     targets.forEach((from, to) -> rows.set(kind, from, to));
   }

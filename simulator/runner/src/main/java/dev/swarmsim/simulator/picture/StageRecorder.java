@@ -95,7 +95,6 @@ public final class StageRecorder implements Observer {
     rows.advanceTo(look.nowNanos());
     machines = new StageMachines(rows, look);
     machines.changed(look.machines());
-    machines.readSlowLinks();
     for (String node : look.names()) {
       look.member(node)
           .ifPresent(
@@ -138,7 +137,6 @@ public final class StageRecorder implements Observer {
   public void worldChanged(WorldChange change) {
     rows.advanceTo(change.timeNanos());
     machines.changed(change);
-    machines.readSlowLinks();
     members.removeStopped(look);
   }
 

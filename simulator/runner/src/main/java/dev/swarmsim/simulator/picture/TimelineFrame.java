@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.picture;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,7 +102,7 @@ final class TimelineFrame {
 
   /** Returns whether the link is open in this direction. */
   boolean passes(String from, String to) {
-    return world.isEmpty() || !world.get().cut().contains(new CutLink(from, to));
+    return world.isEmpty() || !world.get().isCut(from, to);
   }
 
   private boolean connected(String a, String b) {

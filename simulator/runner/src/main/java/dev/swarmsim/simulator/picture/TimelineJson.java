@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -124,18 +125,22 @@ final class TimelineJson {
 
   private List<Object> changes() {
     var rows = new ArrayList<>();
+    // The page needs cut links only to find the quorum.
+    var voters = new TreeSet<String>();
+    timeline.memberships().forEach(membership -> voters.addAll(membership.voters()));
     List<WorldChange.CutLink> before = null;
     for (WorldChange change : timeline.changes()) {
       var states = new StringBuilder();
       for (String name : numbers.nodeNames()) {
         states.append(letter(change.machines().getOrDefault(name, MachineState.UP)));
       }
-      boolean same = change.cut().equals(before);
-      before = change.cut();
+      List<WorldChange.CutLink> links = change.cutAmong(voters);
+      boolean same = links.equals(before);
+      before = links;
       List<Object> cut =
           same
               ? null
-              : change.cut().stream()
+              : links.stream()
                   .flatMap(
                       link -> Stream.<Object>of(numbers.node(link.from()), numbers.node(link.to())))
                   .toList();

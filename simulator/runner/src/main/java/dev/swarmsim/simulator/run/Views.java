@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Locale;
@@ -28,12 +27,7 @@ public final class Views {
   public static WorldChange machines(SimWorld world) {
     var states = new TreeMap<String, MachineState>();
     world.names().forEach(name -> states.put(name, state(world, name)));
-    return new WorldChange(
-        world.nowNanos(),
-        states,
-        world.faults().cutLinks().stream()
-            .map(link -> new CutLink(link.from(), link.to()))
-            .toList());
+    return new WorldChange(world.nowNanos(), states, new CutLinks(world.faults().cutLinks()));
   }
 
   private static MachineState state(SimWorld world, String name) {

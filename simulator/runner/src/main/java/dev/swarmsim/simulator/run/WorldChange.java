@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.run;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -10,13 +12,32 @@ import java.util.TreeMap;
  *
  * @param timeNanos when, in virtual nanoseconds
  * @param machines the state of each machine, by name
- * @param cut the links that are cut, one entry per direction
+ * @param cut the links that are cut, one entry per direction. A partition of a large swarm has
+ *     millions, so prefer {@link #isCut} and {@link #cutAmong} to reading all
  */
 public record WorldChange(
     long timeNanos, SortedMap<String, MachineState> machines, List<CutLink> cut) {
   public WorldChange {
     machines = Collections.unmodifiableSortedMap(new TreeMap<>(machines));
-    cut = List.copyOf(cut);
+    cut = cut instanceof CutLinks ? cut : List.copyOf(cut);
+  }
+
+  /** Returns whether a link is cut in this direction. */
+  public boolean isCut(String from, String to) {
+    return cut.contains(new CutLink(from, to));
+  }
+
+  /** Returns the cut links among some machines, in the order of their names. */
+  public List<CutLink> cutAmong(SortedSet<String> names) {
+    var among = new ArrayList<CutLink>();
+    for (String from : names) {
+      for (String to : names) {
+        if (isCut(from, to)) {
+          among.add(new CutLink(from, to));
+        }
+      }
+    }
+    return among;
   }
 
   /** State of a machine. */

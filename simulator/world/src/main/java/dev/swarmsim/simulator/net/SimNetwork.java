@@ -75,7 +75,7 @@ public final class SimNetwork {
    * Returns a view of the hosts to which a link from this one has been used or set, in no order.
    */
   public Set<String> targetsInUse(String from) {
-    return Collections.unmodifiableSet(links.getOrDefault(from, Map.of()).keySet());
+    return Collections.unmodifiableSet(linksFrom(from).keySet());
   }
 
   void notifyDelivered(Link link, Object payload) {
@@ -207,7 +207,7 @@ public final class SimNetwork {
   }
 
   Link link(String from, String to) {
-    Map<String, Link> row = links.computeIfAbsent(from, name -> new HashMap<>());
+    Map<String, Link> row = linksFrom(from);
     Link link = row.get(to);
     if (link == null) {
       link = new Link(streams, from, to, usualDelay);
@@ -215,6 +215,10 @@ public final class SimNetwork {
       newLinks.accept(from, to);
     }
     return link;
+  }
+
+  private Map<String, Link> linksFrom(String from) {
+    return links.computeIfAbsent(from, name -> new HashMap<>());
   }
 
   private Host host(String name) {

@@ -30,7 +30,7 @@ public final class ClockFaults {
       long before = clock.driftedNanos(ppm);
       effects.add(effect(name, () -> clock.driftedNanos(ppm) - before));
       clock.drift(ppm);
-      changed(name);
+      rescheduleTimers(name);
       world
           .faults()
           .log(
@@ -39,6 +39,7 @@ public final class ClockFaults {
                   : "the clock of %s runs %d ppm too %s"
                       .formatted(name, Math.abs(ppm), ppm > 0 ? "fast" : "slow"));
     }
+    world.changed();
     return () -> DiskFaults.together(effects);
   }
 
@@ -52,7 +53,7 @@ public final class ClockFaults {
     for (String name : names) {
       clock(name).jump(byNanos);
       effects.add(effect(name, () -> byNanos));
-      changed(name);
+      rescheduleTimers(name);
       world
           .faults()
           .log(
@@ -60,6 +61,7 @@ public final class ClockFaults {
                   .formatted(
                       name, byNanos > 0 ? "forward" : "back", Durations.format(Math.abs(byNanos))));
     }
+    world.changed();
     return () -> DiskFaults.together(effects);
   }
 
@@ -87,11 +89,13 @@ public final class ClockFaults {
 
   /** Removes the drift; the accumulated offset stays. */
   void removeDrift(List<String> names) {
-    for (String name : names) {
-      if (clock(name).driftPpm() != 0) {
-        clock(name).drift(0);
-        changed(name);
-      }
+    List<String> drifting = names.stream().filter(name -> clock(name).driftPpm() != 0).toList();
+    for (String name : drifting) {
+      clock(name).drift(0);
+      rescheduleTimers(name);
+    }
+    if (!drifting.isEmpty()) {
+      world.changed();
     }
   }
 
@@ -115,8 +119,7 @@ public final class ClockFaults {
     return world.network().clock(name);
   }
 
-  private void changed(String name) {
+  private void rescheduleTimers(String name) {
     world.daemon(name).ifPresent(daemon -> daemon.process().clockChanged());
-    world.changed();
   }
 }

@@ -1,14 +1,15 @@
 package dev.swarmsim.simulator.world;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Mutable set of directed links, with one bit for each. A partition of 10,000 machines has 50
@@ -31,9 +32,9 @@ final class LinkSet {
 
   /** Adds the links from each machine of one group to each other machine of the second. */
   LinkSet addBetween(Collection<String> from, Collection<String> to) {
-    var targets = new BitSet();
-    positions(to).forEach(targets::set);
-    for (int source : positions(from).toArray()) {
+    BitSet targets = positions(to);
+    BitSet sources = positions(from);
+    for (int source = sources.nextSetBit(0); source >= 0; source = sources.nextSetBit(source + 1)) {
       BitSet row = rows.computeIfAbsent(source, unused -> new BitSet());
       row.or(targets);
       row.clear(source);
@@ -80,9 +81,11 @@ final class LinkSet {
           Set<String> targets = targetsOf.apply(names.get(source));
           var keptRow = new BitSet();
           if (row.cardinality() < targets.size()) {
-            row.stream().filter(at -> targets.contains(names.get(at))).forEach(keptRow::set);
+            for (int at = row.nextSetBit(0); at >= 0; at = row.nextSetBit(at + 1)) {
+              keptRow.set(at, targets.contains(names.get(at)));
+            }
           } else {
-            positions(targets).forEach(keptRow::set);
+            keptRow.or(positions(targets));
             keptRow.and(row);
           }
           kept.rows.put(source, keptRow);
@@ -102,23 +105,54 @@ final class LinkSet {
   }
 
   int size() {
-    return rows.values().stream().mapToInt(BitSet::cardinality).sum();
+    int size = 0;
+    for (BitSet row : rows.values()) {
+      size += row.cardinality();
+    }
+    return size;
   }
 
   /** Returns the links in their natural order. */
   List<DirectedLink> toList() {
-    return rows.keySet().stream().flatMap(this::linksFrom).toList();
+    var links = new ArrayList<DirectedLink>();
+    rows.forEach((source, row) -> links.addAll(linksFrom(source)));
+    return links;
   }
 
-  private Stream<DirectedLink> linksFrom(int source) {
-    return rows.get(source).stream()
-        .mapToObj(target -> new DirectedLink(names.get(source), names.get(target)));
+  /** Iterates in natural order, and holds the links of one source at a time. */
+  Iterator<DirectedLink> iterator() {
+    return rows.keySet().stream().flatMap(source -> linksFrom(source).stream()).iterator();
+  }
+
+  /** Returns the link at an index of the natural order, in time linear in the machines. */
+  DirectedLink get(int index) {
+    int left = index;
+    for (Map.Entry<Integer, BitSet> row : rows.entrySet()) {
+      int links = row.getValue().cardinality();
+      if (left < links) {
+        return linksFrom(row.getKey()).get(left);
+      }
+      left -= links;
+    }
+    throw new IndexOutOfBoundsException(index);
+  }
+
+  private List<DirectedLink> linksFrom(int source) {
+    BitSet row = rows.get(source);
+    var links = new ArrayList<DirectedLink>();
+    for (int at = row.nextSetBit(0); at >= 0; at = row.nextSetBit(at + 1)) {
+      links.add(new DirectedLink(names.get(source), names.get(at)));
+    }
+    return links;
   }
 
   private List<Integer> sharedSources(LinkSet other) {
-    return rows.size() <= other.rows.size()
-        ? rows.keySet().stream().filter(other.rows::containsKey).toList()
-        : other.sharedSources(this);
+    if (rows.size() > other.rows.size()) {
+      return other.sharedSources(this);
+    }
+    var shared = new ArrayList<>(rows.keySet());
+    shared.retainAll(other.rows.keySet());
+    return shared;
   }
 
   private void dropIfEmpty(int source) {
@@ -127,8 +161,15 @@ final class LinkSet {
     }
   }
 
-  private IntStream positions(Collection<String> hosts) {
-    return hosts.stream().mapToInt(this::position).filter(at -> at >= 0);
+  private BitSet positions(Collection<String> hosts) {
+    var positions = new BitSet();
+    for (String host : hosts) {
+      int at = position(host);
+      if (at >= 0) {
+        positions.set(at);
+      }
+    }
+    return positions;
   }
 
   /** Returns a negative number for a host that is not a machine. */

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Tracks which faults cut or delay each link. A link recovers only when all its faults have ended.
+ * Tracks which faults cut, delay or reject connections on each link. A link recovers only when all
+ * its faults have ended.
  *
  * <p>Only links that are in use exist in the {@link SimNetwork}. Any other gets its state from here
  * when it is first used.
@@ -28,6 +29,13 @@ final class LinkStates {
 
   /** In order of their start, which is the order of their draws. */
   private final List<Delay> delays = new ArrayList<>();
+
+  /** A link that several faults hit is in as many of these sets. */
+  private final List<LinkSet> rejecting = new ArrayList<>();
+
+  // Cached until a fault begins or ends: observers read them at every change of a machine.
+  private Optional<LinkList> cutList = Optional.empty();
+  private Optional<LinkList> slowList = Optional.empty();
 
   LinkStates(SimWorld world) {
     this.world = world;
@@ -54,6 +62,9 @@ final class LinkStates {
     if (!delays.isEmpty()) {
       setDelay(link);
     }
+    if (!rejecting.isEmpty()) {
+      setRejecting(link);
+    }
   }
 
   /**
@@ -66,6 +77,7 @@ final class LinkStates {
     LinkSet newly = none().addAll(links);
     cutByFault.values().forEach(newly::removeAll);
     cutByFault.computeIfAbsent(fault, unused -> none()).addAll(links);
+    cutList = Optional.empty();
     outages.add(new Outage(world.nowNanos(), newly));
     inUse(newly).forEach(link -> world.network().block(link.from(), link.to()));
     return newly.size();
@@ -74,7 +86,38 @@ final class LinkStates {
   /** Adds a delay to links. */
   void delay(String fault, LinkSet links, Distribution by) {
     delays.add(new Delay(fault, none().addAll(links), by));
+    slowList = Optional.empty();
     inUse(links).forEach(this::setDelay);
+  }
+
+  /** Rejects new connections on links. */
+  void reject(LinkSet links) {
+    rejecting.add(none().addAll(links));
+    inUse(links).forEach(this::setRejecting);
+  }
+
+  /**
+   * Ends one rejection on each of the links.
+   *
+   * @return whether one of them now accepts connections
+   */
+  boolean endRejection(LinkSet links) {
+    LinkSet left = none().addAll(links);
+    LinkSet accepting = none().addAll(links);
+    for (LinkSet rejected : rejecting) {
+      LinkSet ended = rejected.intersection(left);
+      left.removeAll(ended);
+      accepting.removeAll(rejected.removeAll(ended));
+    }
+    rejecting.removeIf(LinkSet::isEmpty);
+    inUse(links).forEach(this::setRejecting);
+    return !accepting.isEmpty();
+  }
+
+  /** Ends all rejections on the links. */
+  void accept(LinkSet links) {
+    rejecting.removeIf(rejected -> rejected.removeAll(links).isEmpty());
+    inUse(links).forEach(this::setRejecting);
   }
 
   /**
@@ -116,6 +159,8 @@ final class LinkStates {
       }
     }
     delays.removeIf(delay -> delay.links().isEmpty());
+    cutList = Optional.empty();
+    slowList = Optional.empty();
     inUse(freed).forEach(link -> world.network().unblock(link.from(), link.to()));
     inUse(touched).forEach(this::setDelay);
     return touched.size();
@@ -128,14 +173,20 @@ final class LinkStates {
 
   /** Returns the links that are cut, in their natural order. */
   List<DirectedLink> cut() {
-    LinkSet cut = none();
-    cutByFault.values().forEach(cut::addAll);
-    return cut.toList();
+    if (cutList.isEmpty()) {
+      LinkSet cut = none();
+      cutByFault.values().forEach(cut::addAll);
+      cutList = Optional.of(new LinkList(cut));
+    }
+    return cutList.get();
   }
 
   /** Returns the links that are delayed, in their natural order. */
   List<DirectedLink> slow() {
-    return delayed().toList();
+    if (slowList.isEmpty()) {
+      slowList = Optional.of(new LinkList(delayed()));
+    }
+    return slowList.get();
   }
 
   private LinkSet delayed() {
@@ -148,6 +199,11 @@ final class LinkStates {
     LinkSet affected = delayed();
     cutByFault.values().forEach(affected::addAll);
     return affected;
+  }
+
+  private void setRejecting(DirectedLink link) {
+    boolean rejects = rejecting.stream().anyMatch(links -> links.contains(link));
+    world.network().rejectConnections(link.from(), link.to(), rejects);
   }
 
   private void setDelay(DirectedLink link) {

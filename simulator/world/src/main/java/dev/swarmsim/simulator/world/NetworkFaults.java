@@ -4,9 +4,10 @@ import dev.swarmsim.simulator.net.NetCounters;
 import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -21,9 +22,6 @@ import java.util.random.RandomGenerator;
 public final class NetworkFaults {
   private final SimWorld world;
   private final LinkStates links;
-
-  /** The number of faults that reject connections on each link. */
-  private final TreeMap<DirectedLink, Integer> rejecting = new TreeMap<>();
 
   /** Ids of clogs and swizzles that may still schedule events. */
   private final TreeSet<String> running = new TreeSet<>();
@@ -66,12 +64,11 @@ public final class NetworkFaults {
     int reach = (nodes / 2 + 1) / 2;
     LinkSet cut = links.none();
     for (int i = 0; i < nodes; i++) {
-      for (int j = 0; j < nodes; j++) {
-        int apart = Math.abs(i - j);
-        if (Math.min(apart, nodes - apart) > reach) {
-          cut.add(new DirectedLink(names.get(i), names.get(j)));
-        }
+      var far = new ArrayList<String>();
+      for (int apart = reach + 1; apart < nodes - reach; apart++) {
+        far.add(names.get((i + apart) % nodes));
       }
+      cut.addBetween(List.of(names.get(i)), far);
     }
     return cut(fault, cut, "the network becomes a ring: " + String.join(" ", names));
   }
@@ -125,15 +122,12 @@ public final class NetworkFaults {
 
   /** Rejects new connections, or accepts them again unless another fault rejects them. */
   public Supplier<String> refuse(List<String> from, List<String> to, boolean rejects) {
-    List<DirectedLink> both = all(from, to, true, true);
-    Supplier<String> effect = effect(set(from, orAll(to), true, true));
-    boolean changed = rejects;
-    for (DirectedLink link : both) {
-      boolean rejected = rejecting.merge(link, rejects ? 1 : -1, Integer::sum) > 0;
-      world.network().rejectConnections(link.from(), link.to(), rejected);
-      changed |= !rejected;
+    LinkSet both = set(from, orAll(to), true, true);
+    Supplier<String> effect = effect(both);
+    if (rejects) {
+      links.reject(both);
     }
-    if (changed) {
+    if (rejects || links.endRejection(both)) {
       world
           .faults()
           .log(
@@ -234,8 +228,15 @@ public final class NetworkFaults {
   /** Resets open connections. */
   public Supplier<String> reset(List<String> from, List<String> to) {
     int broken = 0;
-    for (DirectedLink link : all(from, to, false, true)) {
-      broken += world.network().reset(link.from(), link.to());
+    var peers = new LinkedHashSet<>(orAll(to));
+    for (String one : new LinkedHashSet<>(from)) {
+      // A live view: a node that loses a connection may immediately dial another peer.
+      Set<String> inUse = world.network().targetsInUse(one);
+      for (String other : peers) {
+        if (inUse.contains(other) && !one.equals(other)) {
+          broken += world.network().reset(one, other);
+        }
+      }
     }
     world.faults().log("connections of %s are reset".formatted(String.join(", ", from)));
     String effect = broken == 0 ? "" : EffectText.count(broken, "connection") + " reset";
@@ -257,10 +258,10 @@ public final class NetworkFaults {
    */
   void clearAmong(List<String> names) {
     running.clear();
-    for (DirectedLink link : links.inUse(links.none().addBetween(names, names))) {
-      rejecting.remove(link);
-      world.network().rejectConnections(link.from(), link.to(), false);
-      if (world.carriesDatagrams()) {
+    LinkSet among = links.none().addBetween(names, names);
+    links.accept(among);
+    if (world.carriesDatagrams()) {
+      for (DirectedLink link : links.inUse(among)) {
         world.network().datagrams(link.from(), link.to()).loss(0);
         world.network().datagrams(link.from(), link.to()).duplication(0);
         world.network().datagrams(link.from(), link.to()).reordering(0);

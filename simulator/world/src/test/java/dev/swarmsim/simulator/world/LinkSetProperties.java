@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -48,6 +49,10 @@ class LinkSetProperties {
       assertEquals(expected.size(), set.size());
       assertEquals(expected.isEmpty(), set.isEmpty());
       assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(set::contains).toList());
+      var list = new LinkList(set);
+      assertEquals(set.toList(), list.stream().toList());
+      assertEquals(set.toList(), IntStream.range(0, list.size()).mapToObj(list::get).toList());
+      assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(list::contains).toList());
     }
   }
 
