@@ -7,20 +7,20 @@
 # A search spends its first minutes waiting for the optimising compiler. Less inlining shortens that
 # wait by a minute; fully compiled code is a tenth slower. More compiler threads shorten it too, but delay a
 # search of seconds. Tried without gain: a small young generation, a larger first heap, compact headers,
-# type profiles, no tiers, no uncommon traps, no loop optimisations, other thresholds.
+# type profiles, prefetching, no tiers, no uncommon traps, no loop optimisations, other thresholds.
 # An AOT cache trained on a campaign saves about 6 s of each search, and takes 40 s to write.
 search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8'
 # Huge pages gain a twentieth. Only Linux has the option.
 [ ! -d /sys/kernel/mm/transparent_hugepage ] || search="$search -XX:+UseTransparentHugePages"
 
 # A single run ends before the optimising compiler pays for itself.
-# Tried without gain for a run: less inlining, huge pages, fewer picocli converters.
-# Higher compile thresholds save a tenth of the CPU time, but the verdict comes a quarter later.
+# Doubled compile thresholds save a twelfth of its CPU time; higher ones only delay the verdict.
+# Tried without gain: less inlining, huge pages, a cache at a fixed address, Netty without JFR or pools.
 case ${1:-help} in
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
   shrink | survive) tuning=$search ;;
   quorum | serve) tuning= ;;
-  *) tuning=-XX:TieredStopAtLevel=1 ;;
+  *) tuning='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2' ;;
 esac
 
 # The JVM rejects two collectors, and an AOT cache together with options for class archives.

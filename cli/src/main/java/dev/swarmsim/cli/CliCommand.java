@@ -2,11 +2,11 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
+import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Base class of all {@code swarmsim} commands.
@@ -18,17 +18,35 @@ import picocli.CommandLine.Spec;
  * ValidateCommand} is a short example.
  */
 abstract class CliCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-  @ParentCommand private RootCommand root;
+  @ParentCommand private RootCommand root = new RootCommand();
+
+  private PrintWriter out;
+  private PrintWriter err;
 
   private Paint usedPaint = Paint.PLAIN;
 
   /** Adjusts parser settings that annotations cannot express; does nothing by default. */
   void configure(CommandLine parser) {}
 
+  /**
+   * Takes the arguments of a line without options, so that picocli need not start. That saves a
+   * sixth of a short run's time.
+   *
+   * @return false if picocli must parse the line, which is the default
+   */
+  boolean takeOperands(List<String> operands) {
+    return false;
+  }
+
+  /** Sets the standard streams; called before {@link #call}. */
+  final void printTo(PrintWriter out, PrintWriter err) {
+    this.out = out;
+    this.err = err;
+  }
+
   /** Prints a line to standard output, as {@link InertText}. */
   final void print(String line) {
-    spec.commandLine().getOut().println(InertText.of(line, usedPaint));
+    out.println(InertText.of(line, usedPaint));
   }
 
   /**
@@ -40,18 +58,18 @@ abstract class CliCommand implements Callable<Integer> {
 
   /** Prints a command for a build server. The caller must have escaped its arguments. */
   final void printAnnotation(String line, boolean toError) {
-    (toError ? spec.commandLine().getErr() : spec.commandLine().getOut()).println(line);
+    (toError ? err : out).println(line);
   }
 
   /** Prints text to standard output without escaping it or adding a line break. */
   final void printText(String text) {
-    spec.commandLine().getOut().print(text);
-    spec.commandLine().getOut().flush();
+    out.print(text);
+    out.flush();
   }
 
   /** Prints progress or a problem to standard error, as {@link InertText}. */
   final void printError(String line) {
-    spec.commandLine().getErr().println(InertText.of(line, usedPaint));
+    err.println(InertText.of(line, usedPaint));
   }
 
   final Paint paint(CliContext context) {

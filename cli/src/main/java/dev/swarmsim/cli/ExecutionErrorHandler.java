@@ -15,7 +15,11 @@ import picocli.CommandLine.ParseResult;
 final class ExecutionErrorHandler implements IExecutionExceptionHandler {
   @Override
   public int handleExecutionException(Exception failure, CommandLine line, ParseResult parsed) {
-    PrintWriter err = line.getErr();
+    return report(failure, line.getErr(), parsed.expandedArgs());
+  }
+
+  /** Reports what a command threw, and returns the exit code. */
+  static int report(Throwable failure, PrintWriter err, List<String> arguments) {
     if (failure instanceof UserErrorException error) {
       err.println(InertText.of("error: " + error.getMessage()));
       return error.exitCode();
@@ -28,7 +32,7 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
       err.println("error: " + unformed.getMessage());
       return ExitCode.CHECK_FAILED;
     }
-    return internalError(failure, err, parsed.expandedArgs());
+    return internalError(failure, err, arguments);
   }
 
   /** Reports an internal error or lack of memory, and returns the exit code. */

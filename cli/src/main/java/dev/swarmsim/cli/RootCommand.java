@@ -51,7 +51,7 @@ final class RootCommand implements Callable<Integer> {
       scope = ScopeType.INHERIT,
       defaultValue = "auto",
       description = "Use colour: auto, always or never (default: auto, which honours NO_COLOR).")
-  private ColourMode colour;
+  private ColourMode colour = ColourMode.AUTO;
 
   @Spec private CommandSpec spec;
 

@@ -5,6 +5,7 @@ import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.RunOptions;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class RunCommand extends CliCommand {
       description = "Random seed, decimal or 0x... (default: the scenario's seed).")
   private Optional<Long> seed = Optional.empty();
 
-  @Mixin private ReportOptions reporting;
+  @Mixin private ReportOptions reporting = new ReportOptions();
 
   @Option(
       names = {"-v", "--verbose"},
@@ -70,7 +71,7 @@ final class RunCommand extends CliCommand {
       description = "Also write the client history as self-contained HTML (one scenario only).")
   private Optional<Path> history = Optional.empty();
 
-  @Mixin private RunRecordingOptions recording;
+  @Mixin private RunRecordingOptions recording = new RunRecordingOptions();
 
   private final Simulator simulator;
   private final CliContext context;
@@ -78,6 +79,16 @@ final class RunCommand extends CliCommand {
   RunCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
+  }
+
+  @Override
+  boolean takeOperands(List<String> operands) {
+    try {
+      named = operands.stream().map(Path::of).toList();
+      return !named.isEmpty();
+    } catch (InvalidPathException leftToPicocli) {
+      return false;
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /** Parses a command line and executes the matching command from {@link CommandTable}. */
@@ -26,29 +27,51 @@ public final class Swarmsim {
    * @return one of {@link ExitCode}
    */
   public int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    CommandLine line = commandLine(arguments);
-    line.setOut(out);
-    line.setErr(err);
     int exitCode;
     try {
-      exitCode = line.execute(arguments);
-    } catch (Error failure) {
+      Optional<CliCommand> plain = withOperandsOnly(out, err, arguments);
+      exitCode =
+          plain.isPresent()
+              ? plain.get().call()
+              : commandLine(out, err, arguments).execute(arguments);
+    } catch (Exception | Error failure) {
       // picocli handles only exceptions. An uncaught Error would exit with 1, "check failed".
-      exitCode = ExecutionErrorHandler.internalError(failure, err, List.of(arguments));
+      exitCode = ExecutionErrorHandler.report(failure, err, List.of(arguments));
     }
     out.flush();
     err.flush();
     return exitCode;
   }
 
-  private CommandLine commandLine(String... arguments) {
+  /** Returns the command, ready to be called, if its line has no option and no {@code @FILE}. */
+  private Optional<CliCommand> withOperandsOnly(
+      PrintWriter out, PrintWriter err, String... arguments) {
+    List<CommandTable.Row> rows = CommandTable.neededFor(arguments);
+    List<String> words = List.of(arguments);
+    if (rows.size() > 1
+        || words.stream().anyMatch(word -> word.startsWith("-") || word.startsWith("@"))) {
+      return Optional.empty();
+    }
+    return Optional.of(create(rows.getFirst(), out, err))
+        .filter(command -> command.takeOperands(words.subList(1, words.size())));
+  }
+
+  private CliCommand create(CommandTable.Row row, PrintWriter out, PrintWriter err) {
+    CliCommand command = row.factory().apply(simulator, context);
+    command.printTo(out, err);
+    return command;
+  }
+
+  private CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
     var line = new CommandLine(new RootCommand());
     for (CommandTable.Row row : CommandTable.neededFor(arguments)) {
-      CliCommand command = row.factory().apply(simulator, context);
+      CliCommand command = create(row, out, err);
       var parser = new CommandLine(command);
       command.configure(parser);
       line.addSubcommand(row.name(), parser);
     }
+    line.setOut(out);
+    line.setErr(err);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setAbbreviatedOptionsAllowed(false);
     line.setParameterExceptionHandler(new UsageErrorHandler(context.command()));

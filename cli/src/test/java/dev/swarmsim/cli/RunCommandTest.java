@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunCommandTest {
   @Test
@@ -19,6 +21,17 @@ class RunCommandTest {
 
     assertEquals(0, said.exitCode());
     assertEquals("", said.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {Shell.ONE, "nowhere.yaml", "", "nul\0"})
+  void lineWithoutOptionsGetsPicocliDefaults(String operand) {
+    var plain = new Shell(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", operand);
+    var parsed = new Shell(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", "--", operand);
+
+    assertEquals(parsed.exitCode(), plain.exitCode());
+    assertEquals(parsed.out(), plain.out());
+    assertEquals(parsed.err(), plain.err());
   }
 
   @Test
