@@ -10,7 +10,6 @@ import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Current state of a live world as JSON, for {@code GET /state}. Build it on the world's thread.
  */
 public final class LiveState {
   private static final int MAX_NODES = 200;
-
-  /** About 50 MB of JSON: half of 2,200 machines are cut off from the rest. */
-  private static final int MAX_CUT_LINKS = 2_500_000;
 
   private final LiveWorld world;
   private final WorldStage stage;
@@ -57,7 +52,6 @@ public final class LiveState {
     QuorumState quorum = QuorumState.of(members, machines.cut());
     Optional<String> sourceManager = sourceManager(quorum);
     Optional<StoreView> store = sourceManager.flatMap(stage::objects);
-    List<CutLink> cut = listedCuts();
     var state =
         new JsonObject()
             .put("nanos", stage.nowNanos() - stage.beganNanos())
@@ -72,18 +66,12 @@ public final class LiveState {
             .put("teller", sourceManager.orElse(""))
             .put("nodes", nodes(store))
             .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
-            .put("cut", cut.stream().map(link -> List.of(link.from(), link.to())).toList())
-            .put("moreCut", machines.cut().size() - cut.size())
+            .put(
+                "cut",
+                machines.cut().stream().map(link -> List.of(link.from(), link.to())).toList())
             .put("story", world.log().lines());
     store.ifPresent(objects -> new ServiceStates(stage, objects).into(state));
     return state;
-  }
-
-  /** Returns all cut links or, if there are too many, those among the listed nodes. */
-  private List<CutLink> listedCuts() {
-    return machines.cut().size() <= MAX_CUT_LINKS
-        ? machines.cut()
-        : machines.cutAmong(new TreeSet<>(stage.names().subList(0, MAX_NODES)));
   }
 
   private static String plain(double speed) {
