@@ -188,6 +188,15 @@ final class FaultEffectTest {
   }
 
   @Test
+  void refusalCoversLinksThatAreFirstUsedLater() {
+    var told =
+        Told.of(
+            "{at: 20s, id: unused, refuse: w1, to: [m2, m3], for: 80s}", "{at: 21s, crash: m1}");
+
+    assertTrue(told.effect("unused").contains("attempts to connect refused"), told.toString());
+  }
+
+  @Test
   void clogsAndSwizzlesHoldMessagesUpAndEnd() {
     var told =
         Told.of(
