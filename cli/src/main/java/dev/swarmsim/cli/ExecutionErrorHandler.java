@@ -36,7 +36,7 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
   }
 
   /** Reports an internal error or lack of memory, and returns the exit code. */
-  static int internalError(Throwable failure, PrintWriter err, List<String> arguments) {
+  private static int internalError(Throwable failure, PrintWriter err, List<String> arguments) {
     if (failure instanceof OutOfMemoryError) {
       err.println("error: out of memory: " + failure.getMessage());
       err.println("  raise the limit with SWARMSIM_JVM=-Xmx8g, or use fewer nodes, tasks or jobs");

@@ -113,7 +113,7 @@ final class Fingerprints {
     return mixed ^ (mixed >>> 29);
   }
 
-  /** Several times faster than {@code hashCode}, which reads one byte at a time. */
+  /** Uses the processor's CRC instruction; {@code hashCode} reads one byte at a time. */
   private long checksum(ByteString data) {
     if (copy.length < data.size()) {
       copy = new byte[2 * data.size()];
