@@ -2,31 +2,20 @@ package dev.swarmsim.raft.codec;
 
 import com.google.protobuf.CodedOutputStream;
 import dev.swarmsim.raft.Entry;
-import dev.swarmsim.raft.wire.WireConfiguration;
-import dev.swarmsim.raft.wire.WireEntry;
 import java.io.IOException;
 
 /**
- * Encodes an entry as a {@code WireEntry} without allocating protobuf objects.
+ * Encodes an entry as a {@code WireEntry}.
  *
- * <p>Produces the same bytes as {@link WireTypes#toWire(Entry)}. Membership entries are rare and
- * use the generated classes.
+ * @deprecated use {@link WireTypes#toWire(Entry)}, or {@link LogFields} for speed
  */
+@Deprecated
 public final class EntryBytes {
   private EntryBytes() {}
 
   /** Returns how many bytes {@link #write} will write. */
   public static int size(Entry entry) {
-    return sizeOfNumber(WireEntry.INDEX_FIELD_NUMBER, entry.index())
-        + sizeOfNumber(WireEntry.TERM_FIELD_NUMBER, entry.term())
-        + switch (entry.payload()) {
-          case Entry.Noop() -> 0;
-          case Entry.Command(var data) ->
-              CodedOutputStream.computeBytesSize(WireEntry.COMMAND_FIELD_NUMBER, data);
-          case Entry.Membership(var members) ->
-              CodedOutputStream.computeMessageSize(
-                  WireEntry.MEMBERSHIP_FIELD_NUMBER, WireTypes.toWire(members));
-        };
+    return WireTypes.toWire(entry).getSerializedSize();
   }
 
   /**
@@ -35,18 +24,7 @@ public final class EntryBytes {
    * @throws IOException if the stream fails or has no room
    */
   public static void write(Entry entry, CodedOutputStream out) throws IOException {
-    writeNumber(WireEntry.INDEX_FIELD_NUMBER, entry.index(), out);
-    writeNumber(WireEntry.TERM_FIELD_NUMBER, entry.term(), out);
-    switch (entry.payload()) {
-      case Entry.Noop() -> {
-        // A no-op has no payload field.
-      }
-      case Entry.Command(var data) -> out.writeBytes(WireEntry.COMMAND_FIELD_NUMBER, data);
-      case Entry.Membership(var members) -> {
-        WireConfiguration wire = WireTypes.toWire(members);
-        out.writeMessage(WireEntry.MEMBERSHIP_FIELD_NUMBER, wire);
-      }
-    }
+    WireTypes.toWire(entry).writeTo(out);
   }
 
   /** Returns how many bytes {@link #writeNumber} will write. */

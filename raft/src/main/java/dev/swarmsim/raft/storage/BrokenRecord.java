@@ -147,10 +147,6 @@ final class BrokenRecord {
   }
 
   private int checksum(int length) {
-    return SegmentFormat.checksum(
-        firstSequence,
-        offset,
-        sequence,
-        segment.slice(offset + SegmentFormat.RECORD_HEADER_BYTES, length));
+    return SegmentFormat.checksum(segment, firstSequence, sequence, offset, length);
   }
 }

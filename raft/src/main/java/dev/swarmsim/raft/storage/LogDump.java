@@ -41,7 +41,7 @@ public final class LogDump {
       return OptionalLong.empty();
     }
     try {
-      List<SegmentFormat.Stored> records =
+      List<StoredRecord> records =
           SegmentFormat.read(path, SegmentFormat.firstSequence(name), disk.read(path)).records();
       return records.isEmpty() ? OptionalLong.empty() : OptionalLong.of(records.getLast().offset());
     } catch (CorruptLogException e) {
@@ -54,7 +54,7 @@ public final class LogDump {
     try {
       var content =
           SegmentFormat.read(directory + "/" + name, SegmentFormat.firstSequence(name), bytes);
-      for (SegmentFormat.Stored stored : content.records()) {
+      for (StoredRecord stored : content.records()) {
         text.append(
             "%s %d %d ok #%d %s%n"
                 .formatted(
@@ -62,7 +62,7 @@ public final class LogDump {
                     stored.offset(),
                     stored.lengthBytes(),
                     stored.sequence(),
-                    describe(stored.body())));
+                    describe(stored.wire())));
       }
       content.broken().ifPresent(broken -> renderBreak(text, name, content, broken));
       long reserved = bytes.length - content.usedBytes();

@@ -5,10 +5,7 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
-import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Snapshot;
-import dev.swarmsim.raft.codec.WireTypes;
-import dev.swarmsim.raft.wire.WireRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +39,10 @@ final class LogImage {
    * @throws IllegalArgumentException if it does not continue the log; the state is then unchanged
    */
   void apply(Effect.Persist persist) {
-    var position = persist.snapshot().map(Snapshot::last);
+    Optional<LogPosition> position =
+        persist.snapshot().isEmpty()
+            ? Optional.empty()
+            : Optional.of(persist.snapshot().get().last());
     check(position, persist.entries());
     apply(persist.hardState(), position, persist.entries());
   }
@@ -50,19 +50,11 @@ final class LogImage {
   /**
    * Applies a recovered record.
    *
-   * @throws IllegalArgumentException if it is malformed or does not continue the log
+   * @throws IllegalArgumentException if it does not continue the log
    */
-  void apply(WireRecord record) {
-    Optional<LogPosition> position =
-        record.hasSnapshot()
-            ? Optional.of(WireTypes.fromWire(record.getSnapshot()))
-            : Optional.empty();
-    List<Entry> entries = new ArrayList<>(record.getEntriesCount());
-    for (int i = 0; i < record.getEntriesCount(); i++) {
-      entries.add(WireTypes.fromWire(record.getEntries(i)));
-    }
-    check(position, entries);
-    apply(hardState(record), position, entries);
+  void apply(RecordBody record) {
+    check(record.snapshot(), record.entries());
+    apply(record.hardState(), record.snapshot(), record.entries());
   }
 
   /** Returns a record with the full state, which makes earlier segments unnecessary. */
@@ -74,20 +66,6 @@ final class LogImage {
     return new DurableState(hardState, loaded, tail);
   }
 
-  private static Optional<HardState> hardState(WireRecord record) {
-    if (!record.hasHardState()) {
-      return Optional.empty();
-    }
-    var wire = record.getHardState();
-    if (wire.getTerm() < 0 || wire.getCommit() < 0) {
-      throw new IllegalArgumentException(
-          "term and commit are 0 or more, not " + wire.getTerm() + " and " + wire.getCommit());
-    }
-    Optional<MemberId> vote =
-        wire.getVote() == 0 ? Optional.empty() : Optional.of(new MemberId(wire.getVote()));
-    return Optional.of(new HardState(wire.getTerm(), vote, wire.getCommit()));
-  }
-
   private void apply(
       Optional<HardState> newState, Optional<LogPosition> newSnapshot, List<Entry> entries) {
     hardState = newState.orElse(hardState);
@@ -95,8 +73,10 @@ final class LogImage {
       startFrom(newSnapshot.get());
     }
     if (!entries.isEmpty()) {
-      dropFrom(entries.getFirst().index());
-      tail.addAll(entries);
+      dropFrom(entries.get(0).index());
+      for (int i = 0; i < entries.size(); i++) {
+        tail.add(entries.get(i));
+      }
     }
   }
 
@@ -127,7 +107,7 @@ final class LogImage {
     if (entries.isEmpty()) {
       return;
     }
-    long first = entries.getFirst().index();
+    long first = entries.get(0).index();
     long last = holds(start) ? snapshot.index() + tail.size() : start.index();
     if (first <= start.index() || first > last + 1) {
       throw new IllegalArgumentException(

@@ -27,7 +27,7 @@ final class LogReader {
     }
 
     private boolean beginsWithCheckpoint() {
-      return !content.records().isEmpty() && content.records().getFirst().body().hasSnapshot();
+      return !content.records().isEmpty() && content.records().getFirst().isCheckpoint();
     }
   }
 
@@ -134,7 +134,7 @@ final class LogReader {
   }
 
   private void replay(Segment segment) {
-    for (SegmentFormat.Stored stored : segment.content().records()) {
+    for (StoredRecord stored : segment.content().records()) {
       try {
         image.apply(stored.body());
       } catch (IllegalArgumentException e) {

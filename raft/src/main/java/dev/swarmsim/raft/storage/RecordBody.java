@@ -1,20 +1,20 @@
 package dev.swarmsim.raft.storage;
 
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.WireFormat;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
-import dev.swarmsim.raft.codec.EntryBytes;
-import dev.swarmsim.raft.wire.WirePosition;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.codec.FieldReader;
+import dev.swarmsim.raft.codec.FieldWriter;
+import dev.swarmsim.raft.codec.LogFields;
+import dev.swarmsim.raft.codec.WireTypes;
 import dev.swarmsim.raft.wire.WireRecord;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Content of one record. Encoded as a {@code WireRecord} without protobuf objects, because every
- * command passes through here.
+ * Content of one record. Encoded and decoded as a {@code WireRecord} without protobuf objects,
+ * because every command passes through here.
  *
  * @param hardState term, vote and commit hint, if present
  * @param entries consecutive entries; not copied
@@ -23,70 +23,81 @@ import java.util.Optional;
 record RecordBody(
     Optional<HardState> hardState, List<Entry> entries, Optional<LogPosition> snapshot) {
 
-  /** Returns how many bytes {@link #write} will write. */
-  int size() {
-    long size = 0;
+  private static final int TERM = WireRecord.HardState.TERM_FIELD_NUMBER;
+  private static final int VOTE = WireRecord.HardState.VOTE_FIELD_NUMBER;
+  private static final int COMMIT = WireRecord.HardState.COMMIT_FIELD_NUMBER;
+
+  void write(FieldWriter out) {
     if (hardState.isPresent()) {
-      size += sizeOfField(WireRecord.HARD_STATE_FIELD_NUMBER, size(hardState.get()));
+      HardState state = hardState.get();
+      int begun = out.begin(WireRecord.HARD_STATE_FIELD_NUMBER, 0);
+      out.number(TERM, state.term());
+      out.number(VOTE, state.vote().isPresent() ? state.vote().get().value() : 0);
+      out.number(COMMIT, state.commit());
+      out.end(begun);
     }
-    for (Entry entry : entries) {
-      size += sizeOfField(WireRecord.ENTRIES_FIELD_NUMBER, EntryBytes.size(entry));
-    }
+    LogFields.writeEntries(WireRecord.ENTRIES_FIELD_NUMBER, entries, out);
     if (snapshot.isPresent()) {
-      size += sizeOfField(WireRecord.SNAPSHOT_FIELD_NUMBER, size(snapshot.get()));
-    }
-    return Math.toIntExact(size);
-  }
-
-  void write(CodedOutputStream out) throws IOException {
-    if (hardState.isPresent()) {
-      begin(WireRecord.HARD_STATE_FIELD_NUMBER, size(hardState.get()), out);
-      write(hardState.get(), out);
-    }
-    for (Entry entry : entries) {
-      begin(WireRecord.ENTRIES_FIELD_NUMBER, EntryBytes.size(entry), out);
-      EntryBytes.write(entry, out);
-    }
-    if (snapshot.isPresent()) {
-      begin(WireRecord.SNAPSHOT_FIELD_NUMBER, size(snapshot.get()), out);
-      write(snapshot.get(), out);
+      LogFields.writePosition(WireRecord.SNAPSHOT_FIELD_NUMBER, snapshot.get(), out);
     }
   }
 
-  private static int sizeOfField(int field, int length) {
-    return CodedOutputStream.computeTagSize(field)
-        + CodedOutputStream.computeUInt32SizeNoTag(length)
-        + length;
+  /**
+   * Decodes a valid record in the form that {@link #write} produces. Its commands are views of the
+   * array.
+   *
+   * @return empty for anything else, which the generated class must parse
+   */
+  static Optional<RecordBody> read(byte[] bytes) {
+    var in = new FieldReader(bytes);
+    Optional<HardState> hardState =
+        in.skipTag(WireRecord.HARD_STATE_FIELD_NUMBER) ? readHardState(in) : Optional.empty();
+    List<Entry> entries = LogFields.readEntries(WireRecord.ENTRIES_FIELD_NUMBER, in);
+    Optional<LogPosition> snapshot =
+        in.skipTag(WireRecord.SNAPSHOT_FIELD_NUMBER)
+            ? Optional.of(LogFields.readPosition(in))
+            : Optional.empty();
+    return in.isComplete()
+        ? Optional.of(new RecordBody(hardState, entries, snapshot))
+        : Optional.empty();
   }
 
-  private static void begin(int field, int length, CodedOutputStream out) throws IOException {
-    out.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-    out.writeUInt32NoTag(length);
+  private static Optional<HardState> readHardState(FieldReader in) {
+    int outer = in.enter();
+    long term = in.number(TERM);
+    long vote = in.number(VOTE);
+    long commit = in.number(COMMIT);
+    in.leave(outer);
+    if (term < 0 || vote < 0 || commit < 0) {
+      in.fail();
+      return Optional.empty();
+    }
+    return Optional.of(hardState(term, vote, commit));
   }
 
-  private static int size(HardState state) {
-    return EntryBytes.sizeOfNumber(WireRecord.HardState.TERM_FIELD_NUMBER, state.term())
-        + EntryBytes.sizeOfNumber(WireRecord.HardState.VOTE_FIELD_NUMBER, vote(state))
-        + EntryBytes.sizeOfNumber(WireRecord.HardState.COMMIT_FIELD_NUMBER, state.commit());
+  /**
+   * Converts a record that the generated class has parsed.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  static RecordBody of(WireRecord record) {
+    WireRecord.HardState state = record.getHardState();
+    return new RecordBody(
+        record.hasHardState()
+            ? Optional.of(hardState(state.getTerm(), state.getVote(), state.getCommit()))
+            : Optional.empty(),
+        record.getEntriesList().stream().map(WireTypes::fromWire).toList(),
+        record.hasSnapshot()
+            ? Optional.of(WireTypes.fromWire(record.getSnapshot()))
+            : Optional.empty());
   }
 
-  private static void write(HardState state, CodedOutputStream out) throws IOException {
-    EntryBytes.writeNumber(WireRecord.HardState.TERM_FIELD_NUMBER, state.term(), out);
-    EntryBytes.writeNumber(WireRecord.HardState.VOTE_FIELD_NUMBER, vote(state), out);
-    EntryBytes.writeNumber(WireRecord.HardState.COMMIT_FIELD_NUMBER, state.commit(), out);
-  }
-
-  private static int size(LogPosition position) {
-    return EntryBytes.sizeOfNumber(WirePosition.INDEX_FIELD_NUMBER, position.index())
-        + EntryBytes.sizeOfNumber(WirePosition.TERM_FIELD_NUMBER, position.term());
-  }
-
-  private static void write(LogPosition position, CodedOutputStream out) throws IOException {
-    EntryBytes.writeNumber(WirePosition.INDEX_FIELD_NUMBER, position.index(), out);
-    EntryBytes.writeNumber(WirePosition.TERM_FIELD_NUMBER, position.term(), out);
-  }
-
-  private static long vote(HardState state) {
-    return state.vote().isPresent() ? state.vote().get().value() : 0;
+  private static HardState hardState(long term, long vote, long commit) {
+    if (term < 0 || commit < 0) {
+      throw new IllegalArgumentException(
+          "term and commit are 0 or more, not " + term + " and " + commit);
+    }
+    return new HardState(
+        term, vote == 0 ? Optional.empty() : Optional.of(new MemberId(vote)), commit);
   }
 }

@@ -1,9 +1,8 @@
 package dev.swarmsim.raft.storage;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.swarmsim.raft.wire.WireRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -38,9 +37,6 @@ final class SegmentFormat {
 
   private SegmentFormat() {}
 
-  /** An intact record and its location. */
-  record Stored(long offset, long sequence, int lengthBytes, WireRecord body) {}
-
   /**
    * The first invalid data in a segment.
    *
@@ -55,7 +51,8 @@ final class SegmentFormat {
    * @param validBytes end of the last intact record
    * @param usedBytes length without trailing zeros
    */
-  record Content(List<Stored> records, long validBytes, long usedBytes, Optional<Break> broken) {}
+  record Content(
+      List<StoredRecord> records, long validBytes, long usedBytes, Optional<Break> broken) {}
 
   static String name(long firstSequence) {
     return PREFIX + padded(firstSequence) + SUFFIX;
@@ -86,16 +83,15 @@ final class SegmentFormat {
   /**
    * Writes a record's header in front of its body.
    *
-   * @param record space for the header, followed by the body up to the limit
+   * @param record begins with room for the header, followed by the body
    */
-  static void putRecordHeader(ByteBuffer record, long firstSequence, long offset, long sequence) {
-    int bodyBytes = record.limit() - RECORD_HEADER_BYTES;
-    record
-        .putInt(0, bodyBytes)
-        .putInt(
-            4,
-            checksum(firstSequence, offset, sequence, record.slice(RECORD_HEADER_BYTES, bodyBytes)))
-        .putLong(8, sequence);
+  static void putRecordHeader(
+      byte[] record, int bodyBytes, long firstSequence, long offset, long sequence) {
+    int checksum =
+        checksum(firstSequence, offset, sequence, record, RECORD_HEADER_BYTES, bodyBytes);
+    putInt(record, 0, bodyBytes);
+    putInt(record, 4, checksum);
+    putLong(record, 8, sequence);
   }
 
   /**
@@ -110,7 +106,7 @@ final class SegmentFormat {
     if (!headerHolds(segment, firstSequence)) {
       return withoutHeader(path, used);
     }
-    var records = new ArrayList<Stored>();
+    var records = new ArrayList<StoredRecord>();
     int offset = HEADER_BYTES;
     long sequence = firstSequence;
     while (offset < used) {
@@ -118,9 +114,11 @@ final class SegmentFormat {
         var broken = breakAt(path, segment, firstSequence, sequence, offset);
         return new Content(records, offset, used, Optional.of(broken));
       }
-      Stored stored = stored(path, segment, offset, sequence);
+      int start = offset + RECORD_HEADER_BYTES;
+      byte[] body = Arrays.copyOfRange(bytes, start, start + segment.getInt(offset));
+      var stored = new StoredRecord(path, offset, sequence, body);
       records.add(stored);
-      offset += RECORD_HEADER_BYTES + stored.lengthBytes();
+      offset = start + body.length;
       sequence++;
     }
     return new Content(records, offset, Math.max(offset, used), Optional.empty());
@@ -156,17 +154,6 @@ final class SegmentFormat {
       used--;
     }
     return used;
-  }
-
-  private static Stored stored(String path, ByteBuffer segment, int offset, long sequence) {
-    int length = segment.getInt(offset);
-    try {
-      var body = WireRecord.parseFrom(segment.slice(offset + RECORD_HEADER_BYTES, length));
-      return new Stored(offset, sequence, length, body);
-    } catch (InvalidProtocolBufferException e) {
-      throw new CorruptLogException(
-          path, offset, "record " + sequence + " is no record of this version: " + e.getMessage());
-    }
   }
 
   private static Break breakAt(
@@ -210,12 +197,7 @@ final class SegmentFormat {
     return length > 0
         && length <= segment.limit() - offset - RECORD_HEADER_BYTES
         && segment.getLong(offset + 8) == sequence
-        && segment.getInt(offset + 4)
-            == checksum(
-                firstSequence,
-                offset,
-                sequence,
-                segment.slice(offset + RECORD_HEADER_BYTES, length));
+        && segment.getInt(offset + 4) == checksum(segment, firstSequence, sequence, offset, length);
   }
 
   private static int headerChecksum(long firstSequence) {
@@ -224,16 +206,36 @@ final class SegmentFormat {
     return (int) crc.getValue();
   }
 
-  static int checksum(long firstSequence, long offset, long sequence, ByteBuffer body) {
+  /** Computes the checksum of the record at an offset, whose body has this length. */
+  static int checksum(
+      ByteBuffer segment, long firstSequence, long sequence, int offset, int length) {
+    return checksum(
+        firstSequence, offset, sequence, segment.array(), offset + RECORD_HEADER_BYTES, length);
+  }
+
+  private static int checksum(
+      long firstSequence, long offset, long sequence, byte[] body, int from, int length) {
+    byte[] place = new byte[28];
+    putLong(place, 0, firstSequence);
+    putLong(place, 8, offset);
+    putInt(place, 16, length);
+    putLong(place, 20, sequence);
     var crc = new CRC32C();
-    crc.update(
-        ByteBuffer.allocate(28)
-            .putLong(firstSequence)
-            .putLong(offset)
-            .putInt(body.remaining())
-            .putLong(sequence)
-            .flip());
-    crc.update(body);
+    crc.update(place, 0, place.length);
+    crc.update(body, from, length);
     return (int) crc.getValue();
+  }
+
+  // For every record: a ByteBuffer costs as much as the checksum of a small one.
+  private static void putLong(byte[] bytes, int at, long value) {
+    putInt(bytes, at, (int) (value >>> Integer.SIZE));
+    putInt(bytes, at + Integer.BYTES, (int) value);
+  }
+
+  private static void putInt(byte[] bytes, int at, int value) {
+    bytes[at] = (byte) (value >>> 24);
+    bytes[at + 1] = (byte) (value >>> 16);
+    bytes[at + 2] = (byte) (value >>> 8);
+    bytes[at + 3] = (byte) value;
   }
 }

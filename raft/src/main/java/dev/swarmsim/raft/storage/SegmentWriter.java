@@ -1,10 +1,6 @@
 package dev.swarmsim.raft.storage;
 
-import com.google.protobuf.CodedOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import dev.swarmsim.raft.codec.FieldWriter;
 
 /**
  * Appends records to the newest segment.
@@ -30,7 +26,7 @@ final class SegmentWriter {
   private long offset;
   private long fileBytes;
   private boolean unsynced;
-  private byte[] buffer = new byte[0];
+  private FieldWriter buffer = new FieldWriter(0);
 
   SegmentWriter(Disk disk, String directory, long segmentBytes) {
     this.disk = disk;
@@ -69,9 +65,8 @@ final class SegmentWriter {
    * record may be only in the page cache, and after a failed sync another sync alone would not
    * write it.
    */
-  private void writeAgain(SegmentFormat.Stored record) {
-    byte[] bytes = disk.read(directory + "/" + name());
-    file.write(record.offset(), Arrays.copyOfRange(bytes, (int) record.offset(), (int) offset));
+  private void writeAgain(StoredRecord record) {
+    file.write(record.offset(), record.encoded(firstSequence));
     file.sync();
   }
 
@@ -92,16 +87,18 @@ final class SegmentWriter {
 
   /** Writes a record at the end. The one before it must be durable. */
   void append(RecordBody body) {
-    int bodyBytes = body.size();
-    int recordBytes = Math.addExact(SegmentFormat.RECORD_HEADER_BYTES, bodyBytes);
-    long end = offset + recordBytes;
-    long newFileBytes = end > fileBytes ? reservedFor(end) : fileBytes;
-    int writeBytes = end > fileBytes ? Math.toIntExact(newFileBytes - offset) : recordBytes;
-    ensureRoom(writeBytes);
-    encode(body, bodyBytes);
-    Arrays.fill(buffer, recordBytes, writeBytes, (byte) 0);
+    encode(body);
+    long end = offset + buffer.size();
+    long newFileBytes = fileBytes;
+    if (end > fileBytes) {
+      newFileBytes = reservedFor(end);
+      buffer.zeros(Math.toIntExact(newFileBytes - end));
+    }
     unsynced = true;
-    file.write(offset, buffer, writeBytes);
+    file.write(offset, buffer.array(), buffer.size());
+    if (buffer.array().length > KEPT_BUFFER_BYTES) {
+      buffer = new FieldWriter(0);
+    }
     fileBytes = newFileBytes;
     offset = end;
     nextSequence++;
@@ -162,22 +159,12 @@ final class SegmentWriter {
     return Math.ceilDiv(bytes, PAGE_BYTES) * PAGE_BYTES;
   }
 
-  private void ensureRoom(int bytes) {
-    if (buffer.length < bytes || buffer.length > Math.max(bytes, KEPT_BUFFER_BYTES)) {
-      buffer = new byte[bytes];
-    }
-  }
-
-  private void encode(RecordBody body, int bodyBytes) {
+  private void encode(RecordBody body) {
     int header = SegmentFormat.RECORD_HEADER_BYTES;
-    try {
-      var out = CodedOutputStream.newInstance(buffer, header, bodyBytes);
-      body.write(out);
-      out.checkNoSpaceLeft();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException("record exceeds its computed size", impossible);
-    }
+    buffer.clear();
+    buffer.zeros(header);
+    body.write(buffer);
     SegmentFormat.putRecordHeader(
-        ByteBuffer.wrap(buffer, 0, header + bodyBytes), firstSequence, offset, nextSequence);
+        buffer.array(), buffer.size() - header, firstSequence, offset, nextSequence);
   }
 }

@@ -1,12 +1,11 @@
 package dev.swarmsim.raft.transport;
 
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.WireFormat;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
-import dev.swarmsim.raft.codec.EntryBytes;
+import dev.swarmsim.raft.codec.FieldReader;
+import dev.swarmsim.raft.codec.FieldWriter;
 import dev.swarmsim.raft.wire.WireMessage;
-import java.io.IOException;
+import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 
 /**
@@ -18,27 +17,43 @@ final class EnvelopeBytes {
   private static final int TO = WireMessage.TO_FIELD_NUMBER;
   private static final int TERM = WireMessage.TERM_FIELD_NUMBER;
 
-  private EnvelopeBytes() {}
+  /** Room for an envelope with a {@link NumbersBody}. */
+  private static final int SMALL_BYTES = 64;
 
-  /**
-   * Returns the encoded size of a message.
-   *
-   * @param bodySize the result of {@code body.size()}
-   */
-  static int size(RaftEnvelope envelope, WireBody body, int bodySize) {
-    return EntryBytes.sizeOfNumber(FROM, envelope.from().value())
-        + EntryBytes.sizeOfNumber(TO, envelope.to().value())
-        + EntryBytes.sizeOfNumber(TERM, envelope.message().term())
-        + nestedSize(body.field(), bodySize);
+  private volatile AppendBody lastAppend;
+
+  /** Encodes a frequent message. Writes nothing and returns false for any other. */
+  boolean write(RaftEnvelope envelope, ByteBuf out) {
+    if (envelope.message() instanceof Message.AppendRequest append) {
+      FieldWriter head = head(envelope);
+      out.writeBytes(head.array(), 0, head.size());
+      body(append).writeTo(out);
+      return true;
+    }
+    Optional<NumbersBody> numbers = NumbersBody.of(envelope.message());
+    if (numbers.isPresent()) {
+      FieldWriter fields = head(envelope);
+      numbers.get().write(fields);
+      out.writeBytes(fields.array(), 0, fields.size());
+    }
+    return numbers.isPresent();
   }
 
-  static void write(RaftEnvelope envelope, WireBody body, int bodySize, CodedOutputStream out)
-      throws IOException {
-    EntryBytes.writeNumber(FROM, envelope.from().value(), out);
-    EntryBytes.writeNumber(TO, envelope.to().value(), out);
-    EntryBytes.writeNumber(TERM, envelope.message().term(), out);
-    beginNested(body.field(), bodySize, out);
-    body.write(out);
+  private static FieldWriter head(RaftEnvelope envelope) {
+    var fields = new FieldWriter(SMALL_BYTES);
+    fields.number(FROM, envelope.from().value());
+    fields.number(TO, envelope.to().value());
+    fields.number(TERM, envelope.message().term());
+    return fields;
+  }
+
+  private AppendBody body(Message.AppendRequest append) {
+    AppendBody body = lastAppend;
+    if (body == null || !body.encodes(append)) {
+      body = new AppendBody(append);
+      lastAppend = body;
+    }
+    return body;
   }
 
   /**
@@ -47,7 +62,7 @@ final class EnvelopeBytes {
    * @return empty for anything else, which the generated classes must parse
    * @throws IllegalArgumentException if a field is invalid
    */
-  static Optional<RaftEnvelope> read(byte[] bytes) throws IOException {
+  static Optional<RaftEnvelope> read(byte[] bytes) {
     var in = new FieldReader(bytes);
     long from = in.number(FROM);
     long to = in.number(TO);
@@ -62,17 +77,5 @@ final class EnvelopeBytes {
     return message.isPresent() && in.isComplete()
         ? Optional.of(new RaftEnvelope(new MemberId(from), new MemberId(to), message.get()))
         : Optional.empty();
-  }
-
-  /** Returns the size of a nested message, including tag and length. */
-  static int nestedSize(int field, int size) {
-    return CodedOutputStream.computeTagSize(field)
-        + CodedOutputStream.computeUInt32SizeNoTag(size)
-        + size;
-  }
-
-  static void beginNested(int field, int size, CodedOutputStream out) throws IOException {
-    out.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-    out.writeUInt32NoTag(size);
   }
 }

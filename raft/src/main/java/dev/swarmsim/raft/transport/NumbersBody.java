@@ -3,9 +3,9 @@ package dev.swarmsim.raft.transport;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import dev.swarmsim.raft.Message;
-import dev.swarmsim.raft.codec.EntryBytes;
+import dev.swarmsim.raft.codec.FieldReader;
+import dev.swarmsim.raft.codec.FieldWriter;
 import dev.swarmsim.raft.wire.WireMessage;
-import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -14,11 +14,12 @@ import java.util.Optional;
  * @param first as an unsigned varint; 0 is not written
  * @param second likewise
  */
-record NumbersBody(int field, long first, long second) implements WireBody {
+record NumbersBody(int field, long first, long second) {
   private static final int FIRST = 1;
   private static final int SECOND = 2;
 
-  static Optional<WireBody> of(Message message) {
+  /** Returns the body, or empty for any other message. */
+  static Optional<NumbersBody> of(Message message) {
     return Optional.ofNullable(
         switch (message) {
           case Message.Heartbeat m ->
@@ -50,14 +51,11 @@ record NumbersBody(int field, long first, long second) implements WireBody {
     };
   }
 
-  @Override
-  public int size() {
-    return EntryBytes.sizeOfNumber(FIRST, first) + EntryBytes.sizeOfNumber(SECOND, second);
-  }
-
-  @Override
-  public void write(CodedOutputStream out) throws IOException {
-    EntryBytes.writeNumber(FIRST, first, out);
-    EntryBytes.writeNumber(SECOND, second, out);
+  /** Writes the body as its {@code WireMessage} field. */
+  void write(FieldWriter out) {
+    int begun = out.begin(field, 0);
+    out.number(FIRST, first);
+    out.number(SECOND, second);
+    out.end(begun);
   }
 }

@@ -1,71 +1,27 @@
 package dev.swarmsim.raft.transport;
 
-import com.google.protobuf.CodedOutputStream;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.wire.WireMessage;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** Raft's messages as protobuf: {@code WireMessage} in {@code raft.proto}. */
 public final class RaftCodec implements WireCodec<RaftEnvelope> {
-  private volatile EncodedAppend lastBatch;
+  private final EnvelopeBytes fastPath = new EnvelopeBytes();
 
   @Override
   public void encode(RaftEnvelope envelope, ByteBuf out) {
-    if (envelope.message() instanceof Message.AppendRequest append && append.entries().size() > 1) {
-      EncodedAppend batch = lastBatch;
-      if (batch == null || !batch.encodes(append)) {
-        batch = new EncodedAppend(append);
-        lastBatch = batch;
-      }
-      encode(envelope, batch, out);
-      return;
+    if (!fastPath.write(envelope, out)) {
+      out.writeBytes(
+          RaftMessages.toWire(envelope.message())
+              .setFrom(envelope.from().value())
+              .setTo(envelope.to().value())
+              .setTerm(envelope.message().term())
+              .build()
+              .toByteArray());
     }
-    Optional<WireBody> frequent = WireBody.of(envelope.message());
-    if (frequent.isPresent()) {
-      encode(envelope, frequent.get(), out);
-      return;
-    }
-    WireMessage wire =
-        RaftMessages.toWire(envelope.message())
-            .setFrom(envelope.from().value())
-            .setTo(envelope.to().value())
-            .setTerm(envelope.message().term())
-            .build();
-    write(wire.getSerializedSize(), wire::writeTo, out);
-  }
-
-  private static void encode(RaftEnvelope envelope, WireBody body, ByteBuf out) {
-    int bodySize = body.size();
-    write(
-        EnvelopeBytes.size(envelope, body, bodySize),
-        stream -> EnvelopeBytes.write(envelope, body, bodySize, stream),
-        out);
-  }
-
-  private interface Writing {
-    void to(CodedOutputStream stream) throws IOException;
-  }
-
-  private static void write(int length, Writing writing, ByteBuf out) {
-    out.ensureWritable(length);
-
-    try {
-      CodedOutputStream stream =
-          out.hasArray()
-              ? CodedOutputStream.newInstance(
-                  out.array(), out.arrayOffset() + out.writerIndex(), length)
-              : CodedOutputStream.newInstance(out.nioBuffer(out.writerIndex(), length));
-      writing.to(stream);
-      stream.flush();
-      stream.checkNoSpaceLeft();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException("message exceeds its computed size", impossible);
-    }
-    out.writerIndex(out.writerIndex() + length);
   }
 
   @Override
@@ -99,18 +55,18 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
   @Override
   public boolean awaitsReply(RaftEnvelope envelope) {
     return switch (envelope.message()) {
+      case Message.Heartbeat request -> true;
+      case Message.HeartbeatReply reply -> false;
+      case Message.AppendRequest request -> true;
+      case Message.AppendAccepted reply -> false;
       case Message.PreVoteRequest request -> true;
       case Message.VoteRequest request -> true;
-      case Message.AppendRequest request -> true;
-      case Message.Heartbeat request -> true;
       case Message.SnapshotChunk request -> true;
       case Message.ReadRequest request -> false;
       case Message.ReadReply reply -> false;
       case Message.PreVoteReply reply -> false;
       case Message.VoteReply reply -> false;
-      case Message.AppendAccepted reply -> false;
       case Message.AppendRejected reply -> false;
-      case Message.HeartbeatReply reply -> false;
       case Message.SnapshotReply reply -> false;
       case Message.TimeoutNow order -> false;
     };

@@ -4,21 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.codec.FieldWriter;
 import dev.swarmsim.raft.codec.WireTypes;
 import dev.swarmsim.raft.wire.WireRecord;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -31,14 +33,46 @@ class RecordBodyProperties {
   @Property(tries = 2000, seed = "20260102")
   void theBytesAreThoseOfTheGeneratedClass(@ForAll long seed) throws IOException {
     RecordBody body = body(new Random(seed));
-    byte[] bytes = new byte[body.size()];
 
-    var out = CodedOutputStream.newInstance(bytes);
-    body.write(out);
-    out.checkNoSpaceLeft();
+    byte[] bytes = encoded(body);
 
     assertArrayEquals(generated(body).toByteArray(), bytes);
     assertEquals(generated(body), WireRecord.parseFrom(bytes));
+  }
+
+  @Property(tries = 1000, seed = "20260102")
+  void writtenRecordTakesTheFastPath(@ForAll long seed) {
+    RecordBody body = body(new Random(seed));
+
+    assertEquals(Optional.of(body), RecordBody.read(encoded(body)));
+  }
+
+  @Property(tries = 5000, seed = "20260102")
+  void fastPathAcceptsOnlyWhatTheGeneratedClassReads(@ForAll long seed) throws IOException {
+    var random = new Random(seed);
+    byte[] bytes = encoded(body(random));
+    Assume.that(bytes.length > 0);
+    bytes[random.nextInt(Math.min(bytes.length, random.nextBoolean() ? 40 : 4000))] =
+        (byte) random.nextInt();
+
+    Optional<RecordBody> fast = RecordBody.read(bytes);
+
+    if (fast.isPresent()) {
+      assertEquals(RecordBody.of(WireRecord.parseFrom(bytes)), fast.get());
+    }
+  }
+
+  @Property(tries = 500, seed = "20260102")
+  void generatedClassGivesTheSameRecord(@ForAll long seed) {
+    RecordBody body = body(new Random(seed));
+
+    assertEquals(body, RecordBody.of(generated(body)));
+  }
+
+  private static byte[] encoded(RecordBody body) {
+    var out = new FieldWriter(0);
+    body.write(out);
+    return Arrays.copyOf(out.array(), out.size());
   }
 
   private static RecordBody body(RandomGenerator dice) {
@@ -59,8 +93,9 @@ class RecordBodyProperties {
   private static List<Entry> entries(RandomGenerator dice) {
     var entries = new ArrayList<Entry>();
     int count = dice.nextInt(5);
+    long first = 1 + number(dice) / 2;
     for (int i = 0; i < count; i++) {
-      entries.add(new Entry(1 + number(dice) / 2, 1 + number(dice) / 2, payload(dice)));
+      entries.add(new Entry(first + i, 1 + number(dice) / 2, payload(dice)));
     }
     return entries;
   }
@@ -70,7 +105,7 @@ class RecordBodyProperties {
       case 0 -> new Entry.Noop();
       case 1 -> new Entry.Membership(members(dice));
       default -> {
-        byte[] command = new byte[dice.nextInt(dice.nextBoolean() ? 3 : 400)];
+        byte[] command = new byte[dice.nextInt(List.of(3, 140, 400, 17_000).get(dice.nextInt(4)))];
         dice.nextBytes(command);
         yield new Entry.Command(ByteString.copyFrom(command));
       }

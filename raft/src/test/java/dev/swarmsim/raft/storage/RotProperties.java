@@ -49,10 +49,10 @@ class RotProperties {
     Known known = known(dice);
     String name = known.lastFile();
     byte[] bytes = known.disk().read("raft/" + name);
-    List<SegmentFormat.Stored> records =
+    List<StoredRecord> records =
         SegmentFormat.read(name, SegmentFormat.firstSequence(name), bytes).records();
-    SegmentFormat.Stored from = records.get(dice.nextInt(records.size()));
-    SegmentFormat.Stored to = records.get(dice.nextInt(records.size()));
+    StoredRecord from = records.get(dice.nextInt(records.size()));
+    StoredRecord to = records.get(dice.nextInt(records.size()));
     if (from.equals(to)) {
       return;
     }
@@ -130,7 +130,7 @@ class RotProperties {
     }
     var record = ByteBuffer.allocate(SegmentFormat.RECORD_HEADER_BYTES + body.length);
     record.put(SegmentFormat.RECORD_HEADER_BYTES, body);
-    SegmentFormat.putRecordHeader(record, 1, SegmentFormat.HEADER_BYTES, 1);
+    SegmentFormat.putRecordHeader(record.array(), body.length, 1, SegmentFormat.HEADER_BYTES, 1);
     disk.put(
         "raft/" + SegmentFormat.name(1),
         ByteBuffer.allocate(SegmentFormat.HEADER_BYTES + record.capacity())

@@ -80,7 +80,7 @@ class RaftCodecProperties {
     Optional<RaftEnvelope> fast;
     try {
       fast = EnvelopeBytes.read(bytes);
-    } catch (IOException | IllegalArgumentException corrupt) {
+    } catch (IllegalArgumentException corrupt) {
       return;
     }
 
@@ -96,10 +96,9 @@ class RaftCodecProperties {
   }
 
   @Property(tries = 500, seed = "20260101")
-  void frequentMessagesTakeTheFastPath(@ForAll("envelopes") RaftEnvelope envelope)
-      throws IOException {
+  void frequentMessagesTakeTheFastPath(@ForAll("envelopes") RaftEnvelope envelope) {
     assertEquals(
-        WireBody.of(envelope.message()).map(body -> envelope),
+        Optional.of(envelope).filter(sent -> new EnvelopeBytes().write(sent, Unpooled.buffer())),
         EnvelopeBytes.read(ByteBufUtil.getBytes(encoded(envelope))));
   }
 

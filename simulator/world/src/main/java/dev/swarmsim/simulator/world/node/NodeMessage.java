@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.world.node;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
-import dev.swarmsim.raft.codec.EntryBytes;
+import dev.swarmsim.raft.codec.WireTypes;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 
@@ -27,7 +27,7 @@ public sealed interface NodeMessage {
             ENTRY_BYTES
                 + (entry.payload() instanceof Entry.Command(var data)
                     ? data.size()
-                    : EntryBytes.size(entry));
+                    : WireTypes.toWire(entry).getSerializedSize());
       }
       return bytes < SMALL_BYTES;
     }

@@ -1,4 +1,4 @@
-package dev.swarmsim.raft.transport;
+package dev.swarmsim.raft.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -9,7 +9,7 @@ import com.google.protobuf.WireFormat;
  * nothing: unexpected or malformed bytes make {@link #isComplete} false, and the generated classes
  * must then parse the message.
  */
-final class FieldReader {
+public final class FieldReader {
   private static final int TYPE_BITS = 3;
 
   private final byte[] bytes;
@@ -18,39 +18,39 @@ final class FieldReader {
   private boolean failed;
 
   /** Reads an array that never changes again, because byte strings are views of it. */
-  FieldReader(byte[] bytes) {
+  public FieldReader(byte[] bytes) {
     this.bytes = bytes;
     this.limit = bytes.length;
   }
 
   /** Reads a number if it is the next field, whose number must be below 16; otherwise returns 0. */
-  long number(int field) {
+  public long number(int field) {
     return skip(field << TYPE_BITS | WireFormat.WIRETYPE_VARINT) ? varint() : 0;
   }
 
   /**
    * Skips the tag of a nested message or byte string, if it is next. The number must be below 16.
    */
-  boolean skipTag(int field) {
+  public boolean skipTag(int field) {
     return skip(field << TYPE_BITS | WireFormat.WIRETYPE_LENGTH_DELIMITED);
   }
 
   /** Reads the tag of any nested message, and returns its field number. */
-  long nestedField() {
+  public long nestedField() {
     long tag = varint();
     failed |= WireFormat.getTagWireType((int) tag) != WireFormat.WIRETYPE_LENGTH_DELIMITED;
     return tag >>> TYPE_BITS;
   }
 
   /** Reads a byte string, after its tag. */
-  ByteString bytes() {
+  public ByteString bytes() {
     int length = length();
     position += length;
     return UnsafeByteOperations.unsafeWrap(bytes, position - length, length);
   }
 
   /** Enters a nested message after its tag, and returns the argument for {@link #leave}. */
-  int enter() {
+  public int enter() {
     int outer = limit;
     int length = length();
     limit = position + length;
@@ -58,13 +58,18 @@ final class FieldReader {
   }
 
   /** Leaves a nested message, which must have been read to its end. */
-  void leave(int outer) {
+  public void leave(int outer) {
     failed |= position != limit;
     limit = outer;
   }
 
+  /** Marks the message as unexpected, such as for an invalid value. */
+  public void fail() {
+    failed = true;
+  }
+
   /** Returns whether all bytes were read and were as expected. */
-  boolean isComplete() {
+  public boolean isComplete() {
     return !failed && position == bytes.length;
   }
 

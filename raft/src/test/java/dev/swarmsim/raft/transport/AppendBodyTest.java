@@ -12,7 +12,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class EncodedAppendTest {
+class AppendBodyTest {
   @Test
   void bytesOfOneBatchAreNotSentForAnother() {
     var codec = new RaftCodec();
