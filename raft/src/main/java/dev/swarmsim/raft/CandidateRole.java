@@ -1,7 +1,7 @@
 package dev.swarmsim.raft;
 
 /** Candidate role: runs an election in a new term (§5.2). */
-final class CandidateRole implements Contender {
+final class CandidateRole extends Contender {
   private final MemberState state;
   private final VoteCount count = new VoteCount();
   private final long deadlineNanos;
@@ -30,28 +30,28 @@ final class CandidateRole implements Contender {
   }
 
   @Override
-  public MemberState state() {
+  MemberState state() {
     return state;
   }
 
   @Override
-  public Effect.Role role() {
+  Effect.Role role() {
     return Effect.Role.CANDIDATE;
   }
 
   @Override
-  public long deadlineNanos() {
+  long deadlineNanos() {
     return deadlineNanos;
   }
 
   @Override
-  public RoleBehavior onDeadline() {
+  RoleBehavior onDeadline() {
     return state.mayCampaign() ? state.campaign() : FollowerRole.waiting(state);
   }
 
   /** Counts the candidate's own vote once it is durable, like any other vote. */
   @Override
-  public RoleBehavior onPersisted() {
+  RoleBehavior onPersisted() {
     if (state.outbox.durable(ballotWrite)) {
       count.add(state.id, true);
     }
@@ -59,13 +59,13 @@ final class CandidateRole implements Contender {
   }
 
   @Override
-  public RoleBehavior onVoteReply(MemberId from, Message.VoteReply reply) {
+  RoleBehavior onVoteReply(MemberId from, Message.VoteReply reply) {
     count.add(from, reply.granted());
     return decide(count);
   }
 
   @Override
-  public RoleBehavior won() {
+  RoleBehavior won() {
     return LeaderRole.elected(state);
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.raft;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,9 @@ public record Configuration(
 
   /** Sorts by id and rejects duplicates, which would get two votes. */
   private static List<Member> sorted(List<Member> members) {
-    List<Member> sorted = members.isEmpty() ? List.of() : members.stream().sorted().toList();
+    Member[] array = members.toArray(new Member[0]);
+    Arrays.sort(array);
+    List<Member> sorted = List.of(array);
     for (int i = 1; i < sorted.size(); i++) {
       Member one = sorted.get(i - 1);
       Member other = sorted.get(i);

@@ -8,37 +8,37 @@ import java.util.Optional;
  * Common behavior of candidates and pre-candidates: they collect votes, have no leader, and become
  * followers on a message from a leader of their term (§5.2).
  */
-sealed interface Contender extends RoleBehavior permits PreCandidateRole, CandidateRole {
+abstract sealed class Contender extends RoleBehavior permits PreCandidateRole, CandidateRole {
   @Override
-  default Optional<MemberId> leader() {
+  Optional<MemberId> leader() {
     return Optional.empty();
   }
 
   @Override
-  default boolean leased() {
+  boolean leased() {
     return false;
   }
 
   @Override
-  default RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
+  RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
     return FollowerRole.of(state(), from).onAppendRequest(from, request);
   }
 
   @Override
-  default RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
+  RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
     return FollowerRole.of(state(), from).onHeartbeat(from, heartbeat);
   }
 
   @Override
-  default RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
+  RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
     return FollowerRole.of(state(), from).onSnapshotChunk(from, chunk);
   }
 
   /** Returns the next role after winning the vote. */
-  RoleBehavior won();
+  abstract RoleBehavior won();
 
   /** Returns the next role, given the votes counted so far. */
-  default RoleBehavior decide(VoteCount count) {
+  RoleBehavior decide(VoteCount count) {
     VoteResult result = count.result(state().config.quorumRule(), state().configuration());
     return switch (result) {
       case WON -> won();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Follower role: stores the leader's entries and starts an election on timeout (§5.2). */
-final class FollowerRole implements RoleBehavior {
+final class FollowerRole extends RoleBehavior {
   private final MemberState state;
   private final FollowerReads reads;
   private Optional<MemberId> leader;
@@ -40,27 +40,27 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public MemberState state() {
+  MemberState state() {
     return state;
   }
 
   @Override
-  public Effect.Role role() {
+  Effect.Role role() {
     return Effect.Role.FOLLOWER;
   }
 
   @Override
-  public Optional<MemberId> leader() {
+  Optional<MemberId> leader() {
     return leader;
   }
 
   @Override
-  public long deadlineNanos() {
+  long deadlineNanos() {
     return deadlineNanos;
   }
 
   @Override
-  public RoleBehavior onDeadline() {
+  RoleBehavior onDeadline() {
     if (state.mayCampaign()) {
       return state.campaign();
     }
@@ -69,17 +69,17 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public boolean leased() {
+  boolean leased() {
     return leader.isPresent() && state.nowNanos < leaseEndNanos;
   }
 
   @Override
-  public void onExit() {
+  void onExit() {
     reads.rejectAll();
   }
 
   @Override
-  public RoleBehavior onRead(Input.Read read) {
+  RoleBehavior onRead(Input.Read read) {
     if (leader.isEmpty()) {
       state.outbox.reject(read.request(), Effect.Refusal.NOT_LEADER, 1);
     } else {
@@ -89,13 +89,13 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onReadReply(MemberId from, Message.ReadReply reply) {
+  RoleBehavior onReadReply(MemberId from, Message.ReadReply reply) {
     reads.onReply(reply, from);
     return this;
   }
 
   @Override
-  public RoleBehavior onForgetLeader() {
+  RoleBehavior onForgetLeader() {
     if (state.config.reads() != RaftConfig.Reads.LEASE) {
       leader = Optional.empty();
       reads.rejectAll();
@@ -104,7 +104,7 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
+  RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
     boolean granted = Voting.reply(state, leader, from, request);
     if (state.rules.voteResetsTimer(granted)) {
       deadlineNanos = state.grid.restartedDeadline(state.nowNanos);
@@ -113,7 +113,7 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
+  RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
     onLeaderContact(from);
     LogPosition previous = request.previous();
     if (previous.index() < state.log.commitIndex()) {
@@ -140,7 +140,7 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
+  RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
     onLeaderContact(from);
     // The leader has capped the commit index at this member's match index.
     state.log.commitTo(heartbeat.commit());
@@ -151,7 +151,7 @@ final class FollowerRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
+  RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
     onLeaderContact(from);
     LogPosition last = chunk.last();
     if (last.index() <= state.log.commitIndex()) {
@@ -179,7 +179,9 @@ final class FollowerRole implements RoleBehavior {
   }
 
   private void onLeaderContact(MemberId from) {
-    leader = Optional.of(from);
+    if (leader.isEmpty() || !leader.get().equals(from)) {
+      leader = Optional.of(from);
+    }
     state.grantLease();
     deadlineNanos = state.grid.restartedDeadline(state.nowNanos);
     leaseEndNanos = state.grid.electionInterval(state.nowNanos);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Leader role: appends proposals, replicates them and commits on a quorum (§5.3, §5.4). */
-final class LeaderRole implements RoleBehavior {
+final class LeaderRole extends RoleBehavior {
   private final MemberState state;
   private final ProposalAppender appender;
   private final Replicator replicator;
@@ -41,33 +41,33 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public MemberState state() {
+  MemberState state() {
     return state;
   }
 
   @Override
-  public Effect.Role role() {
+  Effect.Role role() {
     return Effect.Role.LEADER;
   }
 
   @Override
-  public Optional<MemberId> leader() {
+  Optional<MemberId> leader() {
     return self;
   }
 
   @Override
-  public long deadlineNanos() {
+  long deadlineNanos() {
     return Math.min(heartbeats.deadlineNanos(), transfer.deadlineNanos());
   }
 
   /** Always true: a leader that had lost its quorum would have stepped down. */
   @Override
-  public boolean leased() {
+  boolean leased() {
     return true;
   }
 
   @Override
-  public RoleBehavior onDeadline() {
+  RoleBehavior onDeadline() {
     transfer.onDeadline();
     if (!heartbeats.onDeadline()) {
       return FollowerRole.waiting(state);
@@ -77,39 +77,39 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public void onExit() {
+  void onExit() {
     reads.rejectAll();
     transfer.left();
   }
 
   @Override
-  public RoleBehavior onPersisted() {
+  RoleBehavior onPersisted() {
     return advanceCommit();
   }
 
   /** Ignores the request: a term cannot have two leaders. */
   @Override
-  public RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
+  RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request) {
     return this;
   }
 
   @Override
-  public RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
+  RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
     return this;
   }
 
   @Override
-  public RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
+  RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk) {
     return this;
   }
 
   @Override
-  public RoleBehavior onTimeoutNow(MemberId from) {
+  RoleBehavior onTimeoutNow(MemberId from) {
     return this;
   }
 
   @Override
-  public RoleBehavior onAppendAccepted(MemberId from, Message.AppendAccepted reply) {
+  RoleBehavior onAppendAccepted(MemberId from, Message.AppendAccepted reply) {
     Progress follower = recordContact(from);
     if (follower == null || reply.match() > state.log.lastIndex()) {
       return this;
@@ -118,7 +118,7 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onAppendRejected(MemberId from, Message.AppendRejected reply) {
+  RoleBehavior onAppendRejected(MemberId from, Message.AppendRejected reply) {
     Progress follower = recordContact(from);
     if (follower == null) {
       return this;
@@ -132,7 +132,7 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onHeartbeatReply(MemberId from, Message.HeartbeatReply reply) {
+  RoleBehavior onHeartbeatReply(MemberId from, Message.HeartbeatReply reply) {
     Progress follower = recordContact(from);
     if (follower == null) {
       return this;
@@ -144,7 +144,7 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onSnapshotReply(MemberId from, Message.SnapshotReply reply) {
+  RoleBehavior onSnapshotReply(MemberId from, Message.SnapshotReply reply) {
     Progress follower = recordContact(from);
     if (follower == null || !follower.receives(reply.last())) {
       return this;
@@ -162,7 +162,7 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onReadRequest(MemberId from, Message.ReadRequest request) {
+  RoleBehavior onReadRequest(MemberId from, Message.ReadRequest request) {
     Progress follower = recordContact(from);
     if (follower != null) {
       reads.add(from, request.number());
@@ -172,13 +172,13 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onUnreachable(MemberId member) {
+  RoleBehavior onUnreachable(MemberId member) {
     replicator.follower(member).ifPresent(Progress::unreachable);
     return this;
   }
 
   @Override
-  public RoleBehavior onPropose(Input.Propose proposal) {
+  RoleBehavior onPropose(Input.Propose proposal) {
     if (appender.propose(proposal, transfer.inProgress())) {
       replicator.sendToAll();
     }
@@ -186,13 +186,13 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onRead(Input.Read read) {
+  RoleBehavior onRead(Input.Read read) {
     reads.add(read.request());
     return this;
   }
 
   @Override
-  public RoleBehavior onChange(Input.Change change) {
+  RoleBehavior onChange(Input.Change change) {
     Optional<Configuration> changed =
         MembershipChanges.apply(state.configuration(), change.change());
     Optional<Refusal> refusal =
@@ -209,13 +209,13 @@ final class LeaderRole implements RoleBehavior {
   }
 
   @Override
-  public RoleBehavior onTransferLeadership(Input.TransferLeadership request) {
+  RoleBehavior onTransferLeadership(Input.TransferLeadership request) {
     transfer.begin(request);
     return this;
   }
 
   @Override
-  public List<FollowerStatus> followers() {
+  List<FollowerStatus> followers() {
     var statuses = new ArrayList<FollowerStatus>(replicator.followers().size());
     for (Progress follower : replicator.followers()) {
       statuses.add(follower.status());

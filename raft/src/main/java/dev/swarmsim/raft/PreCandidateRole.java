@@ -4,7 +4,7 @@ package dev.swarmsim.raft;
  * Pre-candidate role: tests whether an election would succeed, without disrupting the group
  * (dissertation §9.6).
  */
-final class PreCandidateRole implements Contender {
+final class PreCandidateRole extends Contender {
   private final MemberState state;
   private final VoteCount count = new VoteCount();
   private final long deadlineNanos;
@@ -25,34 +25,34 @@ final class PreCandidateRole implements Contender {
   }
 
   @Override
-  public MemberState state() {
+  MemberState state() {
     return state;
   }
 
   @Override
-  public Effect.Role role() {
+  Effect.Role role() {
     return Effect.Role.PRE_CANDIDATE;
   }
 
   @Override
-  public long deadlineNanos() {
+  long deadlineNanos() {
     return deadlineNanos;
   }
 
   @Override
-  public RoleBehavior onDeadline() {
+  RoleBehavior onDeadline() {
     return state.mayCampaign() ? start(state) : FollowerRole.waiting(state);
   }
 
   @Override
-  public RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
+  RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
     boolean granted = Voting.reply(state, leader(), from, request);
     // After voting for another candidate, give up the pre-vote and become a follower.
     return granted ? FollowerRole.waiting(state) : this;
   }
 
   @Override
-  public RoleBehavior onPreVoteReply(MemberId from, Message.PreVoteReply reply) {
+  RoleBehavior onPreVoteReply(MemberId from, Message.PreVoteReply reply) {
     if (reply.granted() && reply.term() != state.term() + 1) {
       return this;
     }
@@ -61,7 +61,7 @@ final class PreCandidateRole implements Contender {
   }
 
   @Override
-  public RoleBehavior won() {
+  RoleBehavior won() {
     return CandidateRole.start(state, false);
   }
 }

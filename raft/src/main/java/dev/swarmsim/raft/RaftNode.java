@@ -197,15 +197,15 @@ public final class RaftNode {
 
   private static RoleBehavior dispatch(RoleBehavior role, MemberId from, Message message) {
     return switch (message) {
+      case Message.Heartbeat heartbeat -> role.onHeartbeat(from, heartbeat);
+      case Message.HeartbeatReply reply -> role.onHeartbeatReply(from, reply);
+      case Message.AppendRequest request -> role.onAppendRequest(from, request);
+      case Message.AppendAccepted reply -> role.onAppendAccepted(from, reply);
       case Message.PreVoteRequest request -> role.onPreVoteRequest(from, request);
       case Message.PreVoteReply reply -> role.onPreVoteReply(from, reply);
       case Message.VoteRequest request -> role.onVoteRequest(from, request);
       case Message.VoteReply reply -> role.onVoteReply(from, reply);
-      case Message.AppendRequest request -> role.onAppendRequest(from, request);
-      case Message.AppendAccepted reply -> role.onAppendAccepted(from, reply);
       case Message.AppendRejected reply -> role.onAppendRejected(from, reply);
-      case Message.Heartbeat heartbeat -> role.onHeartbeat(from, heartbeat);
-      case Message.HeartbeatReply reply -> role.onHeartbeatReply(from, reply);
       case Message.SnapshotChunk chunk -> role.onSnapshotChunk(from, chunk);
       case Message.SnapshotReply reply -> role.onSnapshotReply(from, reply);
       case Message.ReadRequest request -> role.onReadRequest(from, request);

@@ -9,98 +9,100 @@ import java.util.Optional;
  *
  * <p>Messages have passed {@link TermRules} and carry the member's current term, except pre-vote
  * requests and granting replies, which carry a later one.
+ *
+ * <p>A class, because each step calls it several times and interface calls are slower.
  */
-sealed interface RoleBehavior permits FollowerRole, Contender, LeaderRole {
-  MemberState state();
+abstract sealed class RoleBehavior permits FollowerRole, Contender, LeaderRole {
+  abstract MemberState state();
 
-  Effect.Role role();
+  abstract Effect.Role role();
 
   /** Returns the leader of the current term, if known. */
-  Optional<MemberId> leader();
+  abstract Optional<MemberId> leader();
 
   /** Returns when {@link #onDeadline()} is due. */
-  long deadlineNanos();
+  abstract long deadlineNanos();
 
-  RoleBehavior onDeadline();
+  abstract RoleBehavior onDeadline();
 
   /** Returns whether recent contact with a leader blocks elections (dissertation §6.2). */
-  boolean leased();
+  abstract boolean leased();
 
   /** Returns the progress of each follower; empty unless this member leads. */
-  default List<FollowerStatus> followers() {
+  List<FollowerStatus> followers() {
     return List.of();
   }
 
   /** Called when the member leaves this role; rejects the role's pending requests. */
-  default void onExit() {}
+  void onExit() {}
 
-  RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request);
+  abstract RoleBehavior onAppendRequest(MemberId from, Message.AppendRequest request);
 
-  RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat);
+  abstract RoleBehavior onHeartbeat(MemberId from, Message.Heartbeat heartbeat);
 
-  RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk);
+  abstract RoleBehavior onSnapshotChunk(MemberId from, Message.SnapshotChunk chunk);
 
-  default RoleBehavior onPreVoteRequest(MemberId from, Message.PreVoteRequest request) {
+  RoleBehavior onPreVoteRequest(MemberId from, Message.PreVoteRequest request) {
     Voting.reply(state(), from, request);
     return this;
   }
 
-  default RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
+  RoleBehavior onVoteRequest(MemberId from, Message.VoteRequest request) {
     Voting.reply(state(), leader(), from, request);
     return this;
   }
 
-  default RoleBehavior onPreVoteReply(MemberId from, Message.PreVoteReply reply) {
+  RoleBehavior onPreVoteReply(MemberId from, Message.PreVoteReply reply) {
     return this;
   }
 
-  default RoleBehavior onVoteReply(MemberId from, Message.VoteReply reply) {
+  RoleBehavior onVoteReply(MemberId from, Message.VoteReply reply) {
     return this;
   }
 
-  default RoleBehavior onAppendAccepted(MemberId from, Message.AppendAccepted reply) {
+  RoleBehavior onAppendAccepted(MemberId from, Message.AppendAccepted reply) {
     return this;
   }
 
-  default RoleBehavior onAppendRejected(MemberId from, Message.AppendRejected reply) {
+  RoleBehavior onAppendRejected(MemberId from, Message.AppendRejected reply) {
     return this;
   }
 
-  default RoleBehavior onHeartbeatReply(MemberId from, Message.HeartbeatReply reply) {
+  RoleBehavior onHeartbeatReply(MemberId from, Message.HeartbeatReply reply) {
     return this;
   }
 
-  default RoleBehavior onSnapshotReply(MemberId from, Message.SnapshotReply reply) {
+  RoleBehavior onSnapshotReply(MemberId from, Message.SnapshotReply reply) {
     return this;
   }
 
-  default RoleBehavior onReadRequest(MemberId from, Message.ReadRequest request) {
+  RoleBehavior onReadRequest(MemberId from, Message.ReadRequest request) {
     return this;
   }
 
-  default RoleBehavior onReadReply(MemberId from, Message.ReadReply reply) {
+  RoleBehavior onReadReply(MemberId from, Message.ReadReply reply) {
     return this;
   }
 
   /** Starts an election without a pre-vote, if this member is eligible. */
-  default RoleBehavior onTimeoutNow(MemberId from) {
+  RoleBehavior onTimeoutNow(MemberId from) {
     return state().mayCampaign() ? CandidateRole.start(state(), true) : this;
   }
 
   /** Called when more writes have become durable. */
-  default RoleBehavior onPersisted() {
+  RoleBehavior onPersisted() {
     return this;
   }
 
-  default RoleBehavior onUnreachable(MemberId member) {
+  RoleBehavior onUnreachable(MemberId member) {
     return this;
   }
 
-  default RoleBehavior onForgetLeader() {
+  RoleBehavior onForgetLeader() {
     return this;
   }
 
-  default RoleBehavior onPropose(Input.Propose proposal) {
+  RoleBehavior onPropose(Input.Propose proposal) {
     if (!proposal.commands().isEmpty()) {
       state()
           .outbox
@@ -109,15 +111,15 @@ sealed interface RoleBehavior permits FollowerRole, Contender, LeaderRole {
     return this;
   }
 
-  default RoleBehavior onRead(Input.Read read) {
+  RoleBehavior onRead(Input.Read read) {
     return reject(read.request());
   }
 
-  default RoleBehavior onChange(Input.Change change) {
+  RoleBehavior onChange(Input.Change change) {
     return reject(change.request());
   }
 
-  default RoleBehavior onTransferLeadership(Input.TransferLeadership transfer) {
+  RoleBehavior onTransferLeadership(Input.TransferLeadership transfer) {
     return reject(transfer.request());
   }
 

@@ -26,10 +26,11 @@ final class TermRules {
         && !state.rules.mayConsiderCandidate(state.leaseGranted(), request.transfer())) {
       return Optional.empty();
     }
-    if (message.term() > state.term()) {
+    long term = message.term();
+    if (term > state.term()) {
       return later(role, from, message);
     }
-    if (state.rules.stale(message, state.term())) {
+    if (term < state.term() && state.rules.stale(message, state.term())) {
       if (repliesToStale(message)) {
         replyToStale(from, message);
       }

@@ -72,25 +72,34 @@ public final class EffectPump {
     if (stopped) {
       return;
     }
-    inputs.add(input);
     if (stepping) {
+      inputs.add(input);
       return;
     }
     stepping = true;
     try {
+      // Inputs are left over only if the handler has thrown an exception.
+      if (inputs.isEmpty()) {
+        step(input);
+      } else {
+        inputs.add(input);
+      }
       while (!inputs.isEmpty() && !stopped) {
-        Input next = inputs.poll();
-        List<Effect> effects = raft.step(handler.nowNanos(), next);
-        handler.stepped(next, effects);
-        for (int i = 0; i < effects.size() && !stopped; i++) {
-          perform(effects.get(i));
-        }
+        step(inputs.poll());
       }
     } finally {
       stepping = false;
     }
     if (!stopped) {
       handler.wakeAt(raft.deadlineNanos());
+    }
+  }
+
+  private void step(Input input) {
+    List<Effect> effects = raft.step(handler.nowNanos(), input);
+    handler.stepped(input, effects);
+    for (int i = 0; i < effects.size() && !stopped; i++) {
+      perform(effects.get(i));
     }
   }
 

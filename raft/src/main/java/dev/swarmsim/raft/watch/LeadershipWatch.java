@@ -36,6 +36,10 @@ final class LeadershipWatch {
 
   private Configuration led = Configuration.EMPTY;
   private long steppedNanos;
+
+  /** A time after which a quorum is known to have been active. It saves a count at every tick. */
+  private long quorumSinceNanos = NEVER;
+
   private long leaderContactNanos = NEVER;
   private boolean leads;
 
@@ -134,10 +138,13 @@ final class LeadershipWatch {
   private void checkQuorum(RaftNode leader, long now) {
     RaftConfig config = leader.config();
     long limitNanos = (INTERVALS * config.electionTicks() + 1) * config.tickNanos();
-    if (now - leadingSinceNanos <= limitNanos) {
+    if (now - Math.max(leadingSinceNanos, quorumSinceNanos) <= limitNanos) {
       return;
     }
-    if (!active(leader, now - limitNanos)) {
+    long recentNanos = now - 2L * config.heartbeatTicks() * config.tickNanos();
+    if (now - recentNanos < limitNanos && active(leader, recentNanos)) {
+      quorumSinceNanos = recentNanos;
+    } else if (!active(leader, now - limitNanos)) {
       breaches.accept(
           "still leads term %d after %d ticks without contact with a quorum (dissertation §6.2)"
               .formatted(leader.term(), limitNanos / config.tickNanos()));

@@ -4,7 +4,6 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Effect.Role;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
-import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.LogView;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
@@ -27,7 +26,8 @@ public final class StepWatch {
   private Role role = Role.FOLLOWER;
   private long term;
   private long commitIndex;
-  private LogPosition last = LogPosition.ORIGIN;
+  private long lastIndex;
+  private long lastTerm;
 
   /**
    * Creates a checker for a member that has not taken its first step.
@@ -61,7 +61,8 @@ public final class StepWatch {
     role = raft.role();
     term = raft.term();
     commitIndex = raft.commitIndex();
-    last = raft.log().last();
+    lastIndex = raft.log().lastIndex();
+    lastTerm = raft.log().termAt(lastIndex);
   }
 
   private void received(RaftNode raft, Message message, List<Effect> effects) {
@@ -107,11 +108,11 @@ public final class StepWatch {
    * certain if the log ends later in the same term.
    */
   private void checkSnapshot(RaftNode raft, Message.SnapshotChunk chunk) {
-    boolean had = last.term() == chunk.last().term() && last.index() > chunk.last().index();
-    if (had && raft.log().lastIndex() < last.index()) {
+    boolean had = lastTerm == chunk.last().term() && lastIndex > chunk.last().index();
+    if (had && raft.log().lastIndex() < lastIndex) {
       breaches.accept(
           "drops entries %d to %d for a snapshot up to %d (§7)"
-              .formatted(raft.log().lastIndex() + 1, last.index(), chunk.last().index()));
+              .formatted(raft.log().lastIndex() + 1, lastIndex, chunk.last().index()));
     }
   }
 
