@@ -10,8 +10,15 @@ import dev.swarmsim.scheduler.model.StoreAction;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.Optional;
 
-/** Typed change to one object, convertible to and from its form in a Raft entry. */
-record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object) {
+/**
+ * Typed change to one object, convertible to and from its form in a Raft entry.
+ *
+ * @param nameKey the object's key in the index of names; empty unless its kind has unique names
+ */
+record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object, String id, String nameKey) {
+  Change(StoreAction.Kind action, ObjectKind<T> kind, T object) {
+    this(action, kind, object, kind.id(object), StoreTables.nameKey(kind, object));
+  }
 
   /** Returns the change between two states of an object; empty if it exists in neither. */
   static <T> Optional<Change<T>> between(
@@ -62,10 +69,10 @@ record Change<T>(StoreAction.Kind action, ObjectKind<T> kind, T object) {
   Optional<StoreEvent<T>> applyTo(StoreTables tables) {
     if (action == StoreAction.Kind.DELETE) {
       return tables
-          .remove(kind, kind.id(object))
+          .remove(kind, id)
           .map(before -> new StoreEvent<>(kind, Optional.of(before), Optional.empty()));
     }
-    var before = tables.put(kind, object);
+    var before = tables.put(kind, id, nameKey, object);
     return Optional.of(new StoreEvent<>(kind, before, Optional.of(object)));
   }
 }

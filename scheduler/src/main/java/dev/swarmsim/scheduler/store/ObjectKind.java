@@ -100,9 +100,6 @@ public final class ObjectKind<T> {
   public static final List<ObjectKind<?>> ALL =
       List.of(NODE, SERVICE, TASK, CLUSTER, NETWORK, SECRET, CONFIG);
 
-  /** The kinds whose names are unique. */
-  static final List<ObjectKind<?>> UNIQUELY_NAMED = List.of(SERVICE, NETWORK, SECRET, CONFIG);
-
   private final int position;
   private final String noun;
   private final Function<T, String> id;
@@ -135,7 +132,7 @@ public final class ObjectKind<T> {
 
   /** Returns whether names must be unique within this kind. */
   boolean isUniquelyNamed() {
-    return UNIQUELY_NAMED.contains(this);
+    return this == SERVICE || this == NETWORK || this == SECRET || this == CONFIG;
   }
 
   /** Returns the kind's lower-case name for error messages. */

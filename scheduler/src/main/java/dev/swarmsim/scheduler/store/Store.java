@@ -1,11 +1,8 @@
 package dev.swarmsim.scheduler.store;
 
-import dev.swarmsim.scheduler.model.StoreAction;
 import dev.swarmsim.scheduler.model.StoreActions;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -75,14 +72,12 @@ public final class Store implements StoreView {
    * @return what changed, in the entry's order
    */
   public List<StoreEvent<?>> apply(StoreActions entry) {
-    var events = new ArrayList<StoreEvent<?>>(entry.getActionsCount());
-    for (StoreAction action : entry.getActionsList()) {
-      var event = Change.fromAction(action).applyTo(tables);
-      if (event.isPresent()) {
-        events.add(event.get());
-      }
-    }
-    return Collections.unmodifiableList(events);
+    return apply(StoreChanges.of(entry));
+  }
+
+  /** Like {@link #apply(StoreActions)}, for an entry that several stores apply. */
+  public List<StoreEvent<?>> apply(StoreChanges changes) {
+    return changes.applyTo(tables);
   }
 
   @Override

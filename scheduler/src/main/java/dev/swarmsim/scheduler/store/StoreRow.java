@@ -12,6 +12,9 @@ final class StoreRow<T> {
   /** Empty once the object was deleted: lists drop such entries when they are next read. */
   Optional<T> object;
 
+  /** The object's key in its table's index of names; empty if it is not indexed. */
+  String nameKey = "";
+
   StoreRow(String id, T object) {
     this.id = id;
     this.object = Optional.of(object);

@@ -5,14 +5,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Objects of one kind, with lookup by id and listing in id order. */
+/** Objects of one kind, with lookup by id and unique name, and listing in id order. */
 final class StoreTable<T> {
   // Used only for lookups; iteration order affects no result.
   private final Map<String, StoreRow<T>> byId = new LinkedHashMap<>();
+  private final Map<String, StoreRow<T>> byName = new LinkedHashMap<>();
   private final SortedRows<T> rows = new SortedRows<>();
+  private final boolean indexesNames;
+
+  StoreTable(boolean indexesNames) {
+    this.indexesNames = indexesNames;
+  }
 
   Optional<T> get(String id) {
-    StoreRow<T> entry = byId.get(id);
+    return objectOf(byId.get(id));
+  }
+
+  Optional<T> named(String nameKey) {
+    return objectOf(byName.get(nameKey));
+  }
+
+  private Optional<T> objectOf(StoreRow<T> entry) {
     return entry == null ? Optional.empty() : entry.object;
   }
 
@@ -22,17 +35,22 @@ final class StoreTable<T> {
   }
 
   /** Inserts or replaces an object and returns the previous one, if any. */
-  Optional<T> put(String id, T object) {
+  Optional<T> put(String id, String nameKey, T object) {
     StoreRow<T> entry = byId.get(id);
+    Optional<T> before = objectOf(entry);
     if (entry == null) {
       entry = new StoreRow<>(id, object);
       byId.put(id, entry);
       rows.add(entry);
-      return Optional.empty();
+    } else {
+      forgetName(entry);
+      entry.object = Optional.of(object);
+      rows.changed();
     }
-    Optional<T> before = entry.object;
-    entry.object = Optional.of(object);
-    rows.changed();
+    if (indexesNames) {
+      entry.nameKey = nameKey;
+      byName.put(nameKey, entry);
+    }
     return before;
   }
 
@@ -43,9 +61,17 @@ final class StoreTable<T> {
       return Optional.empty();
     }
     Optional<T> before = entry.object;
+    forgetName(entry);
     entry.object = Optional.empty();
     rows.deleted();
     return before;
+  }
+
+  /** Unindexes a name, unless it passed to another object in the same transaction. */
+  private void forgetName(StoreRow<T> entry) {
+    if (indexesNames) {
+      byName.remove(entry.nameKey, entry);
+    }
   }
 
   /** Returns a snapshot of all objects, unaffected by later changes. */

@@ -3,21 +3,18 @@ package dev.swarmsim.scheduler.store;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tables of all kinds and their indexes: unique names, tasks by service and by node, and the sum of
- * replicas. Writes are not validated here; {@link Overlay} does that.
+ * Tables of all kinds and their indexes: tasks by service and by node, and the sum of replicas.
+ * Writes are not validated here; {@link Overlay} does that.
  */
 final class StoreTables implements StoreView {
   /** A table for each kind, at the kind's position. */
   private final List<StoreTable<?>> tables = new ArrayList<>();
 
-  private final Map<ObjectKind<?>, Map<String, String>> idByName = new LinkedHashMap<>();
   private final TaskIndex tasksByService = new TaskIndex(Task::getServiceId);
   private final TaskIndex tasksByNode = new TaskIndex(Task::getNodeId);
   private final TaskIndex tasksBySlot = new TaskIndex(TaskIndex::slotKey);
@@ -28,15 +25,19 @@ final class StoreTables implements StoreView {
   private long replicas;
 
   StoreTables() {
-    ObjectKind.ALL.forEach(kind -> tables.add(new StoreTable<>()));
-    for (ObjectKind<?> kind : ObjectKind.UNIQUELY_NAMED) {
-      idByName.put(kind, new LinkedHashMap<>());
+    for (ObjectKind<?> kind : ObjectKind.ALL) {
+      tables.add(new StoreTable<>(kind.isUniquelyNamed()));
     }
   }
 
   /** Normalizes a name for case-insensitive, locale-independent comparison. */
   static String nameKey(String name) {
     return name.toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns an object's key in the index of names; empty unless its kind has unique names. */
+  static <T> String nameKey(ObjectKind<T> kind, T object) {
+    return kind.isUniquelyNamed() ? nameKey(kind.name(object)) : "";
   }
 
   @Override
@@ -51,7 +52,7 @@ final class StoreTables implements StoreView {
 
   @Override
   public <T> Optional<T> named(ObjectKind<T> kind, String name) {
-    return Optional.ofNullable(idByName.get(kind).get(nameKey(name))).flatMap(id -> get(kind, id));
+    return table(kind).named(nameKey(name));
   }
 
   @Override
@@ -80,15 +81,17 @@ final class StoreTables implements StoreView {
     return replicas;
   }
 
+  /** Inserts an object of a snapshot. */
+  <T> void put(ObjectKind<T> kind, T object) {
+    var unused = put(kind, kind.id(object), nameKey(kind, object), object);
+  }
+
   /** Inserts or replaces an object and returns the previous one, if any. */
-  <T> Optional<T> put(ObjectKind<T> kind, T object) {
-    String id = kind.id(object);
-    var before = table(kind).put(id, object);
-    if (object instanceof Task task) {
-      indexTask(id, before.map(Task.class::cast), task);
-    } else if (kind.isUniquelyNamed()) {
-      before.ifPresent(old -> forgetName(kind, old));
-      idByName.get(kind).put(nameKey(kind.name(object)), id);
+  <T> Optional<T> put(ObjectKind<T> kind, String id, String nameKey, T object) {
+    Optional<T> before = table(kind).put(id, nameKey, object);
+    if (kind == ObjectKind.TASK) {
+      indexTask(id, before.map(Task.class::cast), (Task) object);
+    } else if (kind == ObjectKind.SERVICE) {
       replicas += replicasOf(object) - (before.isPresent() ? replicasOf(before.get()) : 0);
     }
     return before;
@@ -96,23 +99,19 @@ final class StoreTables implements StoreView {
 
   /** Removes and returns an object. */
   <T> Optional<T> remove(ObjectKind<T> kind, String id) {
-    var before = table(kind).remove(id);
-    before.ifPresent(
-        old -> {
-          if (old instanceof Task task) {
-            for (TaskIndex index : indexes) {
-              index.deleted(task);
-            }
-          } else if (kind.isUniquelyNamed()) {
-            forgetName(kind, old);
-            replicas -= replicasOf(old);
-          }
-        });
+    Optional<T> before = table(kind).remove(id);
+    if (before.isPresent() && kind == ObjectKind.TASK) {
+      for (TaskIndex index : indexes) {
+        index.deleted((Task) before.get());
+      }
+    } else if (before.isPresent() && kind == ObjectKind.SERVICE) {
+      replicas -= replicasOf(before.get());
+    }
     return before;
   }
 
-  private static long replicasOf(Object object) {
-    return object instanceof Service service ? Replicas.of(service.getSpec()) : 0;
+  private static long replicasOf(Object service) {
+    return Replicas.of(((Service) service).getSpec());
   }
 
   private void indexTask(String id, Optional<Task> before, Task after) {
@@ -124,11 +123,6 @@ final class StoreTables implements StoreView {
         index.created(entry, after);
       }
     }
-  }
-
-  /** Unindexes a name, unless it passed to another object in the same transaction. */
-  private <T> void forgetName(ObjectKind<T> kind, T object) {
-    idByName.get(kind).remove(nameKey(kind.name(object)), kind.id(object));
   }
 
   @SuppressWarnings("unchecked") // Each table is made for the kind at its position.

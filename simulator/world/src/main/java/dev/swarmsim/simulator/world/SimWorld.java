@@ -30,6 +30,7 @@ import dev.swarmsim.simulator.world.node.MachineState;
 import dev.swarmsim.simulator.world.node.Machines;
 import dev.swarmsim.simulator.world.node.RaftGroups;
 import dev.swarmsim.simulator.world.node.SavedNode;
+import dev.swarmsim.simulator.world.node.SnapshotCache;
 import dev.swarmsim.simulator.world.node.TransactionCache;
 import dev.swarmsim.simulator.world.traffic.MachineTraffic;
 import java.util.List;
@@ -48,6 +49,7 @@ public class SimWorld implements Connectivity, Environment {
   private final EventQueue queue = new EventQueue();
   private final Machines machines = new Machines();
   private final TransactionCache transactions = new TransactionCache();
+  private final SnapshotCache snapshots = new SnapshotCache();
   private final IssuedCertificates issuedCertificates = new IssuedCertificates();
   private final RandomStreams streams;
   private final RaftGroups groups;
@@ -193,6 +195,11 @@ public class SimWorld implements Connectivity, Environment {
   @Override
   public TransactionCache transactions() {
     return transactions;
+  }
+
+  @Override
+  public SnapshotCache snapshots() {
+    return snapshots;
   }
 
   @Override

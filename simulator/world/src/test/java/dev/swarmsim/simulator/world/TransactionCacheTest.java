@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.StoreAction;
 import dev.swarmsim.scheduler.model.StoreActions;
+import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.scheduler.store.StoreChanges;
 import dev.swarmsim.simulator.world.node.TransactionCache;
 import org.junit.jupiter.api.Test;
 
@@ -17,14 +19,14 @@ class TransactionCacheTest {
     StoreActions written = transaction("a");
     cache.put(5000, written.toByteString(), written);
 
-    assertSame(written, cache.of(5000, written.toByteString()));
+    assertSame(written.getActions(0).getConfig(), config(cache.of(5000, written.toByteString())));
   }
 
   @Test
   void otherEntryAtTheSameIndexIsParsed() {
     cache.put(7, transaction("a").toByteString(), transaction("a"));
 
-    assertEquals(transaction("b"), cache.of(7, transaction("b").toByteString()));
+    assertEquals("b", config(cache.of(7, transaction("b").toByteString())).getId());
   }
 
   @Test
@@ -33,9 +35,13 @@ class TransactionCacheTest {
       for (int index = 1; index < 40_000; index++) {
         StoreActions written = transaction("c" + index);
 
-        assertEquals(written, cache.of(index, written.toByteString()));
+        assertEquals("c" + index, config(cache.of(index, written.toByteString())).getId());
       }
     }
+  }
+
+  private static Config config(StoreChanges changes) {
+    return (Config) new Store().apply(changes).getFirst().object();
   }
 
   private static StoreActions transaction(String id) {

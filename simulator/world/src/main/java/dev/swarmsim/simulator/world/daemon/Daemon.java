@@ -224,7 +224,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     }
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
-        membership.onRaftMessage(envelope);
+        if (manager.isEmpty() || !manager.get().isCommittedMember()) {
+          membership.onRaftMessage(envelope);
+        }
         if (manager.isPresent()) {
           manager.get().received(from, envelope);
         }

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.world.node.Environment;
+import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ import java.util.function.Supplier;
  */
 public final class Manager implements RaftHost.Application, MemberList {
   private final ManagerContext daemon;
+  private final Machine machine;
+  private final Environment world;
   private final MemberId id;
   private final String group;
   private final RaftHost host;
@@ -46,19 +49,20 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   public Manager(ManagerContext daemon, OpenedMember opened) {
     this.daemon = daemon;
+    this.machine = daemon.machine();
+    this.world = daemon.world();
     this.id = opened.id();
     this.group = opened.group();
     this.leaderlessSinceNanos = daemon.nowNanos();
-    this.host =
-        new RaftHost(opened.raft(), opened.log(), daemon.machine().disk(), daemon.process(), this);
+    this.host = new RaftHost(opened.raft(), opened.log(), machine.disk(), daemon.process(), this);
     this.replica =
         new Replica(
-            daemon.world().transactions(),
+            world.transactions(),
+            world.snapshots(),
             opened.raft().log().snapshotPosition().index(),
-            daemon.world().settings().snapshotEvery(),
-            cluster -> daemon.machine().updateSaved(saved -> saved.withLockOf(cluster)));
-    this.peerTracker =
-        new PeerTracker(daemon.machine().saved().map(SavedNode::removed).orElse(List.of()));
+            world.settings().snapshotEvery(),
+            cluster -> machine.updateSaved(saved -> saved.withLockOf(cluster)));
+    this.peerTracker = new PeerTracker(machine.saved().map(SavedNode::removed).orElse(List.of()));
     this.wasMember = opened.raft().configuration().member(id).isPresent();
   }
 
@@ -71,7 +75,7 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   private void membershipChanged(Configuration now) {
     wasMember |= now.member(id).isPresent();
-    daemon.machine().saveManagers(peers());
+    machine.saveManagers(peers());
     leadership.ifPresent(Leadership::membershipChanged);
   }
 
@@ -82,7 +86,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   private void membershipCommitted(Configuration committed) {
     committedMember |= committed.member(id).isPresent();
     List<Long> removed = peerTracker.removed(committed);
-    daemon.machine().updateSaved(saved -> saved.withRemoved(removed));
+    machine.updateSaved(saved -> saved.withRemoved(removed));
   }
 
   /**
@@ -164,7 +168,7 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   /** A member with a new address still sends messages, but cannot be reached. */
   private boolean isReachable(String address) {
-    return peerTracker.isReachable(address) && !daemon.world().machines().at(address).hasMoved();
+    return peerTracker.isReachable(address) && !world.machines().at(address).hasMoved();
   }
 
   /** Returns whether a voter has this address. */
@@ -197,7 +201,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   private boolean isRemoved(MemberId member) {
-    Optional<SavedNode> saved = daemon.machine().saved();
+    Optional<SavedNode> saved = machine.saved();
     return saved.isPresent()
         && !saved.get().removed().isEmpty()
         && saved.get().removed().contains(member.value());
@@ -208,7 +212,7 @@ public final class Manager implements RaftHost.Application, MemberList {
    * the swarm has an invalid certificate and gets no reply.
    */
   private void notifyRemoved(String address, MemberId removed) {
-    Optional<SavedNode> sender = daemon.world().machines().at(address).saved();
+    Optional<SavedNode> sender = world.machines().at(address).saved();
     if (sender.flatMap(node -> store().get(ObjectKind.NODE, node.nodeId())).isPresent()) {
       daemon.send(address, new NodeMessage.Removed(removed));
     }
@@ -248,18 +252,15 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   private Optional<String> addressOf(MemberId member) {
-    var known = raft().configuration().member(member);
-    return known.isPresent() ? Optional.of(known.get().address()) : peerTracker.addressOf(member);
+    return peerTracker.addressOf(member, raft().configuration());
   }
 
   @Override
   public void stepped(Input input, List<Effect> effects) {
-    daemon
-        .world()
+    world
         .listener()
         .memberStepped(
-            new MemberStep(
-                daemon.world().nowNanos(), daemon.hostname(), group, raft(), input, effects),
+            new MemberStep(world.nowNanos(), machine.hostname(), group, raft(), input, effects),
             leaderName);
   }
 
@@ -271,7 +272,7 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   @Override
   public void synced(long number) {
-    daemon.world().listener().memberSynced(group, daemon.hostname(), number);
+    world.listener().memberSynced(group, machine.hostname(), number);
   }
 
   @Override
@@ -308,7 +309,7 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   @Override
   public boolean passes(NodeFault.Point point) {
-    return daemon.machine().crashPoint().passes(point);
+    return machine.crashPoint().passes(point);
   }
 
   private void roleChanged(Effect.RoleChanged changed) {
@@ -320,14 +321,13 @@ public final class Manager implements RaftHost.Application, MemberList {
       stopLeadership();
     }
     startLeadershipWhenReady();
-    daemon.world().listener().leaderChanged(daemon.hostname(), leaderAddress());
+    world.listener().leaderChanged(machine.hostname(), leaderAddress());
   }
 
   // ---- The store
 
   private void publishCommit(Entry entry, List<StoreEvent<?>> events) {
     daemon.applied(store(), events);
-    Environment world = daemon.world();
     if (world.groups().firstToCommit(group, entry.index())) {
       world
           .listener()
@@ -335,7 +335,7 @@ public final class Manager implements RaftHost.Application, MemberList {
               group,
               new StoreCommit(
                   world.nowNanos(),
-                  daemon.hostname(),
+                  machine.hostname(),
                   entry.index(),
                   entry.term(),
                   events,
@@ -388,7 +388,7 @@ public final class Manager implements RaftHost.Application, MemberList {
       var taken = new Leadership(daemon, this);
       leadership = Optional.of(taken);
       taken.start();
-      daemon.world().listener().leaderChanged(daemon.hostname(), leaderAddress());
+      world.listener().leaderChanged(machine.hostname(), leaderAddress());
     }
   }
 

@@ -1,10 +1,11 @@
 package dev.swarmsim.simulator.world.manager;
 
 import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -13,8 +14,22 @@ import java.util.TreeSet;
  * ever committed members.
  */
 final class PeerTracker {
-  /** Looked up for every message. */
-  private final Map<MemberId, String> addresses = new LinkedHashMap<>();
+  /** The addresses of one member. */
+  private static final class Addresses {
+    private final long id;
+    private Optional<String> configured = Optional.empty();
+    private Optional<String> source = Optional.empty();
+
+    Addresses(long id) {
+      this.id = id;
+    }
+  }
+
+  /** Searched for every message. */
+  private Addresses[] peers = {};
+
+  /** The configuration from which {@link Addresses#configured} was read. */
+  private Configuration configuration = Configuration.EMPTY;
 
   private final TreeSet<String> unreachable = new TreeSet<>();
   private final TreeSet<Long> known;
@@ -29,12 +44,17 @@ final class PeerTracker {
   }
 
   static List<Long> ids(Configuration configuration) {
-    return configuration.members().stream().map(member -> member.id().value()).toList();
+    var ids = new ArrayList<Long>();
+    for (Member member : configuration.members()) {
+      ids.add(member.id().value());
+    }
+    return ids;
   }
 
   void receivedFrom(MemberId member, String address) {
-    if (!address.equals(addresses.get(member))) {
-      addresses.put(member, address);
+    Addresses peer = peer(member);
+    if (peer.source.isEmpty() || !peer.source.get().equals(address)) {
+      peer.source = Optional.of(address);
     }
     reachable(address);
   }
@@ -53,9 +73,32 @@ final class PeerTracker {
     return !unreachable.contains(address);
   }
 
-  /** Returns the source address of the member's last message. */
-  Optional<String> addressOf(MemberId member) {
-    return Optional.ofNullable(addresses.get(member));
+  /** Returns a member's address in the configuration, or else the source of its last message. */
+  @SuppressWarnings("ReferenceEquality") // An equal copy is only read again.
+  Optional<String> addressOf(MemberId member, Configuration latest) {
+    if (latest != configuration) {
+      configuration = latest;
+      for (Addresses peer : peers) {
+        peer.configured = Optional.empty();
+      }
+      for (Member one : latest.members()) {
+        peer(one.id()).configured = Optional.of(one.address());
+      }
+    }
+    Addresses peer = peer(member);
+    return peer.configured.isPresent() ? peer.configured : peer.source;
+  }
+
+  private Addresses peer(MemberId member) {
+    for (Addresses peer : peers) {
+      if (peer.id == member.value()) {
+        return peer;
+      }
+    }
+    var added = new Addresses(member.value());
+    peers = Arrays.copyOf(peers, peers.length + 1);
+    peers[peers.length - 1] = added;
+    return added;
   }
 
   /** Records a committed configuration and returns the ids of all former members. */

@@ -1,15 +1,14 @@
 package dev.swarmsim.simulator.world.manager;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ClusterSpec;
-import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.simulator.world.node.SnapshotCache;
 import dev.swarmsim.simulator.world.node.TransactionCache;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 /** A manager's copy of the store. Applies log entries, and takes and restores snapshots. */
 final class Replica {
   private final TransactionCache transactions;
+  private final SnapshotCache snapshots;
   private final long defaultInterval;
   private final Consumer<Cluster> clusterChanged;
   private Store store = new Store();
@@ -33,10 +33,12 @@ final class Replica {
    */
   Replica(
       TransactionCache transactions,
+      SnapshotCache snapshots,
       long snapshotIndex,
       long defaultInterval,
       Consumer<Cluster> clusterChanged) {
     this.transactions = transactions;
+    this.snapshots = snapshots;
     this.snapshotIndex = snapshotIndex;
     this.defaultInterval = defaultInterval;
     this.snapshotInterval = defaultInterval;
@@ -50,8 +52,8 @@ final class Replica {
   /** Applies a transaction and returns the changes. */
   List<StoreEvent<?>> apply(long index, ByteString entry) {
     List<StoreEvent<?>> events = store.apply(transactions.of(index, entry));
-    for (StoreEvent<?> event : events) {
-      if (event.kind() == ObjectKind.CLUSTER) {
+    for (int i = 0; i < events.size(); i++) {
+      if (events.get(i).kind() == ObjectKind.CLUSTER) {
         learnCluster();
         break;
       }
@@ -61,11 +63,7 @@ final class Replica {
 
   /** Replaces the store with the contents of a snapshot. */
   void restore(Snapshot snapshot) {
-    try {
-      store = Store.restore(StoreSnapshot.parseFrom(snapshot.data()));
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("cannot parse the store snapshot", e);
-    }
+    store = Store.restore(snapshots.decode(snapshot.data()));
     snapshotIndex = snapshot.last().index();
     learnCluster();
   }
@@ -76,7 +74,7 @@ final class Replica {
       return Optional.empty();
     }
     snapshotIndex = appliedIndex;
-    return Optional.of(new Input.SnapshotTaken(appliedIndex, store.save().toByteString()));
+    return Optional.of(new Input.SnapshotTaken(appliedIndex, snapshots.encode(store.save())));
   }
 
   private void learnCluster() {

@@ -39,6 +39,8 @@ public interface Environment extends VirtualClock {
   /** Returns the cache of parsed log entries that all managers share. */
   TransactionCache transactions();
 
+  SnapshotCache snapshots();
+
   RaftGroups groups();
 
   IssuedCertificates issuedCertificates();

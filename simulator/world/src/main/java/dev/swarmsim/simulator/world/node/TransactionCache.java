@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.node;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.swarmsim.scheduler.model.StoreActions;
+import dev.swarmsim.scheduler.store.StoreChanges;
 import java.util.Arrays;
 
 /**
@@ -13,41 +14,40 @@ import java.util.Arrays;
 public final class TransactionCache {
   private static final int MAX_ENTRIES = 1 << 14;
 
-  private record Parsed(ByteString bytes, StoreActions actions) {}
-
-  /** By log index, modulo the length. A slot may hold an entry of another term or Raft group. */
-  private Parsed[] slots = new Parsed[64];
+  // By log index, modulo the length. A slot may hold an entry of another term or Raft group.
+  private ByteString[] entries = new ByteString[64];
+  private StoreChanges[] changes = new StoreChanges[entries.length];
 
   /**
    * Returns the transaction in the entry at a log index.
    *
    * @throws IllegalStateException if the entry cannot be parsed
    */
-  public StoreActions of(long index, ByteString entry) {
-    Parsed known = slots[slot(index)];
-    if (known != null && equal(known.bytes(), entry)) {
-      return known.actions();
+  public StoreChanges of(long index, ByteString entry) {
+    ByteString known = entries[slot(index)];
+    if (known == null || !equal(known, entry)) {
+      put(index, entry, read(entry));
     }
-    StoreActions actions = read(entry);
-    put(index, entry, actions);
-    return actions;
+    return changes[slot(index)];
   }
 
   /** Caches the transaction that an entry was serialized from, to avoid parsing it. */
   public void put(long index, ByteString entry, StoreActions actions) {
-    while (index >= slots.length && slots.length < MAX_ENTRIES) {
-      slots = Arrays.copyOf(slots, 2 * slots.length);
+    while (index >= entries.length && entries.length < MAX_ENTRIES) {
+      entries = Arrays.copyOf(entries, 2 * entries.length);
+      changes = Arrays.copyOf(changes, entries.length);
     }
-    slots[slot(index)] = new Parsed(entry, actions);
+    changes[slot(index)] = StoreChanges.of(actions);
+    entries[slot(index)] = entry;
   }
 
   private int slot(long index) {
-    return (int) index & (slots.length - 1);
+    return (int) index & (entries.length - 1);
   }
 
   /** Compares as buffers, which is vectorized, unlike {@code ByteString.equals}. */
   @SuppressWarnings("ReferenceEquality") // A shortcut: the direct wire shares the bytes.
-  private static boolean equal(ByteString one, ByteString other) {
+  static boolean equal(ByteString one, ByteString other) {
     return one == other || one.asReadOnlyByteBuffer().equals(other.asReadOnlyByteBuffer());
   }
 
