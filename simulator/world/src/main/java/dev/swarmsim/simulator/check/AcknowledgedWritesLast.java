@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.scheduler.store.StoreView;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,12 +50,19 @@ final class AcknowledgedWritesLast implements StepCheck {
   private final Map<ObjectId, ObjectHistory> objects = new HashMap<>();
   private final Set<ObjectHistory> acknowledged = new LinkedHashSet<>();
 
+  /** The objects that are not removed. */
+  private final Set<ObjectHistory> existing = new LinkedHashSet<>();
+
   /** Commit index of each member, in a mutable one-element array. */
-  private final Map<String, long[]> committed = new HashMap<>();
+  private final PerNode<long[]> committed;
 
   private final TreeSet<String> newLeaders = new TreeSet<>();
 
+  /** The last entry of {@link #kept}; null if it is empty. */
+  private Map.Entry<Long, AcknowledgedEntry> newestKept;
+
   AcknowledgedWritesLast(SharedHistory shared, Consumer<Violation> violations) {
+    this.committed = shared.perNode();
     this.shared = shared;
     this.violations = violations;
     this.diskLosses = new DiskLosses(shared);
@@ -117,10 +125,11 @@ final class AcknowledgedWritesLast implements StepCheck {
   }
 
   private void commits(MemberStep step, long before, long commit) {
-    if (kept.isEmpty() || kept.lastKey() <= before) {
+    if (newestKept == null || newestKept.getKey() <= before) {
       return;
     }
-    Map.Entry<Long, AcknowledgedEntry> newest = kept.floorEntry(commit);
+    Map.Entry<Long, AcknowledgedEntry> newest =
+        newestKept.getKey() <= commit ? newestKept : kept.floorEntry(commit);
     Fingerprints log = shared.log(step.node());
     if (newest != null && newest.getKey() > before && log.covers(newest.getKey())) {
       long index = newest.getKey();
@@ -141,7 +150,7 @@ final class AcknowledgedWritesLast implements StepCheck {
         changed(commit, event);
       }
     }
-    if (newLeaders.remove(commit.node())) {
+    if (newLeaders.remove(commit.node()) && !matchesHistory(commit.store())) {
       checkLeaderStore(commit);
     }
   }
@@ -163,6 +172,36 @@ final class AcknowledgedWritesLast implements StepCheck {
       }
     }
     object.add(event, commit.index());
+    if (object.removedIndex() > 0) {
+      existing.remove(object);
+    } else {
+      existing.add(object);
+    }
+  }
+
+  /** Compares a store with the history in time that does not grow with the removed objects. */
+  private boolean matchesHistory(StoreView store) {
+    for (ObjectHistory object : existing) {
+      if (object.isAcknowledged() && object.missingIn(store).isPresent()) {
+        return false;
+      }
+    }
+    for (ObjectKind<?> kind : ObjectKind.ALL) {
+      if (kind != ObjectKind.TASK && holdsRemoved(store, kind)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private <T> boolean holdsRemoved(StoreView store, ObjectKind<T> kind) {
+    for (T stored : store.all(kind)) {
+      ObjectHistory object = objects.get(new ObjectId(kind, kind.id(stored)));
+      if (object != null && object.removedIndex() > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Checks a new leader's store at its first transaction. */
@@ -214,6 +253,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     SharedHistory.Committed entry = shared.committedAt(index.getAsLong());
     if (entry != null) {
       kept.putIfAbsent(entry.index(), new AcknowledgedEntry(entry.print(), entry.inTerm(), what));
+      newestKept = kept.lastEntry();
     }
   }
 
@@ -238,6 +278,7 @@ final class AcknowledgedWritesLast implements StepCheck {
   private void lost(long timeNanos, long index, String text) {
     if (diskLosses.explainsLossOf(index)) {
       kept.tailMap(index, true).clear();
+      newestKept = kept.lastEntry();
       acknowledged.forEach(object -> object.allowLossFrom(index));
     } else {
       violations.accept(new Violation(name(), timeNanos, text));

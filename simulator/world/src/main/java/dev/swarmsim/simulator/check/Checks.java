@@ -129,6 +129,10 @@ public final class Checks {
   private final List<Kind> kinds;
   private final Consumer<Violation> violations;
 
+  // The group of the last step, which is almost always that of the next.
+  private String steppedName;
+  private Group steppedGroup;
+
   /**
    * Creates the checks of a run.
    *
@@ -187,8 +191,11 @@ public final class Checks {
 
   /** Dispatches a Raft step to each {@link StepCheck} that reads its kind. */
   public void stepped(MemberStep step) {
-    Group group = groups.get(step.group());
-    for (StepCheck check : group.ofSteps.of(group.history.stepped(step))) {
+    if (!step.group().equals(steppedName)) {
+      steppedName = step.group();
+      steppedGroup = groups.get(steppedName);
+    }
+    for (StepCheck check : steppedGroup.ofSteps.of(steppedGroup.history.stepped(step))) {
       check.stepped(step);
     }
   }

@@ -46,13 +46,18 @@ final class DiskLosses {
   // Looked up only, or iterated to count: the order does not matter.
   private final Map<MemberId, Disk> disks = new HashMap<>();
 
+  /** The disk of the member that started last on each node. */
+  private final PerNode<Disk> current;
+
   DiskLosses(SharedHistory shared) {
+    this.current = shared.perNode();
     this.shared = shared;
   }
 
   /** Compares a starting member's recovered log with what it had synced. */
   void started(MemberStart start) {
     Disk disk = disks.computeIfAbsent(start.member(), member -> new Disk());
+    current.put(start.node(), disk);
     Fingerprints found = shared.log(start.node());
     if (disk.log != null) {
       long promised = disk.promisedIndex();
@@ -80,13 +85,13 @@ final class DiskLosses {
 
   void stepped(MemberStep step) {
     if (step.input() instanceof Input.Persisted persisted) {
-      safe(disks.get(step.raft().id()), persisted.number());
+      safe(current.get(step.node()), persisted.number());
     }
     List<Entry> entries = step.entries();
     if (!entries.isEmpty()) {
       long number = step.write().orElseThrow().number();
-      disks
-          .get(step.raft().id())
+      current
+          .get(step.node())
           .underway
           .add(new Write(number, entries.getFirst().index(), entries.getLast().index()));
     }

@@ -5,9 +5,7 @@ import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Tracks the legitimate reasons why a connected majority takes long to elect a leader. */
 final class ElectionDelays {
@@ -19,33 +17,36 @@ final class ElectionDelays {
    */
   private record Writes(long number, long slowNanos) {}
 
-  private final Map<String, Writes> unfinished = new HashMap<>();
+  private final PerNode<Writes> unfinished;
   private long diskWaitNanos = -1;
   private long timerRestartedNanos = -1;
 
+  ElectionDelays(SharedHistory shared) {
+    this.unfinished = shared.perNode();
+  }
+
   void started(String node) {
-    unfinished.remove(node);
+    unfinished.put(node, null);
   }
 
   void stepped(MemberStep step) {
     RaftNode raft = step.raft();
     long slowNanos = step.timeNanos() + raft.config().tickNanos();
     if (step.input() instanceof Input.Persisted(long number)) {
-      Writes writes = unfinished.remove(step.node());
+      Writes writes = unfinished.get(step.node());
       if (writes != null && writes.slowNanos() < step.timeNanos()) {
         diskWaitNanos = step.timeNanos();
       }
-      if (writes != null && writes.number() > number) {
-        unfinished.put(step.node(), new Writes(writes.number(), slowNanos));
-      }
+      boolean more = writes != null && writes.number() > number;
+      unfinished.put(step.node(), more ? new Writes(writes.number(), slowNanos) : null);
     }
     if (!step.effects().isEmpty()
         && step.effects().getFirst() instanceof Effect.Persist write
         && write.sync()) {
-      unfinished.merge(
+      Writes earlier = unfinished.get(step.node());
+      unfinished.put(
           step.node(),
-          new Writes(write.number(), slowNanos),
-          (first, last) -> new Writes(last.number(), first.slowNanos()));
+          new Writes(write.number(), earlier == null ? slowNanos : earlier.slowNanos()));
     }
     if (raft.config().electionRules() == ElectionRules.ETCD
         && step.input() instanceof Input.Received(var from, Message.VoteRequest request)

@@ -1,8 +1,6 @@
 package dev.swarmsim.simulator.check;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -16,12 +14,11 @@ final class MonotonicState implements StepCheck {
     private long applied;
   }
 
-  /** Looked up only, never iterated. */
-  private final Map<String, Last> members = new HashMap<>();
-
+  private final PerNode<Last> members;
   private final Consumer<Violation> violations;
 
   MonotonicState(SharedHistory shared, Consumer<Violation> violations) {
+    this.members = shared.perNode();
     this.violations = violations;
   }
 
@@ -37,16 +34,15 @@ final class MonotonicState implements StepCheck {
 
   @Override
   public void started(MemberStart start) {
-    Last last = members.computeIfAbsent(start.node(), node -> new Last());
+    var last = new Last();
     // A restart may lose unsynced state; other checks cover what had to be durable.
     last.term = start.durable().hardState().term();
-    last.commit = 0;
-    last.applied = 0;
+    members.put(start.node(), last);
   }
 
   @Override
   public void stepped(MemberStep step) {
-    Last last = members.computeIfAbsent(step.node(), node -> new Last());
+    Last last = members.get(step.node());
     last.term = grown(step, "term", last.term, step.raft().term());
     last.commit = grown(step, "commit index", last.commit, step.raft().commitIndex());
     last.applied = grown(step, "applied index", last.applied, step.raft().appliedIndex());

@@ -1,8 +1,6 @@
 package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.raft.watch.StepWatch;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -10,13 +8,12 @@ import java.util.function.Consumer;
  * it causes no damage.
  */
 final class RaftSteps implements StepCheck {
-  /** Looked up only, never iterated. */
-  private final Map<String, StepWatch> members = new HashMap<>();
-
+  private final PerNode<StepWatch> members;
   private final Consumer<Violation> violations;
   private MemberStep present;
 
   RaftSteps(SharedHistory shared, Consumer<Violation> violations) {
+    this.members = shared.perNode();
     this.violations = violations;
   }
 

@@ -25,13 +25,16 @@ import java.util.TreeMap;
  * from which a new cluster was forced.
  */
 public final class SharedHistory {
-  /** Looked up only, never iterated. */
-  private final Map<String, Seen> members = new HashMap<>();
+  private final PerNode.Positions positions = new PerNode.Positions();
+  private final PerNode<Seen> members = perNode();
 
+  /** Looked up only, never iterated. */
   private final Map<MemberId, String> hosts = new HashMap<>();
+
   private final List<Committed> committed = new ArrayList<>();
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
   private final DesiredTasks desiredTasks = new DesiredTasks();
+  private boolean begun;
   private long beginsBehind;
   private boolean configurationIsNew;
 
@@ -78,8 +81,14 @@ public final class SharedHistory {
    */
   record Committed(long index, long term, long print, String by, long inTerm) {}
 
+  /** Returns an empty table with a value for each node of this group. */
+  <T> PerNode<T> perNode() {
+    return new PerNode<>(positions);
+  }
+
   void started(MemberStart start) {
-    if (members.isEmpty()) {
+    if (!begun) {
+      begun = true;
       beginsBehind = start.durable().snapshot().map(first -> first.last().index()).orElse(0L);
       start
           .durable()

@@ -1,9 +1,7 @@
 package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.raft.RaftNode;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -11,13 +9,14 @@ import java.util.function.Consumer;
  * index. Also records the committed entries in {@link SharedHistory}.
  */
 final class StateMachineSafety implements StepCheck {
-  /** Looked up only, never iterated. */
-  private final Map<String, Long> checked = new HashMap<>();
+  /** The commit index of each member, in a mutable one-element array. */
+  private final PerNode<long[]> checked;
 
   private final SharedHistory shared;
   private final Consumer<Violation> violations;
 
   StateMachineSafety(SharedHistory shared, Consumer<Violation> violations) {
+    this.checked = shared.perNode();
     this.shared = shared;
     this.violations = violations;
   }
@@ -34,18 +33,25 @@ final class StateMachineSafety implements StepCheck {
 
   @Override
   public void started(MemberStart start) {
-    checked.put(start.node(), 0L);
+    checked.put(start.node(), new long[1]);
   }
 
   @Override
   public void stepped(MemberStep step) {
-    long from = checked.getOrDefault(step.node(), 0L);
+    long[] known = checked.get(step.node());
+    long from = known[0];
     long commit = step.raft().commitIndex();
     if (commit <= from) {
       return;
     }
-    checked.put(step.node(), commit);
+    known[0] = commit;
     Fingerprints log = shared.log(step.node());
+    // Fingerprints are chained, so one that matches covers all before it.
+    long recorded = Math.min(commit, shared.committedIndex());
+    SharedHistory.Committed last = shared.committedAt(recorded);
+    if (last != null && log.covers(recorded) && log.print(recorded) == last.print()) {
+      from = Math.max(from, recorded);
+    }
     for (long index = from + 1; index <= commit; index++) {
       compare(step, log, index);
     }

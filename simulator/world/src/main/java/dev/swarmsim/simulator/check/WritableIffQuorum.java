@@ -44,7 +44,7 @@ final class WritableIffQuorum implements StepCheck {
   // Each member uses the latest membership in its log, committed or not.
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
-  private final ElectionDelays delays = new ElectionDelays();
+  private final ElectionDelays delays;
   private final ByPosition<Long> writtenNanos = new ByPosition<>();
   private Optional<Connectivity> world = Optional.empty();
   private long majoritySinceNanos = -1;
@@ -52,6 +52,7 @@ final class WritableIffQuorum implements StepCheck {
   private long seenCommit;
 
   WritableIffQuorum(SharedHistory shared, Consumer<Violation> violations) {
+    this.delays = new ElectionDelays(shared);
     this.shared = shared;
     this.violations = violations;
   }
@@ -153,7 +154,7 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   private void overdue(long now) {
-    if (majoritySinceNanos < 0) {
+    if (majoritySinceNanos < 0 || now - leaderSeenNanos <= RECOVERY_NANOS) {
       return;
     }
     // Certificates expire without a change of connectivity.

@@ -5,6 +5,7 @@ import static dev.swarmsim.scheduler.model.StoreAction.Kind.DELETE;
 import static dev.swarmsim.scheduler.model.StoreAction.Kind.UPDATE;
 import static dev.swarmsim.simulator.check.Writes.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.Input;
 import java.util.List;
@@ -108,6 +109,22 @@ class AcknowledgedWritesLastTest {
             "the creation of config name-of-a was acknowledged, but the new leader m1 has a store"
                 + " that does not have it"),
         history.said());
+  }
+
+  @Test
+  void newLeaderWithARemovedObjectIsNamed() {
+    writes.commits(2, CREATE, config("a", 1));
+    writes.commits(3, DELETE, config("a", 1));
+    writes.acknowledgesRemoval("a");
+    writes.restores(config("a", 1));
+
+    history.elect("m1", "m3");
+    writes.shows("m1", 5, CREATE, config("b", 4));
+
+    assertEquals(1, history.said().size());
+    assertTrue(
+        history.said().getFirst().endsWith("still has it, though it was removed in entry 3"),
+        history.said().toString());
   }
 
   @Test

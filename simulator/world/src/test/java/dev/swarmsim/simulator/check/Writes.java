@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.StoreAction;
 import dev.swarmsim.scheduler.model.StoreActions;
+import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.store.Store;
 import java.util.Optional;
 
@@ -51,6 +52,11 @@ final class Writes {
             .addActions(StoreAction.newBuilder().setKind(kind).setConfig(config));
     history.commits(
         new StoreCommit(history.nowNanos(), node, index, 1, store.apply(actions.build()), store));
+  }
+
+  /** Replaces the store with one that holds only this config, without a commit. */
+  void restores(Config config) {
+    store = Store.restore(StoreSnapshot.newBuilder().addConfigs(config).build());
   }
 
   /** From now on members look into a store with nothing in it. */
