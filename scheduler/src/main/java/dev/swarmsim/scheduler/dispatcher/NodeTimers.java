@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 
 /** Timers keyed by node, at most one each. Timers with the same deadline fire in id order. */
 final class NodeTimers {
-  private final Map<String, Long> byNode = new LinkedHashMap<>();
+  private final Map<String, Timer> byNode = new LinkedHashMap<>();
   private final TreeSet<Timer> inOrder = new TreeSet<>();
 
   private record Timer(long atNanos, String nodeId) implements Comparable<Timer> {
@@ -22,15 +21,20 @@ final class NodeTimers {
 
   /** Sets or replaces the node's timer. */
   void set(String nodeId, long atNanos) {
-    cancel(nodeId);
-    byNode.put(nodeId, atNanos);
-    inOrder.add(new Timer(atNanos, nodeId));
+    var timer = new Timer(atNanos, nodeId);
+    unorder(byNode.put(nodeId, timer));
+    inOrder.add(timer);
   }
 
   /** Cancels the node's timer, if any. */
   void cancel(String nodeId) {
-    Optional.ofNullable(byNode.remove(nodeId))
-        .ifPresent(atNanos -> inOrder.remove(new Timer(atNanos, nodeId)));
+    unorder(byNode.remove(nodeId));
+  }
+
+  private void unorder(Timer replaced) {
+    if (replaced != null) {
+      inOrder.remove(replaced);
+    }
   }
 
   /** Removes the expired timers and returns their node ids. */

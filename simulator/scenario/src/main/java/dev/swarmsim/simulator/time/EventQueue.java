@@ -7,10 +7,19 @@ import java.util.Arrays;
  * insertion; this single total order makes runs repeatable.
  *
  * <p>Single-threaded. Time is in virtual nanoseconds since the world began and jumps from event to
- * event. The binary heap is custom because this is the simulator's hottest path.
+ * event.
+ *
+ * <p>This is the simulator's hottest path. Most events are deliveries that are due before every
+ * timer, and would travel up and down the whole heap. They wait in a short sorted array instead.
  */
 public final class EventQueue {
   private static final int INITIAL_CAPACITY = 64;
+  private static final int MAX_NEAR = 16;
+
+  /** Events that precede all in the heap, the next one last. */
+  private final Scheduled[] near = new Scheduled[MAX_NEAR];
+
+  private int nearCount;
 
   private Scheduled[] heap = new Scheduled[INITIAL_CAPACITY];
 
@@ -39,11 +48,11 @@ public final class EventQueue {
    */
   public Scheduled at(long timeNanos, Runnable action) {
     var scheduled = new Scheduled(Math.max(timeNanos, nowNanos), inserted++, action);
-    if (size == heap.length) {
-      heap = Arrays.copyOf(heap, 2 * size);
-      times = Arrays.copyOf(times, 2 * size);
+    if (size > 0 && scheduled.timeNanos >= times[0]) {
+      addToHeap(scheduled, scheduled.timeNanos);
+    } else {
+      addToNear(scheduled);
     }
-    siftUp(size++, scheduled);
     return scheduled;
   }
 
@@ -54,8 +63,8 @@ public final class EventQueue {
 
   /** Returns when the next event is due; {@link Long#MAX_VALUE} if there is none. */
   public long nextNanos() {
-    dropCancelled();
-    return size == 0 ? Long.MAX_VALUE : times[0];
+    Scheduled next = peek();
+    return next == null ? Long.MAX_VALUE : next.timeNanos;
   }
 
   /**
@@ -64,11 +73,10 @@ public final class EventQueue {
    * @return false if there is none
    */
   public boolean step() {
-    dropCancelled();
-    if (size == 0) {
+    Scheduled next = peek();
+    if (next == null) {
       return false;
     }
-    Scheduled next = heap[0];
     removeFirst();
     nowNanos = next.timeNanos;
     executed++;
@@ -87,26 +95,57 @@ public final class EventQueue {
     nowNanos = timeNanos;
   }
 
-  private void dropCancelled() {
-    while (size > 0 && heap[0].action == null) {
+  /** Drops cancelled events and returns the next one; null if there is none. */
+  private Scheduled peek() {
+    while (true) {
+      Scheduled next = nearCount > 0 ? near[nearCount - 1] : heap[0];
+      if (next == null || next.action != null) {
+        return next;
+      }
       removeFirst();
     }
   }
 
   private void removeFirst() {
+    if (nearCount > 0) {
+      near[--nearCount] = null;
+      return;
+    }
     if (--size > 0) {
       siftDownLast();
     }
     heap[size] = null;
   }
 
-  /** Sifts a new event up from a free slot. */
-  private void siftUp(int free, Scheduled scheduled) {
-    int place = free;
+  /** Inserts a new event that precedes the heap. If the array is full, its latest event leaves. */
+  private void addToNear(Scheduled scheduled) {
+    if (nearCount == MAX_NEAR) {
+      Scheduled latest = near[0].timeNanos <= scheduled.timeNanos ? scheduled : near[0];
+      addToHeap(latest, Long.MIN_VALUE);
+      if (latest == scheduled) {
+        return;
+      }
+      System.arraycopy(near, 1, near, 0, --nearCount);
+    }
+    int place = nearCount++;
+    // The new event is the last of its time.
+    while (place > 0 && near[place - 1].timeNanos <= scheduled.timeNanos) {
+      near[place] = near[place - 1];
+      place--;
+    }
+    near[place] = scheduled;
+  }
+
+  /** Sifts an event up past all events that are due after {@code afterNanos}. */
+  private void addToHeap(Scheduled scheduled, long afterNanos) {
+    if (size == heap.length) {
+      heap = Arrays.copyOf(heap, 2 * size);
+      times = Arrays.copyOf(times, 2 * size);
+    }
+    int place = size++;
     while (place > 0) {
       int parent = (place - 1) >>> 1;
-      // The new event is the last of its time.
-      if (times[parent] <= scheduled.timeNanos) {
+      if (times[parent] <= afterNanos) {
         break;
       }
       put(place, heap[parent], times[parent]);

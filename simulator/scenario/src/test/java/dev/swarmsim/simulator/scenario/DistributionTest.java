@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class DistributionTest {
   private final RandomGenerator random = new RandomStreams(7).stream("distribution");
@@ -41,6 +44,20 @@ final class DistributionTest {
     }
 
     assertEquals(6_000_000.0, sum / 20_000.0, 150_000.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 200_000, 5_000_000, 1_000_000_000, 30_000_000_000L, 1L << 55})
+  void exponentialDrawEqualsThatOfStrictMath(long meanNanos) {
+    var distribution = new Distribution.Exponential(0, meanNanos);
+    var drawn = new SplittableRandom(meanNanos);
+    var same = new SplittableRandom(meanNanos);
+
+    for (int i = 0; i < 300_000; i++) {
+      double means = Math.min(50, -StrictMath.log1p(-same.nextDouble()));
+
+      assertEquals(Math.round(means * meanNanos), distribution.draw(drawn));
+    }
   }
 
   @Test

@@ -12,9 +12,12 @@ final class Link {
   final String from;
   final String to;
   private final RandomGenerator delays;
-  private final RandomGenerator retransmits;
-  private final RandomGenerator cuts;
-  private final RandomGenerator extraDelays;
+
+  // Created on first use: most links never need them.
+  private RandomGenerator retransmits;
+  private RandomGenerator cuts;
+  private RandomGenerator extraDelays;
+
   private LinkDelay delay;
   private Optional<LinkDelay> extraDelay = Optional.empty();
   private double slowness = 1.0;
@@ -45,17 +48,17 @@ final class Link {
     this.from = from;
     this.to = to;
     this.delays = streams.stream("delay", from, to);
-    this.retransmits = streams.stream("retransmit", from, to);
-    this.cuts = streams.stream("cut", from, to);
-    this.extraDelays = streams.stream("extra-delay", from, to);
   }
 
   void delay(LinkDelay changed) {
     delay = changed;
   }
 
-  void extraDelay(LinkDelay changed) {
-    extraDelay = Optional.of(changed);
+  void extraDelay(Optional<LinkDelay> changed) {
+    extraDelay = changed;
+    if (changed.isPresent()) {
+      extraDelays = orNew(extraDelays, "extra-delay");
+    }
   }
 
   void slowness(double factor) {
@@ -87,12 +90,18 @@ final class Link {
 
   /** Draws the time from healing the link to retransmitting stalled bytes. */
   long drawRetransmit() {
+    retransmits = orNew(retransmits, "retransmit");
     return (long) (retransmits.nextDouble() * RETRANSMIT_NANOS);
   }
 
   /** Draws the offset at which to split a buffer, from 1 to {@code bytes - 1}. */
   int drawCut(int bytes) {
+    cuts = orNew(cuts, "cut");
     return 1 + (int) (cuts.nextDouble() * (bytes - 1));
+  }
+
+  private RandomGenerator orNew(RandomGenerator stream, String purpose) {
+    return stream == null ? streams.stream(purpose, from, to) : stream;
   }
 
   NetCounters counters() {

@@ -173,15 +173,6 @@ public final class NodeGate {
     onTurnIfIdle();
   }
 
-  /** Returns the next task or due timer; null if there is none or the node cannot run. */
-  private Runnable nextTask() {
-    if (paused || crashed || failure != null) {
-      return null;
-    }
-    Runnable task = tasks.poll();
-    return task == null ? timers.pollDue(clock.nowNanos()) : task;
-  }
-
   private void takeTurn() {
     takeTurn(null);
   }
@@ -189,10 +180,12 @@ public final class NodeGate {
   /** Runs {@code first}, unless it is null, then all queued tasks and due timers. */
   private void takeTurn(Runnable first) {
     turn.holder = this;
+    long timerNanos;
     try {
-      for (Runnable task = first == null ? nextTask() : first; task != null; task = nextTask()) {
-        task.run();
+      if (first != null) {
+        first.run();
       }
+      timerNanos = runDueWork();
       if (failure != null) {
         Throwable thrown = failure;
         failure = null;
@@ -201,12 +194,32 @@ public final class NodeGate {
     } finally {
       turn.holder = null;
     }
-    setAlarm();
+    setAlarm(timerNanos);
+  }
+
+  /** Runs tasks and due timers while the node can run, and returns when the next timer is due. */
+  private long runDueWork() {
+    while (!paused && !crashed && failure == null) {
+      Runnable task = tasks.poll();
+      if (task == null) {
+        long timerNanos = timers.nextNanos();
+        task = timerNanos > clock.nowNanos() ? null : timers.pollDue(clock.nowNanos());
+        if (task == null) {
+          return timerNanos;
+        }
+      }
+      task.run();
+    }
+    return timers.nextNanos();
   }
 
   /** Schedules a wake-up for the next timer. */
   void setAlarm() {
-    long next = clock.virtualAt(timers.nextNanos());
+    setAlarm(timers.nextNanos());
+  }
+
+  private void setAlarm(long timerNanos) {
+    long next = clock.virtualAt(timerNanos);
     if (crashed || next == Long.MAX_VALUE || (alarm != null && alarm.timeNanos() <= next)) {
       return;
     }

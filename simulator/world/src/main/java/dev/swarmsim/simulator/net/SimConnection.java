@@ -110,7 +110,15 @@ final class SimConnection {
     // The kernel accepts now; the node sees the connection when it next runs.
     var late = new LateEndpoint();
     acceptor = new End(acceptorHost.gate, late);
-    acceptor.gate().enter(() -> late.endpoint = server.accept(this));
+    acceptor
+        .gate()
+        .enter(
+            () -> {
+              late.endpoint = server.accept(this);
+              if (acceptor != null) {
+                acceptor = new End(acceptor.gate(), late.endpoint);
+              }
+            });
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -131,7 +132,12 @@ public final class SimNetwork {
 
   /** Sets an additional delay for later flushes in one direction. */
   public void extraDelay(String from, String to, LinkDelay extra) {
-    link(from, to).extraDelay(extra);
+    link(from, to).extraDelay(Optional.of(extra));
+  }
+
+  /** Removes the additional delay of one direction. */
+  public void endExtraDelay(String from, String to) {
+    link(from, to).extraDelay(Optional.empty());
   }
 
   /**

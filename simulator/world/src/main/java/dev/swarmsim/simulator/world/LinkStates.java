@@ -209,7 +209,11 @@ final class LinkStates {
   private void setDelay(DirectedLink link) {
     List<Distribution> extra =
         delays.stream().filter(delay -> delay.links().contains(link)).map(Delay::by).toList();
-    world.network().extraDelay(link.from(), link.to(), random -> sum(extra, random));
+    if (extra.isEmpty()) {
+      world.network().endExtraDelay(link.from(), link.to());
+    } else {
+      world.network().extraDelay(link.from(), link.to(), random -> sum(extra, random));
+    }
   }
 
   private static long sum(List<Distribution> delays, RandomGenerator random) {
