@@ -3,7 +3,6 @@ package dev.swarmsim.scheduler;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 
 /**
  * Token that a node presents to join a swarm: {@code SWMTKN-1-<digest>-<secret>}. The digest
@@ -19,9 +18,8 @@ public record JoinToken(String digest, String secret) {
   private static final int SECRET_BYTES = 16;
   private static final int SECRET_DIGITS = 25;
   private static final int BASE = 36;
-  private static final Pattern FORM =
-      Pattern.compile(
-          "SWMTKN-1-([0-9a-z]{" + DIGEST_DIGITS + "})-([0-9a-z]{" + SECRET_DIGITS + "})");
+  private static final String PREFIX = "SWMTKN-1-";
+  private static final int SEPARATOR_AT = PREFIX.length() + DIGEST_DIGITS;
 
   /** Generates a token for the swarm with the given digest. */
   public static JoinToken draw(String digest, RandomGenerator random) {
@@ -35,10 +33,26 @@ public record JoinToken(String digest, String secret) {
 
   /** Parses a token; empty if it is malformed ("invalid join token"). */
   public static Optional<JoinToken> parse(String text) {
-    var matcher = FORM.matcher(text);
-    return matcher.matches()
-        ? Optional.of(new JoinToken(matcher.group(1), matcher.group(2)))
+    if (text.length() != SEPARATOR_AT + 1 + SECRET_DIGITS
+        || !text.startsWith(PREFIX)
+        || text.charAt(SEPARATOR_AT) != '-') {
+      return Optional.empty();
+    }
+    String digest = text.substring(PREFIX.length(), SEPARATOR_AT);
+    String secret = text.substring(SEPARATOR_AT + 1);
+    return isBase36(digest) && isBase36(secret)
+        ? Optional.of(new JoinToken(digest, secret))
         : Optional.empty();
+  }
+
+  private static boolean isBase36(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char digit = text.charAt(i);
+      if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'z')) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the digest as 64 hexadecimal digits, the form used in error messages. */
@@ -50,6 +64,6 @@ public record JoinToken(String digest, String secret) {
   /** Returns the token as users see it. */
   @Override
   public String toString() {
-    return "SWMTKN-1-" + digest + "-" + secret;
+    return PREFIX + digest + "-" + secret;
   }
 }

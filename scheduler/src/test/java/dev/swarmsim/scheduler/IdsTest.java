@@ -53,6 +53,11 @@ final class IdsTest {
     assertEquals(Optional.empty(), JoinToken.parse("nonsense"));
     assertEquals(Optional.empty(), JoinToken.parse("SWMTKN-1-abc-def"));
     assertEquals(Optional.empty(), JoinToken.parse(""));
+    String valid = new JoinToken("0".repeat(50), "z".repeat(25)).toString();
+    for (int i = 0; i < valid.length(); i++) {
+      String wrong = valid.substring(0, i) + "Z" + valid.substring(i + 1);
+      assertEquals(Optional.empty(), JoinToken.parse(wrong), wrong);
+    }
   }
 
   @Test

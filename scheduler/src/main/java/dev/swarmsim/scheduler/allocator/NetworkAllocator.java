@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Allocates subnets, VXLAN ids and addresses (SwarmKit, {@code allocator/cnmallocator}). The state
  * is kept in memory; each new leader rebuilds it from the store.
  */
 final class NetworkAllocator {
+  private static final Pattern VXLAN_NUMBER = Pattern.compile("[0-9]{1,8}");
   private static final String IPAM_DRIVER = "default";
 
   private final SubnetPools subnets;
@@ -88,7 +90,7 @@ final class NetworkAllocator {
 
   private static int number(Driver driver) {
     String number = driver.getOptionsOrDefault(Networks.VXLAN_OPTION, "");
-    return number.matches("[0-9]{1,8}") ? Integer.parseInt(number) : 0;
+    return VXLAN_NUMBER.matcher(number).matches() ? Integer.parseInt(number) : 0;
   }
 
   private Optional<IpamOptions> allocateSubnets(NetworkSpec spec, List<AddressPool> pools) {

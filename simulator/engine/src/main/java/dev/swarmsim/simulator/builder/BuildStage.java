@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.image.Layer;
 import dev.swarmsim.simulator.json.ImageDocuments;
+import dev.swarmsim.simulator.json.Scratch;
 import dev.swarmsim.simulator.phrase.Phrase;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
@@ -54,7 +55,7 @@ final class BuildStage {
 
   /** Returns the id of the current image; empty directly after {@code FROM scratch}. */
   String imageId() {
-    return image.equals(ImageDocuments.SCRATCH) ? "" : image.id();
+    return image.equals(Scratch.IMAGE) ? "" : image.id();
   }
 
   /** Returns the expansion of variables, in which ENV takes precedence over ARG. */

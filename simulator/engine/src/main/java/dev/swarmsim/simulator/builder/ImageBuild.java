@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.engine.ImageProgress;
 import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.json.ImageDocuments;
+import dev.swarmsim.simulator.json.Scratch;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,7 +210,7 @@ public final class ImageBuild {
     int stage = stageNames.indexOf(name.toLowerCase(Locale.ROOT));
     if (stage >= 0 || name.equals("scratch")) {
       return CompletableFuture.completedFuture(
-          stage >= 0 ? stages.get(stage).image() : ImageDocuments.SCRATCH);
+          stage >= 0 ? stages.get(stage).image() : Scratch.IMAGE);
     }
     CompletableFuture<?> present =
         request.pull() || engine.content().image(name).isEmpty()

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.image.Layer;
 import dev.swarmsim.simulator.json.ImageDocuments;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.json.Scratch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -87,7 +88,7 @@ public final class PublicImage implements Image {
             .filter(named -> !named.isEmpty())
             .<Image>map(named -> new PublicImage(ImageName.of(named)))
             .filter(image -> image.sizeBytes() < variant.sizeBytes())
-            .orElse(ImageDocuments.SCRATCH);
+            .orElse(Scratch.IMAGE);
     long created = date(variant.year());
     var layers = new ArrayList<>(base.layers());
     layers.add(

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.json.ImageDocuments;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.json.Scratch;
 import dev.swarmsim.simulator.phrase.Phrase;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.ArrayList;
@@ -180,7 +181,7 @@ public final class ImageArchives {
       SortedMap<String, String> files, String name, List<String> changes, String message) {
     return images.add(
         ImageDocuments.extend(
-            ImageDocuments.SCRATCH,
+            Scratch.IMAGE,
             ConfigInstructions.applyChanges(ImageConfig.EMPTY, changes),
             files,
             clock.nowNanos(),

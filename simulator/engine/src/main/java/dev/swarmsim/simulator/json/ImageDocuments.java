@@ -18,9 +18,6 @@ public final class ImageDocuments {
   private static final int MAX_LAYERS = 125;
   private static final int MAX_LENGTH = 256 << 10;
 
-  /** The empty base of {@code FROM scratch}. */
-  public static final Image SCRATCH = create(ImageConfig.EMPTY, List.of(), List.of());
-
   private ImageDocuments() {}
 
   /** Creates an image with its document. */

@@ -11,6 +11,8 @@ import java.util.Map;
  * them.
  */
 final class JsonParser {
+  private static final int SAFE_LONG_DIGITS = 18;
+
   /** Go allows 10,000 levels, which would overflow the stack of a Java thread. */
   private static final int MAX_DEPTH = 200;
 
@@ -185,6 +187,9 @@ final class JsonParser {
       }
       digits("in exponent of numeric literal");
       whole = false;
+    }
+    if (whole && at - start <= SAFE_LONG_DIGITS) {
+      return Long.parseLong(text, start, at, 10);
     }
     var value = new BigDecimal(text.substring(start, at));
     boolean fits = whole && value.precision() < 20 && value.toBigInteger().bitLength() < 64;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.json.ImageDocuments;
 import dev.swarmsim.simulator.json.ImageManifest;
+import dev.swarmsim.simulator.json.Scratch;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ class RegistryServerTest {
   }
 
   private RegistryResponse push(String name) {
-    Image image = ImageDocuments.SCRATCH;
+    Image image = Scratch.IMAGE;
     send("PUT", begin(name) + "&digest=" + image.id(), image.document());
     return send("PUT", "/v2/" + name + "/manifests/1", ImageManifest.write(image));
   }
@@ -61,7 +61,7 @@ class RegistryServerTest {
   void aManifestNeedsItsBlobs() {
     assertError(
         "MANIFEST_BLOB_UNKNOWN",
-        send("PUT", "/v2/app/manifests/1", ImageManifest.write(ImageDocuments.SCRATCH)));
+        send("PUT", "/v2/app/manifests/1", ImageManifest.write(Scratch.IMAGE)));
     assertError("MANIFEST_INVALID", send("PUT", "/v2/app/manifests/1", "{"));
     assertError("NAME_UNKNOWN", send("GET", "/v2/app/tags/list", ""));
   }

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.simulator.phrase.Phrase;
 
-/** Failure of a docker command, with its message and exit code. */
+/** Failure of a docker command, with its message and exit code, and without a stack trace. */
 public final class DockerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ public final class DockerException extends RuntimeException {
   private final int exitCode;
 
   public DockerException(int exitCode, String message) {
-    super(message);
+    super(message, null, true, false);
     this.exitCode = exitCode;
   }
 

@@ -19,12 +19,27 @@ final class DurationsTest {
   }
 
   @Test
+  void fractionsAreAddedBeforeRounding() throws TextException {
+    assertEquals(1L, Durations.parse("0.0004us0.4ns"));
+    assertEquals(0L, Durations.parse("0.4ns"));
+    assertEquals(5_430_500_000_000L, Durations.parse("1.5h30.5s"));
+  }
+
+  @Test
+  void durationPastTheLimitIsRejectedWithoutOverflow() {
+    assertMistake("400d0.1ns", Optional.empty());
+    assertMistake("999999999999999999d999999999999999999h", Optional.empty());
+  }
+
+  @Test
   void aDurationIsShownAsItIsRead() {
     assertEquals("0s", Durations.format(0));
     assertEquals("1m30s", Durations.format(90_000_000_000L));
     assertEquals("2m", Durations.format(120_000_000_000L));
     assertEquals("1h0.5s", Durations.format(3_600_500_000_000L));
     assertEquals("1.5ms", Durations.format(1_500_000L));
+    assertEquals("10.000000001s", Durations.format(10_000_000_001L));
+    assertEquals("-0.25s", Durations.format(-250_000_000L));
     assertEquals("999ns", Durations.format(999));
   }
 

@@ -39,8 +39,8 @@ public final class ControlGateway {
       this.request = request;
     }
 
-    EngineException timeoutError() {
-      return sent ? Refusals.deadlineExceeded() : Refusals.noLeaderInTime();
+    ReportedFailure timeoutError() {
+      return new ReportedFailure(sent ? Refusals.deadlineExceeded() : Refusals.noLeaderInTime());
     }
   }
 
@@ -69,7 +69,7 @@ public final class ControlGateway {
     long number = calls.open(TIMEOUT_NANOS, call::timeoutError);
     CompletableFuture<ControlReply> result = calls.future(number);
     if (leaderless()) {
-      calls.fail(number, Refusals.noLeader());
+      calls.fail(number, new ReportedFailure(Refusals.noLeader()));
     } else {
       send(number, call);
     }
@@ -89,7 +89,7 @@ public final class ControlGateway {
     }
     Optional<Manager> manager = daemon.manager();
     if (manager.isEmpty()) {
-      calls.fail(number, Refusals.managerBeingPrepared());
+      calls.fail(number, new ReportedFailure(Refusals.managerBeingPrepared()));
       return;
     }
     Optional<Leadership> leadership = manager.get().leadership();
@@ -189,7 +189,7 @@ public final class ControlGateway {
 
   private static ControlReply throwIfError(ControlReply reply) {
     if (reply.hasError()) {
-      throw Refusals.control(reply.getError());
+      throw new ReportedFailure(Refusals.control(reply.getError()));
     }
     return reply;
   }

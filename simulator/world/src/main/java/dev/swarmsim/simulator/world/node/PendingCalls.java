@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.world.node;
 
-import dev.swarmsim.simulator.engine.EngineException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +28,7 @@ public final class PendingCalls<T> {
    * @param timeoutError supplies the error for a timeout
    * @return the call's id, for {@link #future}
    */
-  public long open(long timeoutNanos, Supplier<EngineException> timeoutError) {
+  public long open(long timeoutNanos, Supplier<RuntimeException> timeoutError) {
     long number = ++last;
     var future = new CompletableFuture<T>();
     waiting.put(number, future);
@@ -57,7 +56,7 @@ public final class PendingCalls<T> {
   }
 
   /** Fails a call if it is still pending. */
-  public void fail(long number, EngineException reason) {
+  public void fail(long number, RuntimeException reason) {
     CompletableFuture<T> future = waiting.remove(number);
     if (future != null) {
       future.completeExceptionally(reason);

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.raft.MemberId;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -29,7 +28,7 @@ public final class RaftGroups {
 
   /** Creates a group with its first member and returns the group's name. */
   public String begin(MemberId first) {
-    String group = String.format(Locale.ROOT, "group %d", ages.size() + 1);
+    String group = "group " + (ages.size() + 1);
     ages.put(group, ages.size());
     members.put(first.value(), group);
     return group;
