@@ -43,6 +43,10 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     PARTITIONED,
     /** The same, after five faults that hit all workers, while a report is recorded. */
     REPORTED,
+    /**
+     * One service starts; all workers shut down, each at its own time, while a report is recorded.
+     */
+    STOPPED,
     /** Services of one task are created, and each command waits until its service runs. */
     AWAITED,
     /**
@@ -71,7 +75,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     RunOptions options =
         switch (work) {
           case EXPLAINED -> RunOptions.DEFAULT.withChronicle(new Chronicle());
-          case REPORTED -> new TimelineRecorder(scenario).on(RunOptions.DEFAULT);
+          case REPORTED, STOPPED -> new TimelineRecorder(scenario).on(RunOptions.DEFAULT);
           default -> RunOptions.DEFAULT;
         };
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -117,6 +121,12 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
         script.step("pause: workers, for: 1s");
         script.second += Script.PHASE_SECONDS;
         partition(script, workers, tasks);
+      }
+      case STOPPED -> {
+        start(script, tasks, "");
+        script.step("isolate: m3");
+        script.step("shutdown: workers");
+        script.awaitRunning(0);
       }
       case AWAITED -> script.each(tasks, "m2", "service create --name web# nginx");
       case NAMED -> named(script, tasks);

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 public final class ColumnLog implements Observer {
   private final ColumnTable table;
   private final Map<MemberId, String> names = new TreeMap<>();
+  private WorldChange lastChange = WorldChange.NONE;
   private String commitNode = "";
   private long commitFrom;
   private long commitTo;
@@ -123,12 +124,12 @@ public final class ColumnLog implements Observer {
   public void worldChanged(WorldChange change) {
     flushCommits();
     var before = new TreeMap<String, MachineState>();
-    change
-        .machines()
-        .forEach((node, state) -> before.put(node, table.setMachineState(node, state)));
-    change
-        .machines()
-        .forEach((node, state) -> machine(change.timeNanos(), node, before.get(node), state));
+    for (String node : change.changedSince(lastChange)) {
+      before.put(node, table.setMachineState(node, change.machines().get(node)));
+    }
+    lastChange = change;
+    before.forEach(
+        (node, state) -> machine(change.timeNanos(), node, state, change.machines().get(node)));
   }
 
   private void machine(long timeNanos, String node, MachineState before, MachineState state) {

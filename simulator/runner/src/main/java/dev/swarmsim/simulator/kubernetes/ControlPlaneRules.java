@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,8 +29,7 @@ final class ControlPlaneRules {
 
   private final ModelTimers timers;
   private final ComparisonLog log;
-  private Map<String, MachineState> machines = Map.of();
-  private List<WorldChange.CutLink> cut = List.of();
+  private WorldChange world = WorldChange.NONE;
   private List<String> voters = List.of();
   private List<String> connected = List.of();
   private String leader = "";
@@ -47,10 +45,25 @@ final class ControlPlaneRules {
   }
 
   void machinesChanged(WorldChange change) {
-    machines = change.machines();
-    // Set.copyOf probes linearly, and the hash codes of numbered machines cluster.
-    cut = change.cut();
+    world = change;
     update();
+  }
+
+  /**
+   * Returns the machines that differ in a coming change, if all of them are workers that are not up
+   * and no link differs.
+   */
+  Optional<List<String>> onlyLostWorkers(WorldChange change) {
+    List<String> changed = change.changedSince(world);
+    boolean only =
+        change.cut().equals(world.cut())
+            && changed.stream()
+                .noneMatch(
+                    name ->
+                        voters.contains(name)
+                            || change.machines().getOrDefault(name, MachineState.UP)
+                                == MachineState.UP);
+    return only ? Optional.of(changed) : Optional.empty();
   }
 
   void managersChanged(List<String> newVoters, String newLeader) {
@@ -71,7 +84,7 @@ final class ControlPlaneRules {
   }
 
   MachineState state(String machine) {
-    return machines.getOrDefault(machine, MachineState.UP);
+    return world.machines().getOrDefault(machine, MachineState.UP);
   }
 
   /** Returns whether a kubelet reaches an API server of the largest connected group. */
@@ -164,7 +177,6 @@ final class ControlPlaneRules {
   }
 
   private boolean linked(String a, String b) {
-    return !cut.contains(new WorldChange.CutLink(a, b))
-        && !cut.contains(new WorldChange.CutLink(b, a));
+    return !world.isCut(a, b) && !world.isCut(b, a);
   }
 }

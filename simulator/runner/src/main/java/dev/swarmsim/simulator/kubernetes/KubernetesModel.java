@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.kubernetes;
 
+import java.util.List;
+import java.util.Optional;
+
 /** State machine that applies Kubernetes' rules to faults and changes. Times must not decrease. */
 final class KubernetesModel {
   private final ModelTimers timers = new ModelTimers();
@@ -13,8 +16,9 @@ final class KubernetesModel {
     timers.advanceTo(timeNanos);
     switch (event) {
       case ClusterEvent.MachinesChanged(var machines) -> {
+        Optional<List<String>> lost = controlPlane.onlyLostWorkers(machines);
         controlPlane.machinesChanged(machines);
-        nodes.connectivityChanged();
+        lost.ifPresentOrElse(nodes::workersLost, nodes::connectivityChanged);
       }
       case ClusterEvent.ManagersChanged(var voters, var leader) -> {
         controlPlane.managersChanged(voters, leader);

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kubernetes;
 
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,6 +44,11 @@ final class NodeRules {
   private final Set<String> poweredOff = new TreeSet<>();
 
   private boolean allNotReady;
+
+  /** Whether the last update found the controller waiting for its lease. */
+  private boolean controllerPending;
+
+  private long wakeNanos = Long.MAX_VALUE;
 
   NodeRules(ModelTimers timers, ComparisonLog log, ControlPlaneRules controlPlane) {
     this.timers = timers;
@@ -97,6 +103,28 @@ final class NodeRules {
     update();
   }
 
+  /**
+   * Applies a change that took only these workers down. It has the result of {@link
+   * #connectivityChanged} without reading the other nodes.
+   */
+  void workersLost(List<String> nodes) {
+    if (controllerPending && timers.nowNanos() >= controlPlane.controllersNanos()) {
+      connectivityChanged();
+      return;
+    }
+    for (String node : nodes) {
+      if (zoneOfNode.containsKey(node)) {
+        checkReachability(node);
+        if (controlPlane.hasQuorum()) {
+          report(node, lost.get(node));
+          wakeNoLaterThan(dueNanos(node));
+        } else {
+          reportWithoutQuorum(node, lost.get(node));
+        }
+      }
+    }
+  }
+
   private void checkReachability(String node) {
     MachineState state = controlPlane.state(node);
     if (state == MachineState.OFF) {
@@ -118,19 +146,25 @@ final class NodeRules {
 
   private void update() {
     timers.cancel(TIMER);
+    wakeNanos = Long.MAX_VALUE;
+    controllerPending =
+        controlPlane.hasQuorum() && timers.nowNanos() < controlPlane.controllersNanos();
     if (!controlPlane.hasQuorum()) {
       lost.forEach(this::reportWithoutQuorum);
       return;
     }
-    if (timers.nowNanos() >= controlPlane.controllersNanos()) {
+    if (!controllerPending) {
       runController();
     }
     lost.forEach(this::report);
-    lost.keySet().stream()
-        .mapToLong(this::dueNanos)
-        .filter(due -> due != Long.MAX_VALUE)
-        .min()
-        .ifPresent(due -> timers.set(TIMER, due, this::update));
+    lost.keySet().forEach(node -> wakeNoLaterThan(dueNanos(node)));
+  }
+
+  private void wakeNoLaterThan(long dueNanos) {
+    if (dueNanos < wakeNanos) {
+      wakeNanos = dueNanos;
+      timers.set(TIMER, dueNanos, this::update);
+    }
   }
 
   private void runController() {

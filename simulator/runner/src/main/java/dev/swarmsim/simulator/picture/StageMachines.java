@@ -25,6 +25,11 @@ final class StageMachines {
   private final StageLook look;
   private final Map<String, List<String>> containers = new HashMap<>();
   private List<DirectedLink> slow = List.of();
+  private WorldChange last = WorldChange.NONE;
+
+  /** Only links of managers are written, so they are written again if the managers change. */
+  private List<String> liveManagers = List.of();
+
   private long nextPollNanos;
 
   StageMachines(StageRows rows, StageLook look) {
@@ -34,22 +39,29 @@ final class StageMachines {
   }
 
   void changed(WorldChange change) {
-    change
-        .machines()
-        .forEach(
-            (name, state) -> {
-              rows.set(
-                  "machine",
-                  name,
-                  state == WorldChange.MachineState.WITHOUT_ENGINE
-                      ? "killed"
-                      : StageRecorder.word(state));
-              if (state != WorldChange.MachineState.UP) {
-                readContainers(name);
-              }
-            });
-    writeLinks("cut", change.cut(), WorldChange.CutLink::new);
-    writeSlowLinks();
+    // The containers of a stopped daemon can end without a change of its state.
+    boolean few = change.machines().size() <= POLLED_PER_SECOND;
+    for (String name : few ? change.machines().keySet() : change.changedSince(last)) {
+      WorldChange.MachineState state = change.machines().get(name);
+      rows.set(
+          "machine",
+          name,
+          state == WorldChange.MachineState.WITHOUT_ENGINE ? "killed" : StageRecorder.word(state));
+      if (state != WorldChange.MachineState.UP) {
+        readContainers(name);
+      }
+    }
+    List<String> live = look.liveManagers();
+    if (!live.equals(liveManagers) || !change.cut().equals(last.cut())) {
+      writeLinks("cut", change.cut(), WorldChange.CutLink::new);
+    }
+    if (live.equals(liveManagers)) {
+      readSlowLinks();
+    } else {
+      writeSlowLinks();
+    }
+    liveManagers = live;
+    last = change;
     pollSoon();
   }
 

@@ -123,17 +123,23 @@ final class TimelineJson {
     return rows;
   }
 
+  /** A row has the time, the number and state of each machine that changed, and the cut links. */
   private List<Object> changes() {
     var rows = new ArrayList<>();
     // The page needs cut links only to find the quorum.
     var voters = new TreeSet<String>();
     timeline.memberships().forEach(membership -> voters.addAll(membership.voters()));
     List<WorldChange.CutLink> before = null;
+    WorldChange last = WorldChange.NONE;
     for (WorldChange change : timeline.changes()) {
-      var states = new StringBuilder();
-      for (String name : numbers.nodeNames()) {
-        states.append(letter(change.machines().getOrDefault(name, MachineState.UP)));
+      var states = new ArrayList<>();
+      for (String name : rows.isEmpty() ? numbers.nodeNames() : change.changedSince(last)) {
+        if (numbers.knows(name)) {
+          states.add(numbers.node(name));
+          states.add(letter(change.machines().getOrDefault(name, MachineState.UP)));
+        }
       }
+      last = change;
       List<WorldChange.CutLink> links = change.cutAmong(voters);
       boolean same = links.equals(before);
       before = links;
@@ -144,17 +150,17 @@ final class TimelineJson {
                   .flatMap(
                       link -> Stream.<Object>of(numbers.node(link.from()), numbers.node(link.to())))
                   .toList();
-      rows.add(row(numbers.time(change.timeNanos()), states.toString(), cut));
+      rows.add(row(numbers.time(change.timeNanos()), states, cut));
     }
     return rows;
   }
 
-  private static char letter(MachineState state) {
+  private static String letter(MachineState state) {
     return switch (state) {
-      case UP -> 'U';
-      case PAUSED -> 'P';
-      case WITHOUT_ENGINE -> 'K';
-      case OFF -> 'O';
+      case UP -> "U";
+      case PAUSED -> "P";
+      case WITHOUT_ENGINE -> "K";
+      case OFF -> "O";
     };
   }
 

@@ -37,6 +37,18 @@ final class CutLinks extends AbstractList<CutLink> {
     return of(links.get(index));
   }
 
+  /** A world returns the same list until a link changes, so most comparisons read no link. */
+  @Override
+  @SuppressWarnings("ReferenceEquality")
+  public boolean equals(Object other) {
+    return (other instanceof CutLinks view && view.links == links) || super.equals(other);
+  }
+
+  @Override
+  public int hashCode() {
+    return super.hashCode();
+  }
+
   private static CutLink of(DirectedLink link) {
     return new CutLink(link.from(), link.to());
   }

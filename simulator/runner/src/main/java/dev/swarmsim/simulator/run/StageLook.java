@@ -69,6 +69,11 @@ public final class StageLook {
     return world.isManager(node);
   }
 
+  /** Returns the managers that are not down, paused, locked or failed, sorted by name. */
+  public List<String> liveManagers() {
+    return world.liveManagers();
+  }
+
   /** Returns a machine's Raft member, for reading only; empty if none is running. */
   public Optional<RaftNode> member(String node) {
     return world.member(node);

@@ -1,11 +1,9 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Creates snapshots of a world's nodes, machines and links. */
 public final class Views {
@@ -25,18 +23,10 @@ public final class Views {
 
   /** Returns the current state of all machines and links. */
   public static WorldChange machines(SimWorld world) {
-    var states = new TreeMap<String, MachineState>();
-    world.names().forEach(name -> states.put(name, state(world, name)));
-    return new WorldChange(world.nowNanos(), states, new CutLinks(world.faults().cutLinks()));
-  }
-
-  private static MachineState state(SimWorld world, String name) {
-    return switch (world.state(name)) {
-      case UP -> MachineState.UP;
-      case PAUSED -> MachineState.PAUSED;
-      case WITHOUT_ENGINE -> MachineState.WITHOUT_ENGINE;
-      case OFF -> MachineState.OFF;
-    };
+    return new WorldChange(
+        world.nowNanos(),
+        new MachineMap(world.machines().states()),
+        new CutLinks(world.faults().cutLinks()));
   }
 
   private static String word(String constant) {

@@ -27,10 +27,7 @@ for (const node of nodes) {
   node.logs = [];
 }
 film.changes.forEach(([t, states]) => {
-  for (const node of nodes) {
-    const state = states[node.index];
-    if (!node.lives.length || node.lives.at(-1)[1] !== state) node.lives.push([t, state]);
-  }
+  for (let i = 0; i < states.length; i += 2) nodes[states[i]].lives.push([t, states[i + 1]]);
 });
 film.parts.forEach(part => nodes[part[1]].parts.push([part[0], part[2], part[3], part[4]]));
 for (let i = 0; i < film.logs.length; i += 4) {

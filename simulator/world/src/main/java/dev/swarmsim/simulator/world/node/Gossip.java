@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ public final class Gossip {
   private final SimNetwork network;
   private final VirtualClock clock;
   private final Map<String, Status> statuses = new HashMap<>();
+  private Optional<MachineStates> refreshed = Optional.empty();
 
   public Gossip(Machines machines, SimNetwork network, VirtualClock clock) {
     this.machines = machines;
@@ -49,9 +51,11 @@ public final class Gossip {
 
   /** Records which machines have gone up or down since the last call. */
   public void refresh() {
-    for (Machine machine : machines.all()) {
-      String name = machine.hostname();
-      boolean up = machine.up();
+    MachineStates now = machines.states();
+    List<String> changed = refreshed.flatMap(now::differences).orElse(now.names());
+    refreshed = Optional.of(now);
+    for (String name : changed) {
+      boolean up = machines.named(name).up();
       Status known = statuses.get(name);
       if (known == null || known.up() != up) {
         statuses.put(name, new Status(up, known == null ? 0 : clock.nowNanos()));

@@ -30,6 +30,7 @@ public final class Machine {
   private final LocalNetworks networks;
   private final CrashPointTrigger crashPoint = new CrashPointTrigger();
   private Runnable savedChanged = () -> {};
+  private Runnable stateChanged = () -> {};
   private Optional<NodeDescription> description = Optional.empty();
   private boolean powered;
   private int swarmsBegun;
@@ -159,6 +160,8 @@ public final class Machine {
 
   public void process(Optional<DaemonProcess> now) {
     process = now;
+    now.ifPresent(started -> started.onPause(stateChanged, stateChanged));
+    stateChanged.run();
   }
 
   /** Returns the saved swarm state; empty outside a swarm. */
@@ -220,6 +223,12 @@ public final class Machine {
 
   public void powered(boolean now) {
     powered = now;
+    stateChanged.run();
+  }
+
+  /** Sets the callback that follows every change of the {@link #state}, before the first. */
+  void onStateChange(Runnable callback) {
+    stateChanged = callback;
   }
 
   public MachineState state() {

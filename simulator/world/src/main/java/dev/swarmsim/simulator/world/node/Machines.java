@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The machines of a world, with lookup by name and by address. */
@@ -19,7 +21,14 @@ public final class Machines {
 
   private final List<Machine> inPlanOrder = new ArrayList<>();
 
+  /** The machines whose state may differ from that in {@link #states}. */
+  private Set<Machine> touched = new LinkedHashSet<>();
+
+  private Optional<MachineStates> states = Optional.empty();
+
   public void add(Machine machine) {
+    states = Optional.empty();
+    machine.onStateChange(() -> touched.add(machine));
     machine.containers().platform().share(registries);
     machine.containers().tasks().runningCounts().addTo(running);
     inPlanOrder.add(machine);
@@ -29,6 +38,17 @@ public final class Machines {
   /** Returns the numbers of running task containers on all machines. */
   public RunningTasks running() {
     return running;
+  }
+
+  /** Returns the current state of all machines. Only those that have changed are read. */
+  public MachineStates states() {
+    if (states.isEmpty()) {
+      states = Optional.of(MachineStates.of(inPlanOrder));
+    } else if (!touched.isEmpty()) {
+      states = Optional.of(states.get().with(touched));
+    }
+    touched = new LinkedHashSet<>();
+    return states.get();
   }
 
   /** Returns all machines in the order of the plan. */
