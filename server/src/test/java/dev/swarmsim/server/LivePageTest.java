@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The routes behind the live page. The page itself is tested in the cli module, in Chromium. */
@@ -48,6 +49,38 @@ class LivePageTest {
       assertEquals("", quorum.get("leader"));
       assertEquals(true, quorum.get("writable"));
     }
+  }
+
+  @Test
+  void stateCanOmitTheCutLinksAmongWorkers() {
+    try (Served swarm = Served.swarm(1, 2, 0, 0)) {
+      swarm.step("{isolate: w1}");
+
+      String all = swarm.control("GET", "/state").body();
+      String some = swarm.control("GET", "/state?cut=managers").body();
+
+      assertEquals("[[m1, w1], [w1, m1], [w1, w2], [w2, w1]]", cut(all));
+      assertEquals("[[m1, w1], [w1, m1]]", cut(some));
+      assertEquals(400, swarm.control("GET", "/state?cut=workers").statusCode());
+    }
+  }
+
+  @Test
+  void stateWithTooManyCutLinksIsRejectedWithAdvice() {
+    try (Served swarm = Served.swarm(1, 0, 3200, 0)) {
+      swarm.step(
+          "{isolate: " + IntStream.rangeClosed(1, 1600).mapToObj(i -> "n" + i).toList() + "}");
+
+      var rejected = swarm.control("GET", "/state");
+
+      assertEquals(409, rejected.statusCode());
+      assertTrue(rejected.body().contains("use /state?cut=managers"), rejected.body());
+      assertEquals(200, swarm.control("GET", "/state?cut=managers").statusCode());
+    }
+  }
+
+  private static String cut(String state) {
+    return ((Map<?, ?>) Json.parse(state)).get("cut").toString();
   }
 
   @Test

@@ -12,14 +12,17 @@ import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.why.UnknownSubjectException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
  * Read-only routes of the control port:
  *
  * <ul>
- *   <li>{@code GET /}: the live page; {@code GET /state}: the current state, as JSON
+ *   <li>{@code GET /}: the live page; {@code GET /state}: the current state, as JSON, with {@code
+ *       ?cut=managers} without the cut links among workers
  *   <li>{@code GET /nodes}: the status of each node
  *   <li>{@code GET /explain?what=web.3}
  *   <li>{@code GET /metrics}: Prometheus metrics
@@ -33,6 +36,9 @@ final class ControlViews implements HttpHandler {
   /** Rendering the state uses at most 1/SHARE of the world thread's time. */
   private static final long SHARE = 10;
 
+  /** The most cut links that a state lists: about 100 MB of JSON. */
+  private static final int MAX_CUT_LINKS = 5_000_000;
+
   private record CachedState(String json, long atNanos, long costNanos) {
     boolean isFresh(long nowNanos) {
       return nowNanos - atNanos < Math.max(FRESH_NANOS, costNanos * SHARE);
@@ -42,7 +48,7 @@ final class ControlViews implements HttpHandler {
   private final LiveWorld world;
   private final Supplier<String> recording;
   private final String command;
-  private volatile CachedState cached = new CachedState("", 0, -1);
+  private final Map<LiveState.Links, CachedState> cached = new ConcurrentHashMap<>();
 
   /**
    * @param recording supplies the status of the session's recording
@@ -65,7 +71,12 @@ final class ControlViews implements HttpHandler {
       case "/metrics" -> world.submit(this::metrics);
       case "/kubernetes" ->
           world.submitAtCurrentTime(stage -> json(Json.compact(world.kubernetes().phasesJson())));
-      case "/state" -> state();
+      case "/state" ->
+          switch (request.parameter("cut").orElse("all")) {
+            case "all" -> state(LiveState.Links.ALL);
+            case "managers" -> state(LiveState.Links.OF_MANAGERS);
+            default -> CompletableFuture.completedFuture(text(400, "cut must be all or managers"));
+          };
       default ->
           CompletableFuture.completedFuture(
               PageFiles.at(request.path()).orElseGet(() -> text(404, "page not found")));
@@ -73,26 +84,35 @@ final class ControlViews implements HttpHandler {
   }
 
   /** Returns the state, cached so that many clients or a large swarm do not slow the world down. */
-  private CompletableFuture<HttpResponse> state() {
-    if (isFresh()) {
-      return CompletableFuture.completedFuture(json(cached.json()));
-    }
-    return world
-        .submit(
-            stage -> {
-              if (!isFresh()) {
-                long began = world.realNanos();
-                String json = LiveState.json(world, stage, recording.get(), command);
-                long ended = world.realNanos();
-                cached = new CachedState(json, ended, ended - began);
-              }
-              return json(cached.json());
-            })
-        .exceptionally(failure -> json(failed()));
+  private CompletableFuture<HttpResponse> state(LiveState.Links links) {
+    return fresh(links)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(
+            () ->
+                world
+                    .submit(stage -> fresh(links).orElseGet(() -> render(stage, links)))
+                    .exceptionally(failure -> json(failed())));
   }
 
-  private boolean isFresh() {
-    return cached.costNanos() >= 0 && cached.isFresh(world.realNanos());
+  private Optional<HttpResponse> fresh(LiveState.Links links) {
+    return Optional.ofNullable(cached.get(links))
+        .filter(state -> state.isFresh(world.realNanos()))
+        .map(state -> json(state.json()));
+  }
+
+  private HttpResponse render(WorldStage stage, LiveState.Links links) {
+    int cut = stage.look().machines().cut().size();
+    if (links == LiveState.Links.ALL && cut > MAX_CUT_LINKS) {
+      return text(
+          409,
+          "%d links are cut, and a state lists at most %d; use /state?cut=managers"
+              .formatted(cut, MAX_CUT_LINKS));
+    }
+    long began = world.realNanos();
+    String json = LiveState.json(world, stage, recording.get(), command, links);
+    long ended = world.realNanos();
+    cached.put(links, new CachedState(json, ended, ended - began));
+    return json(json);
   }
 
   private String failed() {

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,13 @@ public final class LiveState {
   private final WorldChange machines;
   private final SortedMap<String, RaftPage> members;
 
+  /** The cut links that a state lists. */
+  public enum Links {
+    ALL,
+    /** Only those from or to a manager, whose number is linear in the size of the swarm. */
+    OF_MANAGERS
+  }
+
   private LiveState(LiveWorld world, WorldStage stage) {
     this.world = world;
     this.stage = stage;
@@ -44,11 +52,17 @@ public final class LiveState {
    * @param command how swarmsim is invoked on this machine, for the commands that the page shows
    */
   public static String json(LiveWorld world, WorldStage stage, String recording, String command) {
-    return Json.compact(
-        new LiveState(world, stage).state(recording).put("command", command).build());
+    return json(world, stage, recording, command, Links.ALL);
   }
 
-  private JsonObject state(String recording) {
+  /** Returns the state as JSON, with some of the cut links. */
+  public static String json(
+      LiveWorld world, WorldStage stage, String recording, String command, Links links) {
+    return Json.compact(
+        new LiveState(world, stage).state(recording, links).put("command", command).build());
+  }
+
+  private JsonObject state(String recording, Links links) {
     QuorumState quorum = QuorumState.of(members, machines.cut());
     Optional<String> sourceManager = sourceManager(quorum);
     Optional<StoreView> store = sourceManager.flatMap(stage::objects);
@@ -66,12 +80,14 @@ public final class LiveState {
             .put("teller", sourceManager.orElse(""))
             .put("nodes", nodes(store))
             .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
-            .put(
-                "cut",
-                machines.cut().stream().map(link -> List.of(link.from(), link.to())).toList())
+            .put("cut", cut(links).stream().map(link -> List.of(link.from(), link.to())).toList())
             .put("story", world.log().lines());
     store.ifPresent(objects -> new ServiceStates(stage, objects).into(state));
     return state;
+  }
+
+  private List<CutLink> cut(Links links) {
+    return links == Links.ALL ? machines.cut() : machines.cutTouching(stage.look()::isManager);
   }
 
   private static String plain(double speed) {
