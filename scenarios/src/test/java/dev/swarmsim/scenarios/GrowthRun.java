@@ -44,7 +44,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     /** The same, after five faults that hit all workers, while a report is recorded. */
     REPORTED,
     /**
-     * One service starts; all workers shut down, each at its own time, while a report is recorded.
+     * One service starts; all workers shut down, each at its own time, and restart, while a report
+     * is recorded.
      */
     STOPPED,
     /** Services of one task are created, and each command waits until its service runs. */
@@ -127,6 +128,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
         script.step("isolate: m3");
         script.step("shutdown: workers");
         script.awaitRunning(0);
+        script.step("restart: workers");
+        script.second += Script.PHASE_SECONDS;
       }
       case AWAITED -> script.each(tasks, "m2", "service create --name web# nginx");
       case NAMED -> named(script, tasks);

@@ -25,7 +25,7 @@ class GrowthTest {
     "STANDALONE, 1, 1, 400, 01a8202125dac5a2",
     "PARTITIONED, 200, 800, 800, cb4cda4d846ddb40",
     "REPORTED, 200, 800, 800, a6084cec86daff83",
-    "STOPPED, 400, 1600, 1600, 9fa5a47da4f6ad0c",
+    "STOPPED, 400, 1600, 1600, 639efeb2700337c9",
     "AWAITED, 50, 200, 40, 650ba3e6b5cb1f30"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(

@@ -39,7 +39,8 @@ final class StageMachines {
   }
 
   void changed(WorldChange change) {
-    // The containers of a stopped daemon can end without a change of its state.
+    // A small world is read whole: containers of a stopped daemon end without a change of its
+    // state.
     boolean few = change.machines().size() <= POLLED_PER_SECOND;
     for (String name : few ? change.machines().keySet() : change.changedSince(last)) {
       WorldChange.MachineState state = change.machines().get(name);
@@ -52,12 +53,11 @@ final class StageMachines {
       }
     }
     List<String> live = look.liveManagers();
-    if (!live.equals(liveManagers) || !change.cut().equals(last.cut())) {
+    boolean sameManagers = !few && live.equals(liveManagers);
+    if (!sameManagers || !change.cut().equals(last.cut())) {
       writeLinks("cut", change.cut(), WorldChange.CutLink::new);
     }
-    if (live.equals(liveManagers)) {
-      readSlowLinks();
-    } else {
+    if (!sameManagers || !look.slowLinks().equals(slow)) {
       writeSlowLinks();
     }
     liveManagers = live;

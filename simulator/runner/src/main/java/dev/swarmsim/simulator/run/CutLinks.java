@@ -37,11 +37,9 @@ final class CutLinks extends AbstractList<CutLink> {
     return of(links.get(index));
   }
 
-  /** A world returns the same list until a link changes, so most comparisons read no link. */
   @Override
-  @SuppressWarnings("ReferenceEquality")
   public boolean equals(Object other) {
-    return (other instanceof CutLinks view && view.links == links) || super.equals(other);
+    return other instanceof CutLinks view ? links.equals(view.links) : super.equals(other);
   }
 
   @Override

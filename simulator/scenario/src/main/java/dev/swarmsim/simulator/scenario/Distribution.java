@@ -84,12 +84,12 @@ public sealed interface Distribution {
       return minNanos + (certain ? rounded : Math.round(scaled(StrictMath.log1p(-uniform))));
     }
 
-    /** Sums the series of 2 artanh(s), without a branch or table. {@code Math.log} is no faster. */
+    /** Sums the series of 2 artanh(s), without a branch or table. */
     private static double estimateLog(double value) {
       int exponent = Math.getExponent(value * SQRT_2);
-      double scaled =
+      double mantissa =
           Double.longBitsToDouble(Double.doubleToRawLongBits(value) - ((long) exponent << 52));
-      double s = (scaled - 1) / (scaled + 1);
+      double s = (mantissa - 1) / (mantissa + 1);
       double z = s * s;
       double low = 2 + z * (2.0 / 3 + z * (2.0 / 5));
       double high = 2.0 / 7 + z * (2.0 / 9 + z * (2.0 / 11 + z * (2.0 / 13)));

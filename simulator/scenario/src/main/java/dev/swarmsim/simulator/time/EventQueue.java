@@ -136,7 +136,7 @@ public final class EventQueue {
     near[place] = scheduled;
   }
 
-  /** Sifts an event up past all events that are due after {@code afterNanos}. */
+  /** Adds an event, and sifts it up past those that are due after {@code afterNanos}. */
   private void addToHeap(Scheduled scheduled, long afterNanos) {
     if (size == heap.length) {
       heap = Arrays.copyOf(heap, 2 * size);

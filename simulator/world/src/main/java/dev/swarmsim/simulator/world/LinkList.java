@@ -37,4 +37,17 @@ final class LinkList extends AbstractList<DirectedLink> {
   public DirectedLink get(int index) {
     return links.get(Objects.checkIndex(index, size));
   }
+
+  /** Compares two sets by their bits, without creating links. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof LinkList list && links.hasSameMachines(list.links)
+        ? this == list || links.hasSameLinks(list.links)
+        : super.equals(other);
+  }
+
+  @Override
+  public int hashCode() {
+    return super.hashCode();
+  }
 }

@@ -104,6 +104,15 @@ final class LinkSet {
     return rows.isEmpty();
   }
 
+  boolean hasSameMachines(LinkSet other) {
+    return names.equals(other.names);
+  }
+
+  /** Compares with a set that {@linkplain #hasSameMachines has the same machines}. */
+  boolean hasSameLinks(LinkSet other) {
+    return rows.equals(other.rows);
+  }
+
   int size() {
     int size = 0;
     for (BitSet row : rows.values()) {
