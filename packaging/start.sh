@@ -15,7 +15,8 @@ search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8'
 
 # A single run ends before the optimising compiler pays for itself.
 # Doubled compile thresholds save a twelfth of its CPU time; higher ones only delay the verdict.
-# Tried without gain: less inlining, huge pages, a cache at a fixed address, Netty without JFR or pools.
+# Less inlining saves a twentieth of one run, but delays a directory of them by a quarter.
+# Tried without gain: huge pages, a cache at a fixed address, Netty without JFR or pools.
 case ${1:-help} in
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
   shrink | survive) tuning=$search ;;
