@@ -209,8 +209,8 @@ final class SegmentFormat {
   /** Computes the checksum of the record at an offset, whose body has this length. */
   static int checksum(
       ByteBuffer segment, long firstSequence, long sequence, int offset, int length) {
-    return checksum(
-        firstSequence, offset, sequence, segment.array(), offset + RECORD_HEADER_BYTES, length);
+    int from = segment.arrayOffset() + offset + RECORD_HEADER_BYTES;
+    return checksum(firstSequence, offset, sequence, segment.array(), from, length);
   }
 
   private static int checksum(

@@ -41,9 +41,10 @@ final class LinkList extends AbstractList<DirectedLink> {
   /** Compares two sets by their bits, without creating links. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof LinkList list && links.hasSameMachines(list.links)
-        ? this == list || links.hasSameLinks(list.links)
-        : super.equals(other);
+    if (other instanceof LinkList list && links.hasSameMachines(list.links)) {
+      return links.hasSameLinks(list.links);
+    }
+    return super.equals(other);
   }
 
   @Override

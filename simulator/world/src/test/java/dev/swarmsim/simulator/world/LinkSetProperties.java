@@ -50,9 +50,9 @@ class LinkSetProperties {
       assertEquals(expected.isEmpty(), set.isEmpty());
       assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(set::contains).toList());
       var list = new LinkList(set);
-      var other = new LinkList(new LinkSet(NAMES).addBetween(some(random), some(random)));
+      var second = new LinkList(new LinkSet(NAMES).addBetween(some(random), some(random)));
       assertEquals(list, new LinkList(new LinkSet(NAMES).addAll(set)));
-      assertEquals(List.copyOf(list).equals(List.copyOf(other)), list.equals(other));
+      assertEquals(List.copyOf(list).equals(List.copyOf(second)), list.equals(second));
       assertEquals(set.toList(), list.stream().toList());
       assertEquals(set.toList(), IntStream.range(0, list.size()).mapToObj(list::get).toList());
       assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(list::contains).toList());
