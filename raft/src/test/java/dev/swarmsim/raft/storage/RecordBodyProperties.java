@@ -26,8 +26,8 @@ import net.jqwik.api.Property;
 
 class RecordBodyProperties {
   /** Numbers of every length that a varint can have. */
-  private static long number(RandomGenerator dice) {
-    return dice.nextLong() >>> (1 + dice.nextInt(63));
+  private static long number(RandomGenerator random) {
+    return random.nextLong() >>> (1 + random.nextInt(63));
   }
 
   @Property(tries = 2000, seed = "20260102")
@@ -75,48 +75,49 @@ class RecordBodyProperties {
     return Arrays.copyOf(out.array(), out.size());
   }
 
-  private static RecordBody body(RandomGenerator dice) {
+  private static RecordBody body(RandomGenerator random) {
     return new RecordBody(
-        dice.nextBoolean() ? Optional.of(hardState(dice)) : Optional.empty(),
-        entries(dice),
-        dice.nextInt(4) == 0
-            ? Optional.of(new LogPosition(number(dice), number(dice)))
+        random.nextBoolean() ? Optional.of(hardState(random)) : Optional.empty(),
+        entries(random),
+        random.nextInt(4) == 0
+            ? Optional.of(new LogPosition(number(random), number(random)))
             : Optional.empty());
   }
 
-  private static HardState hardState(RandomGenerator dice) {
+  private static HardState hardState(RandomGenerator random) {
     Optional<MemberId> vote =
-        dice.nextBoolean() ? Optional.of(new MemberId(1 + number(dice) / 2)) : Optional.empty();
-    return new HardState(number(dice), vote, number(dice));
+        random.nextBoolean() ? Optional.of(new MemberId(1 + number(random) / 2)) : Optional.empty();
+    return new HardState(number(random), vote, number(random));
   }
 
-  private static List<Entry> entries(RandomGenerator dice) {
+  private static List<Entry> entries(RandomGenerator random) {
     var entries = new ArrayList<Entry>();
-    int count = dice.nextInt(5);
-    long first = 1 + number(dice) / 2;
+    int count = random.nextInt(5);
+    long first = 1 + number(random) / 2;
     for (int i = 0; i < count; i++) {
-      entries.add(new Entry(first + i, 1 + number(dice) / 2, payload(dice)));
+      entries.add(new Entry(first + i, 1 + number(random) / 2, payload(random)));
     }
     return entries;
   }
 
-  private static Entry.Payload payload(RandomGenerator dice) {
-    return switch (dice.nextInt(4)) {
+  private static Entry.Payload payload(RandomGenerator random) {
+    return switch (random.nextInt(4)) {
       case 0 -> new Entry.Noop();
-      case 1 -> new Entry.Membership(members(dice));
+      case 1 -> new Entry.Membership(members(random));
       default -> {
-        byte[] command = new byte[dice.nextInt(List.of(3, 140, 400, 17_000).get(dice.nextInt(4)))];
-        dice.nextBytes(command);
+        byte[] command =
+            new byte[random.nextInt(List.of(3, 140, 400, 17_000).get(random.nextInt(4)))];
+        random.nextBytes(command);
         yield new Entry.Command(ByteString.copyFrom(command));
       }
     };
   }
 
-  private static Configuration members(RandomGenerator dice) {
+  private static Configuration members(RandomGenerator random) {
     var voters = new ArrayList<Member>();
-    int count = 1 + dice.nextInt(5);
+    int count = 1 + random.nextInt(5);
     for (int i = 1; i <= count; i++) {
-      voters.add(new Member(new MemberId(i), "host" + i + ":" + dice.nextInt(65536), "n" + i));
+      voters.add(new Member(new MemberId(i), "host" + i + ":" + random.nextInt(65536), "n" + i));
     }
     return Configuration.of(voters);
   }

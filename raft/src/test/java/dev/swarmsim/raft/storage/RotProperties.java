@@ -29,12 +29,12 @@ class RotProperties {
   @Property(tries = 80, seed = "20260103")
   void aFlippedBitIsHealedCutWithTheLastRecordOrRefused(@ForAll long seed) {
     for (int round = 0; round < ROUNDS; round++) {
-      var dice = new Random(seed + round);
-      Known known = known(dice);
+      var random = new Random(seed + round);
+      Known known = known(random);
       List<String> files = known.disk().list("raft");
-      String name = files.get(dice.nextInt(files.size()));
+      String name = files.get(random.nextInt(files.size()));
       byte[] bytes = known.disk().read("raft/" + name);
-      int bit = dice.nextInt(bytes.length * 8);
+      int bit = random.nextInt(bytes.length * 8);
       bytes[bit / 8] ^= (byte) (1 << bit % 8);
       known.disk().put("raft/" + name, bytes);
 
@@ -45,14 +45,14 @@ class RotProperties {
 
   @Property(tries = 80, seed = "20260104")
   void aRecordAtAWrongPlaceIsRefused(@ForAll long seed) {
-    var dice = new Random(seed);
-    Known known = known(dice);
+    var random = new Random(seed);
+    Known known = known(random);
     String name = known.lastFile();
     byte[] bytes = known.disk().read("raft/" + name);
     List<StoredRecord> records =
         SegmentFormat.read(name, SegmentFormat.firstSequence(name), bytes).records();
-    StoredRecord from = records.get(dice.nextInt(records.size()));
-    StoredRecord to = records.get(dice.nextInt(records.size()));
+    StoredRecord from = records.get(random.nextInt(records.size()));
+    StoredRecord to = records.get(random.nextInt(records.size()));
     if (from.equals(to)) {
       return;
     }
@@ -71,19 +71,19 @@ class RotProperties {
 
   @Property(tries = 80, seed = "20260105")
   void segmentsThatAreSwappedDoubledOrLostAreRefused(@ForAll long seed) {
-    var dice = new Random(seed);
-    Known known = known(dice);
+    var random = new Random(seed);
+    Known known = known(random);
     List<String> segments =
         known.disk().list("raft").stream().filter(SegmentFormat::isName).toList();
     if (segments.size() < 2) {
       return;
     }
-    int one = dice.nextInt(segments.size() - 1);
-    int other = one + 1 + dice.nextInt(segments.size() - one - 1);
+    int one = random.nextInt(segments.size() - 1);
+    int other = one + 1 + random.nextInt(segments.size() - one - 1);
     String first = "raft/" + segments.get(one);
     String second = "raft/" + segments.get(other);
     byte[] content = known.disk().read(first);
-    switch (dice.nextInt(4)) {
+    switch (random.nextInt(4)) {
       case 0 -> {
         known.disk().put(first, known.disk().read(second));
         known.disk().put(second, content);
@@ -99,12 +99,12 @@ class RotProperties {
   @Property(tries = 100, seed = "20260106")
   void noBytesMakeRecoveryHangOrFailWithoutSayingWhere(@ForAll long seed) {
     for (int round = 0; round < ROUNDS; round++) {
-      var dice = new Random(seed + round);
-      Known known = known(dice);
+      var random = new Random(seed + round);
+      Known known = known(random);
       List<String> files = known.disk().list("raft");
-      for (int change = dice.nextInt(4); change >= 0; change--) {
-        String path = "raft/" + files.get(dice.nextInt(files.size()));
-        known.disk().put(path, mutated(known.disk().read(path), dice));
+      for (int change = random.nextInt(4); change >= 0; change--) {
+        String path = "raft/" + files.get(random.nextInt(files.size()));
+        known.disk().put(path, mutated(known.disk().read(path), random));
       }
 
       assertTrue(LogDump.render(known.disk(), "raft").startsWith("log-"), "the dump goes on");
@@ -120,13 +120,13 @@ class RotProperties {
   /** With the right checksum, so that what is inside gets read. */
   @Property(tries = 200, seed = "20260107")
   void aRecordOfAnyBytesWithTheRightChecksumIsReadOrRefused(@ForAll long seed) {
-    var dice = new Random(seed);
+    var random = new Random(seed);
     var disk = new MemoryDisk();
-    byte[] body = new byte[1 + dice.nextInt(60)];
-    dice.nextBytes(body);
-    if (dice.nextBoolean()) {
+    byte[] body = new byte[1 + random.nextInt(60)];
+    random.nextBytes(body);
+    if (random.nextBoolean()) {
       // Begins as a record does, with any length.
-      body[0] = (byte) (8 * (1 + dice.nextInt(3)) + 2);
+      body[0] = (byte) (8 * (1 + random.nextInt(3)) + 2);
     }
     var record = ByteBuffer.allocate(SegmentFormat.RECORD_HEADER_BYTES + body.length);
     record.put(SegmentFormat.RECORD_HEADER_BYTES, body);
@@ -148,7 +148,7 @@ class RotProperties {
   /** Lengths and head are whatever they are; the checksum is right. */
   @Property(tries = 200, seed = "20260108")
   void aSnapshotOfAnyBytesWithTheRightChecksumIsReadOrRefused(@ForAll long seed) {
-    var dice = new Random(seed);
+    var random = new Random(seed);
     var disk = new MemoryDisk();
     try (WriteAheadLog log =
         WriteAheadLog.open(disk, "raft", WriteAheadLog.Options.DEFAULT).log()) {
@@ -156,11 +156,11 @@ class RotProperties {
       log.sync();
     }
     String path = "raft/" + SnapshotFile.name(Writes.snapshot(7, 3).last());
-    byte[] bytes = mutated(disk.read(path), dice);
+    byte[] bytes = mutated(disk.read(path), random);
     if (bytes.length >= 16) {
       var buffer = ByteBuffer.wrap(bytes).putInt(0, 0x53534E31);
-      if (dice.nextBoolean()) {
-        buffer.putInt(8, dice.nextInt()).putInt(12, bytes.length - 16 - buffer.getInt(8));
+      if (random.nextBoolean()) {
+        buffer.putInt(8, random.nextInt()).putInt(12, bytes.length - 16 - buffer.getInt(8));
       }
       var crc = new CRC32C();
       crc.update(bytes, 8, bytes.length - 8);
@@ -214,15 +214,15 @@ class RotProperties {
   }
 
   /** A log in which each write was synced, as a crash leaves it: with zeros at its end. */
-  private static Known known(Random dice) {
+  private static Known known(Random random) {
     var disk = new MemoryDisk();
     var ledger = new Ledger(disk, 600);
     ledger.open();
     DurableState before = DurableState.EMPTY;
-    int writes = 3 + dice.nextInt(25);
+    int writes = 3 + random.nextInt(25);
     for (int i = 0; i < writes; i++) {
       DurableState held = ledger.latest();
-      ledger.work(1, 30, dice);
+      ledger.work(1, 30, random);
       ledger.sync();
       if (!ledger.latest().equals(held)) {
         before = held;
@@ -234,24 +234,24 @@ class RotProperties {
     return new Known(disk, ledger.latest(), before, last, content.records().getLast().offset());
   }
 
-  private static byte[] mutated(byte[] bytes, Random dice) {
+  private static byte[] mutated(byte[] bytes, Random random) {
     var list = new ArrayList<Byte>();
     for (byte each : bytes) {
       list.add(each);
     }
-    int at = list.isEmpty() ? 0 : dice.nextInt(list.size());
-    switch (dice.nextInt(5)) {
+    int at = list.isEmpty() ? 0 : random.nextInt(list.size());
+    switch (random.nextInt(5)) {
       case 0 -> list.subList(at, list.size()).clear();
-      case 1 -> list.subList(at, Math.min(list.size(), at + 1 + dice.nextInt(40))).clear();
+      case 1 -> list.subList(at, Math.min(list.size(), at + 1 + random.nextInt(40))).clear();
       case 2 -> list.addAll(at, List.copyOf(list.subList(at / 2, at)));
       case 3 -> {
-        for (int i = dice.nextInt(64); i >= 0; i--) {
-          list.add(at, (byte) dice.nextInt());
+        for (int i = random.nextInt(64); i >= 0; i--) {
+          list.add(at, (byte) random.nextInt());
         }
       }
       default -> {
-        for (int i = at; i < Math.min(list.size(), at + 1 + dice.nextInt(64)); i++) {
-          list.set(i, dice.nextBoolean() ? 0 : (byte) dice.nextInt());
+        for (int i = at; i < Math.min(list.size(), at + 1 + random.nextInt(64)); i++) {
+          list.set(i, random.nextBoolean() ? 0 : (byte) random.nextInt());
         }
       }
     }
