@@ -13,14 +13,22 @@ public final class FieldReader {
   private static final int TYPE_BITS = 3;
 
   private final byte[] bytes;
+  private final int end;
   private int position;
   private int limit;
   private boolean failed;
 
   /** Reads an array that never changes again, because byte strings are views of it. */
   public FieldReader(byte[] bytes) {
+    this(bytes, 0, bytes.length);
+  }
+
+  /** Reads a range of an array that never changes again. */
+  public FieldReader(byte[] bytes, int from, int to) {
     this.bytes = bytes;
-    this.limit = bytes.length;
+    this.position = from;
+    this.limit = to;
+    this.end = to;
   }
 
   /** Reads a number if it is the next field, whose number must be below 16; otherwise returns 0. */
@@ -70,7 +78,7 @@ public final class FieldReader {
 
   /** Returns whether all bytes were read and were as expected. */
   public boolean isComplete() {
-    return !failed && position == bytes.length;
+    return !failed && position == end;
   }
 
   private boolean skip(int tag) {

@@ -12,6 +12,13 @@ public interface DiskFile extends AutoCloseable {
     write(offset, Arrays.copyOf(bytes, length));
   }
 
+  /** Writes the first {@code length} bytes and then this many zeros. */
+  default void write(long offset, byte[] bytes, int length, int zeros) {
+    byte[] padded = new byte[length + zeros];
+    System.arraycopy(bytes, 0, padded, 0, length);
+    write(offset, padded);
+  }
+
   /** Truncates the file; the new length must not exceed the current one. */
   void truncate(long lengthBytes);
 

@@ -211,6 +211,8 @@ public final class FileDisk implements Disk {
   }
 
   private record OpenFile(String path, FileChannel channel) implements DiskFile {
+    private static final byte[] ZEROS = new byte[256 << 10];
+
     @Override
     public void write(long offset, byte[] bytes) {
       write(offset, bytes, bytes.length);
@@ -228,6 +230,14 @@ public final class FileDisk implements Disk {
             }
             return path;
           });
+    }
+
+    @Override
+    public void write(long offset, byte[] bytes, int length, int zeros) {
+      write(offset, bytes, length);
+      for (int done = 0; done < zeros; done += ZEROS.length) {
+        write(offset + length + done, ZEROS, Math.min(ZEROS.length, zeros - done));
+      }
     }
 
     @Override

@@ -43,13 +43,11 @@ record RecordBody(
   }
 
   /**
-   * Decodes a valid record in the form that {@link #write} produces. Its commands are views of the
-   * array.
+   * Decodes a valid record in the form that {@link #write} produces.
    *
    * @return empty for anything else, which the generated class must parse
    */
-  static Optional<RecordBody> read(byte[] bytes) {
-    var in = new FieldReader(bytes);
+  static Optional<RecordBody> read(FieldReader in) {
     Optional<HardState> hardState =
         in.skipTag(WireRecord.HARD_STATE_FIELD_NUMBER) ? readHardState(in) : Optional.empty();
     List<Entry> entries = LogFields.readEntries(WireRecord.ENTRIES_FIELD_NUMBER, in);

@@ -2,7 +2,6 @@ package dev.swarmsim.raft.storage;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -115,10 +114,9 @@ final class SegmentFormat {
         return new Content(records, offset, used, Optional.of(broken));
       }
       int start = offset + RECORD_HEADER_BYTES;
-      byte[] body = Arrays.copyOfRange(bytes, start, start + segment.getInt(offset));
-      var stored = new StoredRecord(path, offset, sequence, body);
-      records.add(stored);
-      offset = start + body.length;
+      int length = segment.getInt(offset);
+      records.add(new StoredRecord(path, offset, sequence, bytes, length));
+      offset = start + length;
       sequence++;
     }
     return new Content(records, offset, Math.max(offset, used), Optional.empty());

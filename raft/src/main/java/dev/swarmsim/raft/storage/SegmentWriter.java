@@ -66,7 +66,7 @@ final class SegmentWriter {
    * write it.
    */
   private void writeAgain(StoredRecord record) {
-    file.write(record.offset(), record.encoded(firstSequence));
+    file.write(record.offset(), record.encoded());
     file.sync();
   }
 
@@ -89,13 +89,13 @@ final class SegmentWriter {
   void append(RecordBody body) {
     encode(body);
     long end = offset + buffer.size();
-    long newFileBytes = fileBytes;
-    if (end > fileBytes) {
-      newFileBytes = reservedFor(end);
-      buffer.zeros(Math.toIntExact(newFileBytes - end));
-    }
+    long newFileBytes = end > fileBytes ? reservedFor(end) : fileBytes;
     unsynced = true;
-    file.write(offset, buffer.array(), buffer.size());
+    if (end > fileBytes) {
+      file.write(offset, buffer.array(), buffer.size(), Math.toIntExact(newFileBytes - end));
+    } else {
+      file.write(offset, buffer.array(), buffer.size());
+    }
     if (buffer.array().length > KEPT_BUFFER_BYTES) {
       buffer = new FieldWriter(0);
     }

@@ -1,30 +1,35 @@
 package dev.swarmsim.raft.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.swarmsim.raft.codec.FieldReader;
 import dev.swarmsim.raft.wire.WireRecord;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** An intact record of a segment, and its location. */
 final class StoredRecord {
   private final String path;
-  private final long offset;
+  private final int offset;
   private final long sequence;
-  private final byte[] bytes;
+  private final byte[] segment;
+  private final int length;
   private final Optional<RecordBody> usual;
   private final boolean checkpoint;
 
   /**
    * Parses a record.
    *
-   * @param bytes its body, which must not change afterwards
+   * @param segment must not change afterwards, because commands are views of it
+   * @param length of the body
    * @throws CorruptLogException if it is no {@code WireRecord}
    */
-  StoredRecord(String path, long offset, long sequence, byte[] bytes) {
+  StoredRecord(String path, int offset, long sequence, byte[] segment, int length) {
     this.path = path;
     this.offset = offset;
     this.sequence = sequence;
-    this.bytes = bytes;
-    this.usual = RecordBody.read(bytes);
+    this.segment = segment;
+    this.length = length;
+    this.usual = RecordBody.read(new FieldReader(segment, bodyOffset(), bodyOffset() + length));
     this.checkpoint = usual.isPresent() ? usual.get().snapshot().isPresent() : wire().hasSnapshot();
   }
 
@@ -38,7 +43,11 @@ final class StoredRecord {
 
   /** Returns the length of the body. */
   int lengthBytes() {
-    return bytes.length;
+    return length;
+  }
+
+  private int bodyOffset() {
+    return offset + SegmentFormat.RECORD_HEADER_BYTES;
   }
 
   boolean isCheckpoint() {
@@ -57,18 +66,15 @@ final class StoredRecord {
   /** Returns the content without validating its values. */
   WireRecord wire() {
     try {
-      return WireRecord.parseFrom(bytes);
+      return WireRecord.parser().parseFrom(segment, bodyOffset(), length);
     } catch (InvalidProtocolBufferException e) {
       throw new CorruptLogException(
           path, offset, "record " + sequence + " is no record of this version: " + e.getMessage());
     }
   }
 
-  /** Returns header and body as they are in the segment that begins with this sequence. */
-  byte[] encoded(long firstSequence) {
-    byte[] record = new byte[SegmentFormat.RECORD_HEADER_BYTES + bytes.length];
-    System.arraycopy(bytes, 0, record, SegmentFormat.RECORD_HEADER_BYTES, bytes.length);
-    SegmentFormat.putRecordHeader(record, bytes.length, firstSequence, offset, sequence);
-    return record;
+  /** Returns header and body as they are in the segment. */
+  byte[] encoded() {
+    return Arrays.copyOfRange(segment, offset, bodyOffset() + length);
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,18 @@ class FileDiskTest {
       assertEquals(List.of("y"), disk.list("raft"));
       assertEquals(4, disk.length("raft/y"));
       assertArrayEquals(new byte[] {0, 0, 1, 2}, disk.read("raft/y"));
+    }
+  }
+
+  @Test
+  void zerosAfterTheBytesExtendAndOverwriteTheFile() {
+    try (FileDisk disk = FileDisk.open(root);
+        DiskFile file = disk.open("log")) {
+      file.write(0, new byte[] {1, 1, 1, 1, 1});
+
+      file.write(1, new byte[] {2, 3, 4}, 2, 600_000);
+
+      assertArrayEquals(Arrays.copyOf(new byte[] {1, 2, 3}, 600_003), disk.read("log"));
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.codec.FieldReader;
 import dev.swarmsim.raft.codec.FieldWriter;
 import dev.swarmsim.raft.codec.WireTypes;
 import dev.swarmsim.raft.wire.WireRecord;
@@ -44,7 +45,20 @@ class RecordBodyProperties {
   void writtenRecordTakesTheFastPath(@ForAll long seed) {
     RecordBody body = body(new Random(seed));
 
-    assertEquals(Optional.of(body), RecordBody.read(encoded(body)));
+    assertEquals(Optional.of(body), RecordBody.read(new FieldReader(encoded(body))));
+  }
+
+  @Property(tries = 500, seed = "20260102")
+  void recordIsReadFromTheMiddleOfAnArray(@ForAll long seed) {
+    var random = new Random(seed);
+    RecordBody body = body(random);
+    byte[] bytes = encoded(body);
+    byte[] segment = new byte[bytes.length + 40];
+    random.nextBytes(segment);
+    System.arraycopy(bytes, 0, segment, 16, bytes.length);
+
+    assertEquals(
+        Optional.of(body), RecordBody.read(new FieldReader(segment, 16, 16 + bytes.length)));
   }
 
   @Property(tries = 5000, seed = "20260102")
@@ -55,7 +69,7 @@ class RecordBodyProperties {
     bytes[random.nextInt(Math.min(bytes.length, random.nextBoolean() ? 40 : 4000))] =
         (byte) random.nextInt();
 
-    Optional<RecordBody> fast = RecordBody.read(bytes);
+    Optional<RecordBody> fast = RecordBody.read(new FieldReader(bytes));
 
     if (fast.isPresent()) {
       assertEquals(RecordBody.of(WireRecord.parseFrom(bytes)), fast.get());

@@ -26,34 +26,42 @@ final class OpenFile implements DiskFile {
 
   @Override
   public void write(long offset, byte[] bytes, int length) {
+    write(offset, bytes, length, 0);
+  }
+
+  @Override
+  public void write(long offset, byte[] bytes, int length, int zeros) {
     begin("write");
     if (disk.faults().failsWrite()) {
       throw new DiskException("write", path, "input/output error");
     }
-    long growth = Math.max(0, offset + length - file.length());
+    int total = length + zeros;
+    long growth = Math.max(0, offset + total - file.length());
     long missing = disk.faults().limited() ? disk.faults().missing(disk.usedBytes(), growth) : 0;
     if (missing <= 0) {
-      place(Math.toIntExact(offset), bytes, length);
+      file.write(place(Math.toIntExact(offset), total), bytes, length, zeros);
       return;
     }
     // Like a real disk, write the part that fits.
-    int fits = (int) Math.max(0, length - missing);
+    int fits = (int) Math.max(0, total - missing);
     if (fits > 0) {
-      file.write(Math.toIntExact(offset), bytes, fits);
+      file.write(
+          Math.toIntExact(offset), bytes, Math.min(fits, length), Math.max(0, fits - length));
     }
     throw new DiskException(
-        "write", path, "no space left (" + missing + " of " + length + " bytes too many)");
+        "write", path, "no space left (" + missing + " of " + total + " bytes too many)");
   }
 
-  private void place(int offset, byte[] bytes, int length) {
+  /** Returns the offset at which a write lands, which differs if it is misdirected. */
+  private int place(int offset, int length) {
     Optional<Integer> detour = disk.faults().misdirectedOffset(path, offset, length, file.length());
-    if (detour.isPresent()) {
-      disk.damage();
-      // The file still grows to the expected length, filled with zeros.
-      int growth = Math.max(0, offset + length - file.length());
-      file.write(file.length(), new byte[growth], growth);
+    if (detour.isEmpty()) {
+      return offset;
     }
-    file.write(detour.orElse(offset), bytes, length);
+    disk.damage();
+    // The file still grows to the expected length, filled with zeros.
+    file.write(file.length(), new byte[0], 0, Math.max(0, offset + length - file.length()));
+    return detour.get();
   }
 
   @Override

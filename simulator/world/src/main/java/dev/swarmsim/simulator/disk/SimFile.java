@@ -15,7 +15,9 @@ import java.util.random.RandomGenerator;
  * durable if it is written again.
  */
 final class SimFile {
-  private byte[] content = {};
+  private static final byte[] NO_BYTES = {};
+
+  private SparseBytes content = new SparseBytes();
   private int length;
   private final List<Change> unsynced = new ArrayList<>();
 
@@ -33,10 +35,21 @@ final class SimFile {
    * @param offset where the change begins
    * @param bytes number of bytes written or removed
    * @param lengthBefore previous file length
-   * @param before previous content of the range, up to the previous length
+   * @param before previous content of the range, which may omit trailing zeros
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared, and the array is not shared.
-  private record Change(boolean write, int offset, int bytes, int lengthBefore, byte[] before) {}
+  private record Change(boolean write, int offset, int bytes, int lengthBefore, byte[] before) {
+    /** Returns this record with bits of one byte flipped, if the byte existed before the change. */
+    Change flipped(int at, int bits) {
+      int place = at - offset;
+      if (place < 0 || place >= bytes || at >= lengthBefore) {
+        return this;
+      }
+      byte[] flipped = Arrays.copyOf(before, Math.max(before.length, place + 1));
+      flipped[place] = (byte) (flipped[place] ^ bits);
+      return new Change(write, offset, bytes, lengthBefore, flipped);
+    }
+  }
 
   /** Writes and bytes that a file lost in a crash. */
   record Loss(long writes, long bytes) {
@@ -48,21 +61,19 @@ final class SimFile {
   }
 
   byte[] content() {
-    return Arrays.copyOf(content, length);
+    return content.read(0, length);
   }
 
   int length() {
     return length;
   }
 
-  /** Writes the first {@code count} bytes. A gap before them reads as zeros. */
-  void write(int offset, byte[] bytes, int count) {
-    int end = Math.addExact(offset, count);
-    unsynced.add(new Change(true, offset, count, length, before(offset, end)));
-    if (end > content.length) {
-      content = Arrays.copyOf(content, Math.max(end, content.length * 2));
-    }
-    System.arraycopy(bytes, 0, content, offset, count);
+  /** Writes the first {@code count} bytes, then zeros. A gap before them reads as zeros. */
+  void write(int offset, byte[] bytes, int count, int zeros) {
+    int end = Math.addExact(offset, count + zeros);
+    unsynced.add(new Change(true, offset, count + zeros, length, before(offset, end)));
+    content.write(offset, bytes, count);
+    content.clear(offset + count, end);
     length = Math.max(length, end);
   }
 
@@ -73,12 +84,12 @@ final class SimFile {
   }
 
   private byte[] before(int from, int to) {
-    return from >= length ? new byte[0] : Arrays.copyOfRange(content, from, Math.min(to, length));
+    return from >= content.end() ? NO_BYTES : content.read(from, Math.min(to, content.end()));
   }
 
-  /** Shortens the file and zeroes the rest of the buffer, so that a later gap reads as zeros. */
+  /** Shortens the file and zeroes the rest, so that a later gap reads as zeros. */
   private void cut(int newLength) {
-    Arrays.fill(content, newLength, length, (byte) 0);
+    content.clear(newLength, length);
     length = newLength;
   }
 
@@ -131,10 +142,10 @@ final class SimFile {
       Change torn = unsynced.get(kept);
       int survived = random.nextInt(torn.bytes() + 1);
       undoFrom(kept + 1);
-      byte[] survivors = Arrays.copyOfRange(content, torn.offset(), torn.offset() + survived);
+      byte[] survivors = content.read(torn.offset(), torn.offset() + survived);
       undoFrom(kept);
       if (survived > 0) {
-        write(torn.offset(), survivors, survived);
+        write(torn.offset(), survivors, survived, 0);
         loss = new Loss(loss.writes(), loss.bytes() - survived);
       }
     } else {
@@ -147,14 +158,11 @@ final class SimFile {
   /** Flips one bit in both the durable and the cached content. */
   void flipBit(int offset, int bit) {
     byte flipped = (byte) (1 << bit);
-    content[offset] ^= flipped;
+    byte[] cached = content.read(offset, offset + 1);
+    cached[0] ^= flipped;
+    content.write(offset, cached, 1);
     platter.filter(bytes -> offset < bytes.length).ifPresent(bytes -> bytes[offset] ^= flipped);
-    for (Change change : unsynced) {
-      int place = offset - change.offset();
-      if (place >= 0 && place < change.before().length) {
-        change.before()[place] ^= flipped;
-      }
-    }
+    unsynced.replaceAll(change -> change.flipped(offset, flipped));
   }
 
   private void undoFrom(int first) {
@@ -162,9 +170,10 @@ final class SimFile {
       Change change = unsynced.remove(i);
       if (change.write()) {
         cut(change.lengthBefore());
+        content.clear(change.offset(), change.offset() + change.bytes());
       }
       length = change.lengthBefore();
-      System.arraycopy(change.before(), 0, content, change.offset(), change.before().length);
+      content.write(change.offset(), change.before(), change.before().length);
     }
   }
 
@@ -183,7 +192,7 @@ final class SimFile {
     sync();
     platter.ifPresent(
         left -> {
-          content = left;
+          content = SparseBytes.of(left);
           length = left.length;
         });
     platter = Optional.empty();
@@ -195,7 +204,7 @@ final class SimFile {
     List<Change> changes = List.copyOf(unsynced);
     undoFrom(0);
     byte[] durable = content();
-    content = cached;
+    content = SparseBytes.of(cached);
     length = cached.length;
     unsynced.addAll(changes);
     return durable;
@@ -209,7 +218,7 @@ final class SimFile {
         int end = Math.min(change.offset() + change.bytes(), length);
         changed = Arrays.copyOf(changed, Math.max(changed.length, end));
         int count = Math.max(0, end - change.offset());
-        System.arraycopy(content, change.offset(), changed, end - count, count);
+        System.arraycopy(content.read(end - count, end), 0, changed, end - count, count);
       } else {
         changed = Arrays.copyOf(changed, change.offset());
       }

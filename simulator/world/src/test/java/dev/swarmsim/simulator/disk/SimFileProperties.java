@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.disk;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -12,31 +13,32 @@ class SimFileProperties {
 
   @Property(tries = 2_000, seed = "20260101")
   void aFileThatUndoesIsTheSameAsOneThatKeepsTwoCopies(@ForAll long seed) {
-    var dice = new SplittableRandom(seed);
+    var random = new SplittableRandom(seed);
     var file = new SimFile();
     var plain = new TwoCopiesFile();
 
     for (int step = 0; step < STEPS; step++) {
-      change(file, plain, dice);
+      change(file, plain, random);
 
       assertArrayEquals(plain.content(), file.content(), "after step " + step);
       assertEquals(plain.content().length, file.length());
     }
   }
 
-  private static void change(SimFile file, TwoCopiesFile plain, SplittableRandom dice) {
+  private static void change(SimFile file, TwoCopiesFile plain, SplittableRandom random) {
     int length = file.length();
-    switch (dice.nextInt(12)) {
+    switch (random.nextInt(12)) {
       case 0, 1, 2, 3 -> {
         // No gaps: the log writes none, and rot in one is nobody's.
-        int offset = dice.nextInt(length + 1);
-        byte[] bytes = new byte[dice.nextInt(9)];
-        dice.nextBytes(bytes);
-        file.write(offset, bytes, bytes.length);
-        plain.write(offset, bytes);
+        int offset = random.nextInt(length + 1);
+        byte[] bytes = new byte[random.nextInt(9)];
+        random.nextBytes(bytes);
+        int zeros = random.nextBoolean() ? 0 : random.nextInt(9);
+        file.write(offset, bytes, bytes.length, zeros);
+        plain.write(offset, Arrays.copyOf(bytes, bytes.length + zeros));
       }
       case 4 -> {
-        int cut = dice.nextInt(length + 1);
+        int cut = random.nextInt(length + 1);
         file.truncate(cut);
         plain.truncate(cut);
       }
@@ -57,14 +59,14 @@ class SimFileProperties {
         plain.keepUnsynced();
       }
       case 10 -> {
-        long crash = dice.nextLong();
+        long crash = random.nextLong();
         file.tear(new SplittableRandom(crash));
         plain.tear(new SplittableRandom(crash));
       }
       default -> {
         if (length > 0) {
-          int offset = dice.nextInt(length);
-          int bit = dice.nextInt(8);
+          int offset = random.nextInt(length);
+          int bit = random.nextInt(8);
           file.flipBit(offset, bit);
           plain.flipBit(offset, bit);
         }
