@@ -2,8 +2,6 @@ package dev.swarmsim.scheduler.store;
 
 import dev.swarmsim.scheduler.model.StoreAction;
 import dev.swarmsim.scheduler.model.StoreActions;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,13 +31,14 @@ public final class StoreChanges {
   }
 
   List<StoreEvent<?>> applyTo(StoreTables tables) {
-    var events = new ArrayList<StoreEvent<?>>(changes.length);
+    var events = new StoreEvent<?>[changes.length];
+    int count = 0;
     for (Change<?> change : changes) {
       Optional<? extends StoreEvent<?>> event = change.applyTo(tables);
       if (event.isPresent()) {
-        events.add(event.get());
+        events[count++] = event.get();
       }
     }
-    return Collections.unmodifiableList(events);
+    return new StoreEvents(events, count);
   }
 }

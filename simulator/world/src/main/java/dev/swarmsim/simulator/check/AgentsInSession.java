@@ -11,7 +11,6 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -46,7 +45,7 @@ final class AgentsInSession extends StoreCheck {
   }
 
   /** By term, which has one leader at most. Looked up only, never iterated. */
-  private final TreeMap<Long, LeaderTerm> terms = new TreeMap<>();
+  private final Map<Long, LeaderTerm> terms = new HashMap<>();
 
   AgentsInSession(SharedHistory shared, Consumer<Violation> violations) {
     super("agents-in-session", violations);
@@ -54,8 +53,11 @@ final class AgentsInSession extends StoreCheck {
 
   @Override
   public void talked(AgentTalk talk) {
-    LeaderTerm leaderTerm =
-        terms.computeIfAbsent(talk.term(), term -> new LeaderTerm(talk.leader()));
+    LeaderTerm leaderTerm = terms.get(talk.term());
+    if (leaderTerm == null) {
+      leaderTerm = new LeaderTerm(talk.leader());
+      terms.put(talk.term(), leaderTerm);
+    }
     ObservedSession session =
         leaderTerm.sessions.computeIfAbsent(talk.nodeId(), node -> new ObservedSession());
     SwarmMessage message = talk.message();

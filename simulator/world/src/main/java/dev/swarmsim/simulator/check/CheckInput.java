@@ -4,10 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The frequent events that a {@link Check} may read. It is notified only of those whose method it
- * overrides.
+ * The events that a {@link Check} may read. It is notified only of those whose method it overrides.
  */
 enum CheckInput {
+  STARTS("started", MemberStart.class),
+  WORLD_CHANGES("worldChanged", Connectivity.class),
   COMMITS("committed", StoreCommit.class),
   CONTROL_CALLS("controlled", ControlCall.class),
   AGENT_TALKS("talked", AgentTalk.class);

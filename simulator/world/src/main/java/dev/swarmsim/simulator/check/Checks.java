@@ -111,12 +111,18 @@ public final class Checks {
 
   private static final class Group {
     private final SharedHistory history = new SharedHistory();
-    private final List<Check> checks = new ArrayList<>();
+
     private final StepReaders ofSteps = new StepReaders();
     private final Map<CheckInput, List<Check>> readers = new EnumMap<>(CheckInput.class);
 
+    Group() {
+      for (CheckInput input : CheckInput.values()) {
+        readers.put(input, new ArrayList<>());
+      }
+    }
+
     List<Check> readersOf(CheckInput input) {
-      return readers.computeIfAbsent(input, unused -> new ArrayList<>());
+      return readers.get(input);
     }
   }
 
@@ -129,9 +135,9 @@ public final class Checks {
   private final List<Kind> kinds;
   private final Consumer<Violation> violations;
 
-  // The group of the last step, which is almost always that of the next.
-  private String steppedName;
-  private Group steppedGroup;
+  // The group of the last event, which is almost always that of the next.
+  private String lastName;
+  private Group lastGroup;
 
   /**
    * Creates the checks of a run.
@@ -186,30 +192,37 @@ public final class Checks {
     groupByNode.put(start.node(), start.group());
     Group group = groups.computeIfAbsent(start.group(), unused -> newGroup());
     group.history.started(start);
-    group.checks.forEach(check -> check.started(start));
+    group.readersOf(CheckInput.STARTS).forEach(check -> check.started(start));
   }
 
   /** Dispatches a Raft step to each {@link StepCheck} that reads its kind. */
   public void stepped(MemberStep step) {
-    if (!step.group().equals(steppedName)) {
-      steppedName = step.group();
-      steppedGroup = groups.get(steppedName);
-    }
-    for (StepCheck check : steppedGroup.ofSteps.of(steppedGroup.history.stepped(step))) {
+    Group group = group(step.group());
+    // Tried without gain: a call site for each check.
+    for (StepCheck check : group.ofSteps.of(group.history.stepped(step))) {
       check.stepped(step);
     }
+  }
+
+  /** Returns a group; null if none of its members has started. */
+  private Group group(String name) {
+    if (lastGroup == null || !name.equals(lastName)) {
+      lastName = name;
+      lastGroup = groups.get(name);
+    }
+    return lastGroup;
   }
 
   /**
    * Records that a member's writes up to {@code number} are durable, even if it is never notified.
    */
   public void synced(String group, String node, long number) {
-    groups.get(group).history.synced(node, number);
+    group(group).history.synced(node, number);
   }
 
   /** Dispatches a transaction when the first manager applies it. */
   public void committed(String groupName, StoreCommit commit) {
-    for (Check check : groups.get(groupName).readersOf(CheckInput.COMMITS)) {
+    for (Check check : group(groupName).readersOf(CheckInput.COMMITS)) {
       check.committed(commit);
     }
   }
@@ -221,7 +234,7 @@ public final class Checks {
 
   /** Dispatches the result of a control operation. */
   public void controlled(ControlCall call) {
-    Group group = groups.get(call.group());
+    Group group = group(call.group());
     if (group != null) {
       for (Check check : group.readersOf(CheckInput.CONTROL_CALLS)) {
         check.controlled(call);
@@ -231,7 +244,7 @@ public final class Checks {
 
   /** Dispatches a message between a leader and an agent. */
   public void talked(AgentTalk talk) {
-    Group group = groups.get(talk.group());
+    Group group = group(talk.group());
     if (group != null) {
       for (Check check : group.readersOf(CheckInput.AGENT_TALKS)) {
         check.talked(talk);
@@ -249,7 +262,7 @@ public final class Checks {
               groups.size() == 1
                   ? connectivity
                   : new GroupConnectivity(connectivity, groupByNode, name);
-          group.checks.forEach(check -> check.worldChanged(own));
+          group.readersOf(CheckInput.WORLD_CHANGES).forEach(check -> check.worldChanged(own));
         });
   }
 
@@ -289,7 +302,7 @@ public final class Checks {
             "check \"%s\" is registered as \"%s\" in Checks.ALL; use the same name in both"
                 .formatted(check.name(), kind.name()));
       }
-      group.checks.add(check);
+
       CheckInput.readBy(check).forEach(input -> group.readersOf(input).add(check));
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);

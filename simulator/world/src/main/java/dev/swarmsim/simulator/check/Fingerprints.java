@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.check;
 
-import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
@@ -9,7 +8,6 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * One member's log as a hash chain. The fingerprint at an index covers that entry and all earlier
@@ -19,8 +17,7 @@ final class Fingerprints {
   /** Fingerprint of the empty log. */
   static final long NOTHING = 0x5DEECE66DL;
 
-  private final CRC32C crc = new CRC32C();
-  private byte[] copy = {};
+  private final CommandChecksums checksums;
   private long base;
   private long basePrint = NOTHING;
   private boolean baseKnown = true;
@@ -28,10 +25,14 @@ final class Fingerprints {
   private long[] prints = new long[64];
   private long[] terms = new long[64];
 
+  Fingerprints(CommandChecksums checksums) {
+    this.checksums = checksums;
+  }
+
   void load(DurableState durable, SharedHistory history) {
     rebase(LogPosition.ORIGIN, NOTHING, true);
     durable.snapshot().ifPresent(snapshot -> install(snapshot.last(), history));
-    durable.entries().forEach(this::append);
+    appendAll(durable.entries());
   }
 
   /** Applies the snapshot and entries that a step persists. */
@@ -39,9 +40,7 @@ final class Fingerprints {
     if (persist.snapshot().isPresent()) {
       install(persist.snapshot().get().last(), history);
     }
-    for (Entry entry : persist.entries()) {
-      append(entry);
-    }
+    appendAll(persist.entries());
   }
 
   private void install(LogPosition last, SharedHistory history) {
@@ -59,6 +58,12 @@ final class Fingerprints {
     basePrint = print;
     baseKnown = known;
     length = 0;
+  }
+
+  private void appendAll(List<Entry> entries) {
+    for (int i = 0; i < entries.size(); i++) {
+      append(entries.get(i));
+    }
   }
 
   private void append(Entry entry) {
@@ -106,22 +111,12 @@ final class Fingerprints {
     long own =
         switch (entry.payload()) {
           case Entry.Noop() -> 1;
-          case Entry.Command(var data) -> (checksum(data) << 32) ^ (data.size() + 2L);
+          case Entry.Command(var data) ->
+              (checksums.of(entry.index(), data) << 32) ^ (data.size() + 2L);
           case Entry.Membership(var configuration) -> print(configuration);
         };
     long mixed = (before ^ own) * 0xBF58476D1CE4E5B9L + entry.term() * 0x94D049BB133111EBL;
     return mixed ^ (mixed >>> 29);
-  }
-
-  /** Uses the processor's CRC instruction; {@code hashCode} reads one byte at a time. */
-  private long checksum(ByteString data) {
-    if (copy.length < data.size()) {
-      copy = new byte[2 * data.size()];
-    }
-    data.copyTo(copy, 0);
-    crc.reset();
-    crc.update(copy, 0, data.size());
-    return crc.getValue();
   }
 
   /**

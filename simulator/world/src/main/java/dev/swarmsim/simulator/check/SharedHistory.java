@@ -34,13 +34,14 @@ public final class SharedHistory {
   private final List<Committed> committed = new ArrayList<>();
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
   private final DesiredTasks desiredTasks = new DesiredTasks();
+  private final CommandChecksums checksums = new CommandChecksums();
   private boolean begun;
   private long beginsBehind;
   private boolean configurationIsNew;
 
   /** Observed state of the member on one host. */
   private static final class Seen {
-    private final Fingerprints log = new Fingerprints();
+    private final Fingerprints log;
     private final Deque<Underway> underway = new ArrayDeque<>();
     private long durableIndex;
     private RaftNode raft;
@@ -49,6 +50,10 @@ public final class SharedHistory {
     private long term;
     private long commitIndex;
     private long appliedIndex;
+
+    Seen(Fingerprints log) {
+      this.log = log;
+    }
 
     /** Stores the member's role and term, and returns whether one of them changed. */
     boolean changesRole(RaftNode now) {
@@ -95,7 +100,7 @@ public final class SharedHistory {
           .snapshot()
           .ifPresent(first -> configurations.put(beginsBehind, first.configuration()));
     }
-    var seen = new Seen();
+    var seen = new Seen(new Fingerprints(checksums));
     seen.log.load(start.durable(), this);
     seen.durableIndex = seen.log.lastIndex();
     members.put(start.node(), seen);

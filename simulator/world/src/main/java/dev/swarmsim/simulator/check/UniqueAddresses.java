@@ -32,6 +32,9 @@ final class UniqueAddresses extends StoreCheck {
 
   @Override
   public void committed(StoreCommit commit) {
+    if (begun && !changesEndpoints(commit.events())) {
+      return;
+    }
     var allocated = new TreeSet<String>();
     if (!begun) {
       begun = true;
@@ -49,7 +52,7 @@ final class UniqueAddresses extends StoreCheck {
           .forEach(node -> allocate(ofNode(node), node.getId(), allocated));
     } else {
       var changes = new ArrayList<>(commit.events());
-      changes.removeIf(event -> endpoints(event.before()).equals(endpoints(event.after())));
+      changes.removeIf(UniqueAddresses::keepsEndpoints);
       // Process releases before allocations: one commit may do both for the same address.
       for (StoreEvent<?> event : changes) {
         held(event, StoreEvent::before).forEach(this::release);
@@ -66,6 +69,19 @@ final class UniqueAddresses extends StoreCheck {
             commit, "address %s belongs to %s".formatted(address, String.join(" and ", holders)));
       }
     }
+  }
+
+  private static boolean changesEndpoints(List<StoreEvent<?>> events) {
+    for (StoreEvent<?> event : events) {
+      if (!keepsEndpoints(event)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean keepsEndpoints(StoreEvent<?> event) {
+    return endpoints(event.before()).equals(endpoints(event.after()));
   }
 
   /** Returns the part of an object that holds its addresses. */
