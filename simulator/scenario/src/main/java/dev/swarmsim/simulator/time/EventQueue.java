@@ -9,16 +9,17 @@ import java.util.Arrays;
  * <p>Single-threaded. Time is in virtual nanoseconds since the world began and jumps from event to
  * event.
  *
- * <p>This is the simulator's hottest path. Most events are deliveries that are due before every
- * timer, and would travel up and down the whole heap. They wait in a short sorted array instead.
+ * <p>This is the simulator's hottest path. The next events wait in a sorted array, which holds all
+ * events of a small world. A heap holds the rest.
  */
 public final class EventQueue {
   private static final int INITIAL_CAPACITY = 64;
-  private static final int MAX_NEAR = 16;
+  private static final int MAX_NEAR = 96;
 
   /** Events that precede all in the heap, the next one last. */
   private final Scheduled[] near = new Scheduled[MAX_NEAR];
 
+  private final long[] nearTimes = new long[MAX_NEAR];
   private int nearCount;
 
   private Scheduled[] heap = new Scheduled[INITIAL_CAPACITY];
@@ -120,20 +121,29 @@ public final class EventQueue {
   /** Inserts a new event that precedes the heap. If the array is full, its latest event leaves. */
   private void addToNear(Scheduled scheduled) {
     if (nearCount == MAX_NEAR) {
-      Scheduled latest = near[0].timeNanos <= scheduled.timeNanos ? scheduled : near[0];
+      Scheduled latest = nearTimes[0] <= scheduled.timeNanos ? scheduled : near[0];
       addToHeap(latest, Long.MIN_VALUE);
       if (latest == scheduled) {
         return;
       }
-      System.arraycopy(near, 1, near, 0, --nearCount);
+      moveNear(1, 0, --nearCount);
     }
-    int place = nearCount++;
+    int place = nearCount;
     // The new event is the last of its time.
-    while (place > 0 && near[place - 1].timeNanos <= scheduled.timeNanos) {
-      near[place] = near[place - 1];
+    while (place > 0 && nearTimes[place - 1] <= scheduled.timeNanos) {
       place--;
     }
+    if (place < nearCount) {
+      moveNear(place, place + 1, nearCount - place);
+    }
     near[place] = scheduled;
+    nearTimes[place] = scheduled.timeNanos;
+    nearCount++;
+  }
+
+  private void moveNear(int from, int to, int count) {
+    System.arraycopy(near, from, near, to, count);
+    System.arraycopy(nearTimes, from, nearTimes, to, count);
   }
 
   /** Adds an event, and sifts it up past those that are due after {@code afterNanos}. */
