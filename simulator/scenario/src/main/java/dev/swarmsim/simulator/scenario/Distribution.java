@@ -63,12 +63,6 @@ public sealed interface Distribution {
   record Exponential(long minNanos, long meanNanos) implements Distribution {
     private static final double MAX_MEANS = 50;
 
-    private static final double SQRT_2 = 1.4142135623730951;
-    private static final double LOG_2 = 0.6931471805599453;
-
-    /** Over ten times the error of {@link #estimateLog}, which is below 2 * 0.172^15 / 14. */
-    private static final double LOG_ERROR = 1e-11;
-
     public Exponential {
       require(minNanos >= 0 && meanNanos >= 0, "a duration must be 0 or more");
     }
@@ -78,22 +72,10 @@ public sealed interface Distribution {
       double uniform = random.nextDouble();
       // StrictMath defines the result. It is needed only if that is almost halfway between two
       // nanoseconds.
-      double estimate = scaled(estimateLog(1 - uniform));
-      long rounded = Math.round(estimate);
-      boolean certain = Math.abs(estimate - rounded) < 0.5 - meanNanos * LOG_ERROR;
+      double estimate = -Logarithm.estimate(1 - uniform) * meanNanos;
+      long rounded = (long) (estimate + 0.5);
+      boolean certain = Math.abs(estimate - rounded) < 0.5 - meanNanos * Logarithm.ERROR;
       return minNanos + (certain ? rounded : Math.round(scaled(StrictMath.log1p(-uniform))));
-    }
-
-    /** Sums the series of 2 artanh(s), without a branch or table. */
-    private static double estimateLog(double value) {
-      int exponent = Math.getExponent(value * SQRT_2);
-      double mantissa =
-          Double.longBitsToDouble(Double.doubleToRawLongBits(value) - ((long) exponent << 52));
-      double s = (mantissa - 1) / (mantissa + 1);
-      double z = s * s;
-      double low = 2 + z * (2.0 / 3 + z * (2.0 / 5));
-      double high = 2.0 / 7 + z * (2.0 / 9 + z * (2.0 / 11 + z * (2.0 / 13)));
-      return exponent * LOG_2 + s * (low + z * z * z * high);
     }
 
     private double scaled(double logarithm) {
