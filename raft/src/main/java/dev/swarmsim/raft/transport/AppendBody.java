@@ -29,12 +29,20 @@ final class AppendBody {
   AppendBody(Message.AppendRequest request) {
     int estimate = LogFields.estimate(request.entries());
     this.request = request;
-    this.fields = new FieldWriter(FRAME_BYTES + estimate + estimate / 16);
+    this.fields = new FieldWriter(withMargin(estimate));
     int begun = fields.begin(WireMessage.APPEND_REQUEST_FIELD_NUMBER, estimate);
     LogFields.writePosition(PREVIOUS, request.previous(), fields);
     LogFields.writeEntries(ENTRIES, request.entries(), fields);
     fields.number(COMMIT, request.commit());
     fields.end(begun);
+  }
+
+  static int expectedBytes(Message.AppendRequest request) {
+    return withMargin(LogFields.estimate(request.entries()));
+  }
+
+  private static int withMargin(int entryBytes) {
+    return FRAME_BYTES + entryBytes + entryBytes / 16;
   }
 
   /** Returns whether another request has the same bytes. Its term is in the envelope. */

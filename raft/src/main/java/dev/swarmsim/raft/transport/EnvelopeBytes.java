@@ -18,7 +18,7 @@ final class EnvelopeBytes {
   private static final int TERM = WireMessage.TERM_FIELD_NUMBER;
 
   /** Room for an envelope with a {@link NumbersBody}. */
-  private static final int SMALL_BYTES = 64;
+  static final int SMALL_BYTES = 48;
 
   private volatile AppendBody lastAppend;
 

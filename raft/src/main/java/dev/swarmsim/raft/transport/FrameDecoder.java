@@ -3,6 +3,7 @@ package dev.swarmsim.raft.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
 import java.util.List;
 
 /** Splits the byte stream into frames. Discards all input after an invalid frame. */
@@ -14,6 +15,36 @@ final class FrameDecoder<M> extends ByteToMessageDecoder {
   FrameDecoder(FrameFormat<M> format, int maxBytes) {
     this.format = format;
     this.maxBytes = maxBytes;
+  }
+
+  /** Most reads hold exactly one frame, which needs none of the superclass's buffering. */
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+    if (!broken && message instanceof ByteBuf in && isOneFrame(in) && actualReadableBytes() == 0) {
+      Frame<M> frame;
+      try {
+        frame = decodeBody(in.skipBytes(Integer.BYTES));
+      } catch (RuntimeException invalid) {
+        throw new DecoderException(invalid);
+      } finally {
+        in.release();
+      }
+      context.fireChannelRead(frame);
+    } else {
+      super.channelRead(context, message);
+    }
+  }
+
+  private boolean isOneFrame(ByteBuf in) {
+    int length = in.readableBytes() - Integer.BYTES;
+    return length >= 1 && length <= maxBytes && in.getInt(in.readerIndex()) == length;
+  }
+
+  private Frame<M> decodeBody(ByteBuf body) {
+    broken = true;
+    Frame<M> frame = format.decode(body);
+    broken = false;
+    return frame;
   }
 
   @Override
@@ -35,8 +66,6 @@ final class FrameDecoder<M> extends ByteToMessageDecoder {
       return;
     }
     in.skipBytes(Integer.BYTES);
-    broken = true;
-    out.add(format.decode(in.readSlice(length)));
-    broken = false;
+    out.add(decodeBody(in.readSlice(length)));
   }
 }

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelPromise;
 
 /** Writes a frame and its length (4 bytes, big-endian) into one buffer. */
 final class FrameEncoder<M> extends ChannelOutboundHandlerAdapter {
-  private static final int USUAL_BYTES = 256;
 
   private final FrameFormat<M> format;
   private final int maxBytes;
@@ -20,11 +19,12 @@ final class FrameEncoder<M> extends ChannelOutboundHandlerAdapter {
   @Override
   @SuppressWarnings("unchecked") // Only frames of this transport are written to its channels.
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-    ByteBuf out = context.alloc().buffer(USUAL_BYTES);
+    var frame = (Frame<M>) message;
+    ByteBuf out = context.alloc().buffer(Integer.BYTES + format.expectedBytes(frame));
     boolean written = false;
     try {
       out.writeInt(0);
-      format.encode((Frame<M>) message, out);
+      format.encode(frame, out);
       int length = out.readableBytes() - Integer.BYTES;
       if (length > maxBytes) {
         throw new FrameTooLargeException(length, maxBytes);

@@ -13,12 +13,19 @@ final class FrameFormat<M> {
   private static final byte HELLO = 1;
   private static final byte REFUSAL = 2;
   private static final byte PAYLOAD = 3;
+  private static final int USUAL_HELLO_BYTES = 64;
   private static final int MAX_TEXT_BYTES = 0xFFFF;
 
   private final WireCodec<M> codec;
 
   FrameFormat(WireCodec<M> codec) {
     this.codec = codec;
+  }
+
+  int expectedBytes(Frame<M> frame) {
+    return frame instanceof Frame.Payload<M>(M message)
+        ? 1 + codec.expectedBytes(message)
+        : USUAL_HELLO_BYTES;
   }
 
   void encode(Frame<M> frame, ByteBuf out) {

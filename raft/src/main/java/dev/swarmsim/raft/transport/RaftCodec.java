@@ -12,6 +12,13 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
   private final EnvelopeBytes fastPath = new EnvelopeBytes();
 
   @Override
+  public int expectedBytes(RaftEnvelope envelope) {
+    return envelope.message() instanceof Message.AppendRequest append
+        ? EnvelopeBytes.SMALL_BYTES + AppendBody.expectedBytes(append)
+        : EnvelopeBytes.SMALL_BYTES;
+  }
+
+  @Override
   public void encode(RaftEnvelope envelope, ByteBuf out) {
     if (!fastPath.write(envelope, out)) {
       out.writeBytes(

@@ -8,6 +8,11 @@ import io.netty.buffer.ByteBuf;
  * @param <M> message type
  */
 public interface WireCodec<M> {
+  /** Returns about how many bytes {@link #encode} writes; the buffer grows if they are more. */
+  default int expectedBytes(M message) {
+    return 256;
+  }
+
   /** Appends the message to the buffer. */
   void encode(M message, ByteBuf out);
 

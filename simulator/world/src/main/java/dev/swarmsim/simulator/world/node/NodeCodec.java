@@ -1,7 +1,5 @@
 package dev.swarmsim.simulator.world.node;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.transport.CorruptFrameException;
 import dev.swarmsim.raft.transport.RaftCodec;
@@ -9,7 +7,6 @@ import dev.swarmsim.raft.transport.WireCodec;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /**
  * Encodes a {@link NodeMessage} as one byte for the protocol, followed by that protocol's encoding.
@@ -22,6 +19,16 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
   private final RaftCodec raft = new RaftCodec();
 
   @Override
+  public int expectedBytes(NodeMessage message) {
+    return 1
+        + switch (message) {
+          case NodeMessage.Raft(var envelope) -> raft.expectedBytes(envelope);
+          case NodeMessage.Swarm(var swarm) -> swarm.getSerializedSize();
+          case NodeMessage.Removed removed -> Long.BYTES;
+        };
+  }
+
+  @Override
   public void encode(NodeMessage message, ByteBuf out) {
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
@@ -30,26 +37,13 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
       }
       case NodeMessage.Swarm(var swarm) -> {
         out.writeByte(SWARM);
-        write(swarm, out);
+        out.writeBytes(swarm.toByteArray());
       }
       case NodeMessage.Removed(var member) -> {
         out.writeByte(REMOVED);
         out.writeLong(member.value());
       }
     }
-  }
-
-  private static void write(SwarmMessage swarm, ByteBuf out) {
-    int length = swarm.getSerializedSize();
-    out.ensureWritable(length);
-    try {
-      var bytes = CodedOutputStream.newInstance(out.nioBuffer(out.writerIndex(), length));
-      swarm.writeTo(bytes);
-      bytes.flush();
-    } catch (IOException e) {
-      throw new IllegalStateException("message exceeds its computed size", e);
-    }
-    out.writerIndex(out.writerIndex() + length);
   }
 
   @Override
@@ -64,10 +58,10 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
   }
 
   private static SwarmMessage read(ByteBuf in) {
-    ByteBuffer bytes = in.nioBuffer();
-    in.skipBytes(in.readableBytes());
+    byte[] bytes = new byte[in.readableBytes()];
+    in.readBytes(bytes);
     try {
-      return SwarmMessage.parseFrom(CodedInputStream.newInstance(bytes));
+      return SwarmMessage.parseFrom(bytes);
     } catch (IOException e) {
       throw new CorruptFrameException("cannot parse the swarm message", e);
     }

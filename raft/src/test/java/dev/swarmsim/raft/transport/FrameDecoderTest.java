@@ -1,0 +1,70 @@
+package dev.swarmsim.raft.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class FrameDecoderTest {
+  private static final int MAX_BYTES = 64;
+
+  private final FrameFormat<String> format = new FrameFormat<>(new TextCodec());
+  private final EmbeddedChannel channel =
+      new EmbeddedChannel(new FrameDecoder<>(format, MAX_BYTES));
+
+  private ByteBuf frame(String text) {
+    ByteBuf out = Unpooled.buffer().writeInt(0);
+    format.encode(new Frame.Payload<>(text), out);
+    return out.setInt(0, out.readableBytes() - Integer.BYTES);
+  }
+
+  @Test
+  void readOfOneFrameIsDecodedAndReleased() {
+    ByteBuf read = frame("one");
+
+    channel.writeInbound(read);
+
+    assertEquals(new Frame.Payload<>("one"), channel.readInbound());
+    assertEquals(0, read.refCnt());
+  }
+
+  @Test
+  void restOfAFrameIsNotTakenForAFrame() {
+    // The text is itself a valid frame, and arrives alone.
+    String text = frame("inner").toString(StandardCharsets.UTF_8);
+    ByteBuf outer = frame(text);
+
+    channel.writeInbound(outer.readRetainedSlice(outer.readableBytes() - text.length()));
+    channel.writeInbound(outer);
+
+    assertEquals(new Frame.Payload<>(text), channel.readInbound());
+    assertNull(channel.readInbound());
+  }
+
+  @Test
+  void oversizedFrameInOneReadIsRejected() {
+    DecoderException rejected =
+        assertThrows(
+            DecoderException.class, () -> channel.writeInbound(frame("x".repeat(MAX_BYTES))));
+
+    assertInstanceOf(CorruptFrameException.class, rejected.getCause());
+  }
+
+  @Test
+  void framesAfterAnInvalidOneAreDiscarded() {
+    ByteBuf invalid = frame("one").setByte(Integer.BYTES, 99);
+
+    assertThrows(DecoderException.class, () -> channel.writeInbound(invalid));
+    channel.writeInbound(frame("two"));
+
+    assertEquals(0, invalid.refCnt());
+    assertNull(channel.readInbound());
+  }
+}
