@@ -4,9 +4,11 @@ import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.scheduler.model.Driver;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.IpamOptions;
+import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -48,6 +50,18 @@ public final class LocalNetworks {
           .putOptions("com.docker.network.driver.mtu", "1500")
           .build();
 
+  /** The predefined networks, without ids. */
+  private static final List<Network> TEMPLATES =
+      List.of(
+          network("bridge", "bridge", Optional.of(BRIDGE_SUBNET.toString()), Optional.empty())
+              .setDriverState(BRIDGE_DRIVER)
+              .build(),
+          network("host", "host", Optional.empty(), Optional.empty()).build(),
+          network("none", "null", Optional.empty(), Optional.empty()).build());
+
+  /** The gateway bridge of a machine that has only the predefined networks. */
+  private static final Network USUAL_GATEWAY_BRIDGE = gatewayBridge(POOLS.get(1));
+
   /** An overlay with this machine's load-balancer address. */
   public record Overlay(Network network, String balancer, long createdAtNanos) {}
 
@@ -64,14 +78,12 @@ public final class LocalNetworks {
   }
 
   private void makePredefined() {
-    add(
-        network("bridge", "bridge", Optional.of(BRIDGE_SUBNET.toString()), Optional.empty())
-            .setDriverState(BRIDGE_DRIVER));
-    add(network("host", "host", Optional.empty(), Optional.empty()));
-    add(network("none", "null", Optional.empty(), Optional.empty()));
+    for (Network template : TEMPLATES) {
+      add(template.toBuilder());
+    }
   }
 
-  private Network.Builder network(
+  private static Network.Builder network(
       String name, String driver, Optional<String> subnet, Optional<String> gateway) {
     IpamOptions.Builder ipam =
         IpamOptions.newBuilder().setDriver(Driver.newBuilder().setName("default"));
@@ -79,22 +91,22 @@ public final class LocalNetworks {
       IpamConfig.Builder config = ipam.addConfigsBuilder().setSubnet(subnet.get());
       gateway.ifPresent(config::setGateway);
     }
-    Network.Builder network = Network.newBuilder().setId(newId());
+    Network.Builder network = Network.newBuilder();
     network.getSpecBuilder().getAnnotationsBuilder().setName(name);
     return network.setDriverState(Driver.newBuilder().setName(driver)).setIpam(ipam);
   }
 
   private String newId() {
-    HexFormat hex = HexFormat.of();
-    var id = new StringBuilder(ID_DIGITS);
-    while (id.length() < ID_DIGITS) {
-      id.append(hex.toHexDigits(random.nextLong()));
+    var id = ByteBuffer.allocate(ID_DIGITS / 2);
+    while (id.hasRemaining()) {
+      id.putLong(random.nextLong());
     }
-    return id.toString();
+    return HexFormat.of().formatHex(id.array());
   }
 
+  /** Gives a network a new id and adds it. */
   private void add(Network.Builder network) {
-    byName.put(network.getSpec().getAnnotations().getName(), network.build());
+    byName.put(network.getSpec().getAnnotations().getName(), network.setId(newId()).build());
   }
 
   /** Returns the local networks, sorted by name. */
@@ -237,23 +249,25 @@ public final class LocalNetworks {
     if (byName.containsKey(GATEWAY_BRIDGE)) {
       return;
     }
-    nextSubnet()
-        .ifPresent(
-            subnet -> {
-              Network.Builder bridge =
-                  network(
-                      GATEWAY_BRIDGE,
-                      "bridge",
-                      Optional.of(subnet.toString()),
-                      Optional.of(firstOf(subnet)));
-              bridge.getMetaBuilder().setCreatedAt(nowNanos);
-              bridge
-                  .getDriverStateBuilder()
-                  .putOptions(BRIDGE_OPTION + "enable_icc", "false")
-                  .putOptions(BRIDGE_OPTION + "enable_ip_masquerade", "true")
-                  .putOptions(BRIDGE_OPTION + "name", GATEWAY_BRIDGE);
-              add(bridge);
-            });
+    Optional<Network> bridge =
+        byName.size() == PREDEFINED.size()
+            ? Optional.of(USUAL_GATEWAY_BRIDGE)
+            : nextSubnet().map(LocalNetworks::gatewayBridge);
+    if (bridge.isPresent()) {
+      add(bridge.get().toBuilder().setMeta(Meta.newBuilder().setCreatedAt(nowNanos)));
+    }
+  }
+
+  private static Network gatewayBridge(Subnet subnet) {
+    Network.Builder bridge =
+        network(
+            GATEWAY_BRIDGE, "bridge", Optional.of(subnet.toString()), Optional.of(firstOf(subnet)));
+    bridge
+        .getDriverStateBuilder()
+        .putOptions(BRIDGE_OPTION + "enable_icc", "false")
+        .putOptions(BRIDGE_OPTION + "enable_ip_masquerade", "true")
+        .putOptions(BRIDGE_OPTION + "name", GATEWAY_BRIDGE);
+    return bridge.build();
   }
 
   /** Removes all overlays when the node leaves its swarm; the gateway bridge stays. */
