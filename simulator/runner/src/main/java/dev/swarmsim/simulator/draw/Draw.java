@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
@@ -40,7 +39,6 @@ public final class Draw {
   private final Scenario scenario;
   private final SwarmPlan plan;
   private final RandomStreams streams;
-  private final ScenarioReader reader = new ScenarioReader(List.of(), line -> Optional.empty());
 
   private Draw(ClusterPlan whole, Scenario scenario, SwarmPlan plan, RandomStreams streams) {
     this.whole = whole;
@@ -188,9 +186,9 @@ public final class Draw {
 
   private Step read(String text, String id, long atNanos) {
     try {
-      Step step = reader.step(whole, text, id, atNanos);
+      Step step = StepCache.read(whole, text);
       Action action = ActionTargets.mapped(step.action(), this::present);
-      return new Step(step.id(), atNanos, action, step.forNanos(), 0, true);
+      return new Step(Optional.of(id), atNanos, action, step.forNanos(), 0, true);
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(
           "drawn from \"swarm\": " + text + ": " + invalid.problems().getFirst().message(),
