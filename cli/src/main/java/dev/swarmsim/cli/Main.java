@@ -19,16 +19,19 @@ public final class Main {
 
   /** Runs the command line and exits with an {@link ExitCode}. */
   public static void main(String[] arguments) {
+    Runtime.getRuntime().exit(run(arguments));
+  }
+
+  /** Runs a command line in this process and returns its {@link ExitCode}. */
+  static int run(String... arguments) {
     // Output is compared and replayed, so number formats must not depend on the locale.
     Locale.setDefault(Locale.ROOT);
     var interrupt = InterruptHandler.install();
-    int exitCode = ExitCode.OUR_ERROR;
     try {
-      exitCode = execute(context(interrupt), arguments);
+      return execute(context(interrupt), arguments);
     } finally {
       interrupt.finished();
     }
-    Runtime.getRuntime().exit(exitCode);
   }
 
   private static int execute(CliContext context, String... arguments) {
