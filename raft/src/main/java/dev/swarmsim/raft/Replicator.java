@@ -189,8 +189,8 @@ final class Replicator {
 
   private static long bytes(List<Entry> entries) {
     long bytes = 0;
-    for (Entry entry : entries) {
-      bytes += RaftLog.bytes(entry);
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += RaftLog.bytes(entries.get(i));
     }
     return bytes;
   }

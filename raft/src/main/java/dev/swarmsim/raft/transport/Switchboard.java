@@ -264,8 +264,9 @@ public final class Switchboard<M> {
     if (known != null) {
       return known;
     }
-    var link = new PeerLink<>(peer, config, codec, dialer, listener, counters);
-    links.put(peer, link);
+    // Interned, so that a sender that interns the address finds the link without comparing text.
+    var link = new PeerLink<>(peer.intern(), config, codec, dialer, listener, counters);
+    links.put(link.peer(), link);
     return link;
   }
 }

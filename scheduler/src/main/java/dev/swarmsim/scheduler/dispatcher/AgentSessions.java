@@ -124,7 +124,7 @@ final class AgentSessions {
   private Node registered(Node node, String address, NodeDescription description) {
     var known = description.toBuilder();
     if (description.getRootDigest().isEmpty()) {
-      known.setRootDigest(clusterInfo().rootDigest());
+      known.setRootDigest(rootDigest());
     }
     return node.toBuilder()
         .setDescription(known)
@@ -226,8 +226,11 @@ final class AgentSessions {
 
   private AgentSession.ClusterInfo clusterInfo() {
     return new AgentSession.ClusterInfo(
-        members.members().stream().map(Member::peer).toList(),
-        transactor.view().cluster().map(this::desiredRoot).orElse(""));
+        members.members().stream().map(Member::peer).toList(), rootDigest());
+  }
+
+  private String rootDigest() {
+    return transactor.view().cluster().map(this::desiredRoot).orElse("");
   }
 
   private String desiredRoot(Cluster cluster) {

@@ -61,7 +61,7 @@ public final class DatagramWires implements Wires {
     var transport =
         new DatagramTransport<>(
             address, streams.open(host, port, cluster, codec, listener), codec, listener);
-    sockets.put(address.toString(), transport);
+    sockets.put(transport.sender, transport);
     return transport;
   }
 
@@ -98,7 +98,7 @@ public final class DatagramWires implements Wires {
     private DatagramTransport(
         SimAddress address, Transport<M> stream, WireCodec<M> codec, Listener<M> listener) {
       this.address = address;
-      this.sender = address.toString();
+      this.sender = address.toString().intern();
       this.stream = stream;
       this.codec = codec;
       this.listener = listener;

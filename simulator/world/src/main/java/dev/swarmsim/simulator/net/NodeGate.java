@@ -85,7 +85,7 @@ public final class NodeGate {
     if (crashed) {
       return;
     }
-    if (turn.holder == null && !turnScheduled && !paused && tasks.isEmpty()) {
+    if (isIdle()) {
       takeTurn(task);
       return;
     }
@@ -93,6 +93,25 @@ public final class NodeGate {
     if (!running()) {
       scheduleTurn();
     }
+  }
+
+  /** Like {@link #enter} for a task that passes a payload to an endpoint, as most events do. */
+  void deliver(Endpoint endpoint, Object payload) {
+    if (crashed || !isIdle()) {
+      enter(() -> endpoint.arrived(payload));
+      return;
+    }
+    turn.holder = this;
+    try {
+      endpoint.arrived(payload);
+      finishTurn();
+    } finally {
+      turn.holder = null;
+    }
+  }
+
+  private boolean isIdle() {
+    return turn.holder == null && !turnScheduled && !paused && tasks.isEmpty();
   }
 
   private void add(Runnable task) {
@@ -173,26 +192,25 @@ public final class NodeGate {
     onTurnIfIdle();
   }
 
-  private void takeTurn() {
-    takeTurn(null);
-  }
-
   /** Runs {@code first}, unless it is null, then all queued tasks and due timers. */
   private void takeTurn(Runnable first) {
     turn.holder = this;
-    long timerNanos;
     try {
       if (first != null) {
         first.run();
       }
-      timerNanos = runDueWork();
-      if (failure != null) {
-        Throwable thrown = failure;
-        failure = null;
-        throw new IllegalStateException("unexpected exception in a simulated node", thrown);
-      }
+      finishTurn();
     } finally {
       turn.holder = null;
+    }
+  }
+
+  private void finishTurn() {
+    long timerNanos = runDueWork();
+    if (failure != null) {
+      Throwable thrown = failure;
+      failure = null;
+      throw new IllegalStateException("unexpected exception in a simulated node", thrown);
     }
     setAlarm(timerNanos);
   }
@@ -236,7 +254,7 @@ public final class NodeGate {
 
   private void onTurnIfIdle() {
     if (!paused && !crashed) {
-      takeTurn();
+      takeTurn(null);
     }
   }
 }

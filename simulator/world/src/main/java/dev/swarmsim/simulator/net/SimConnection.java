@@ -150,14 +150,7 @@ final class SimConnection {
 
   void deliver(boolean atAcceptor, Object payload) {
     End end = atAcceptor ? acceptor : dialler;
-    end.gate().enter(new Delivery(end.endpoint(), payload));
-  }
-
-  private record Delivery(Endpoint endpoint, Object payload) implements Runnable {
-    @Override
-    public void run() {
-      endpoint.arrived(payload);
-    }
+    end.gate().deliver(end.endpoint(), payload);
   }
 
   /** Closes one end and notifies it of the reason. */

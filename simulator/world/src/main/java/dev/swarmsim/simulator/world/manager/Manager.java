@@ -279,8 +279,8 @@ public final class Manager implements RaftHost.Application, MemberList {
   public void perform(Effect effect) {
     switch (effect) {
       case Effect.Apply(var entries) -> {
-        for (Entry entry : entries) {
-          apply(entry);
+        for (int i = 0; i < entries.size(); i++) {
+          apply(entries.get(i));
         }
         startLeadershipWhenReady();
         replica.snapshotDue(raft().appliedIndex()).ifPresent(host::input);

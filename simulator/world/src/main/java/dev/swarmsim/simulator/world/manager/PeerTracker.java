@@ -82,7 +82,7 @@ final class PeerTracker {
         peer.configured = Optional.empty();
       }
       for (Member one : latest.members()) {
-        peer(one.id()).configured = Optional.of(one.address());
+        peer(one.id()).configured = Optional.of(one.address().intern());
       }
     }
     Addresses peer = peer(member);

@@ -124,7 +124,8 @@ public final class Machine {
   /** Sets the swarm port, which survives a restart of the daemon. */
   public final void listensOn(int newPort) {
     port = newPort;
-    address = plan.name() + ":" + newPort;
+    // Interned, like the addresses of peers: they are compared for every message.
+    address = (plan.name() + ":" + newPort).intern();
   }
 
   public int port() {

@@ -19,6 +19,7 @@ public final class Machines {
   private final RunningTasks running = new RunningTasks();
   private final Map<String, Machine> machines = new HashMap<>();
 
+  private final Map<String, Machine> byAddress = new HashMap<>();
   private final List<Machine> inPlanOrder = new ArrayList<>();
 
   /** The machines whose state may differ from that in {@link #states}. */
@@ -28,6 +29,7 @@ public final class Machines {
 
   public void add(Machine machine) {
     states = Optional.empty();
+    byAddress.clear();
     machine.onStateChange(() -> touched.add(machine));
     machine.containers().platform().share(registries);
     machine.containers().tasks().runningCounts().addTo(running);
@@ -89,7 +91,12 @@ public final class Machines {
 
   /** Returns the machine at a transport address, {@code hostname:port}. */
   public Machine at(String address) {
-    return named(address.substring(0, address.lastIndexOf(':')));
+    Machine machine = byAddress.get(address);
+    if (machine == null) {
+      machine = named(address.substring(0, address.lastIndexOf(':')));
+      byAddress.put(address, machine);
+    }
+    return machine;
   }
 
   /** Converts a manager's transport address to the {@code ip:port} in the Raft membership. */

@@ -13,7 +13,9 @@ import java.util.random.RandomGenerator;
 public final class RaftGroups {
   private final Map<Long, String> members = new TreeMap<>();
   private final Map<String, Integer> ages = new TreeMap<>();
-  private final Map<String, Long> committed = new HashMap<>();
+
+  /** The highest applied index of each group, in a mutable one-element array. */
+  private final Map<String, long[]> applied = new HashMap<>();
 
   private final RandomGenerator memberIds;
 
@@ -50,10 +52,15 @@ public final class RaftGroups {
 
   /** Records that an entry was applied, and returns whether that is the first time in its group. */
   public boolean firstToCommit(String group, long index) {
-    if (committed.getOrDefault(group, 0L) >= index) {
+    long[] highest = applied.get(group);
+    if (highest == null) {
+      highest = new long[1];
+      applied.put(group, highest);
+    }
+    if (highest[0] >= index) {
       return false;
     }
-    committed.put(group, index);
+    highest[0] = index;
     return true;
   }
 }
