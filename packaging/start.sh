@@ -5,7 +5,7 @@
 # shellcheck shell=sh disable=SC2154
 
 # A search spends its first minutes waiting for the optimising compiler. Less inlining shortens that
-# wait by a minute; fully compiled code is a tenth slower. More compiler threads shorten it too, but delay a
+# wait by a minute; fully compiled code is up to a sixth slower. More compiler threads shorten it too, but delay a
 # search of seconds. Tried without gain: a small young generation, a larger first heap, compact headers,
 # type profiles, prefetching, no tiers, no uncommon traps, no loop optimisations, other thresholds.
 # An AOT cache trained on a campaign saves about 6 s of each search, and takes 40 s to write.
@@ -16,7 +16,8 @@ search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8'
 # A single run ends before the optimising compiler pays for itself.
 # Doubled compile thresholds save a twelfth of its CPU time; higher ones only delay the verdict.
 # Less inlining saves a twentieth of one run, but delays a directory of them by a quarter.
-# Tried without gain: huge pages, a cache at a fixed address, Netty without JFR or pools.
+# Tried without gain: huge pages, a cache at a fixed address, Netty without JFR or pools, eager compilation.
+# Pattern switches and record methods without invokedynamic save a fourteenth, too little to rewrite class files.
 case ${1:-help} in
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
   shrink | survive) tuning=$search ;;
