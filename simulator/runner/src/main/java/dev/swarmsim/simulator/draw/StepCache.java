@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Parsed steps by their text, shared by all threads. The seeds of a campaign draw the same few
- * hundred texts again and again, and steps are immutable.
+ * Parsed steps by their text, shared by all threads. The seeds of a campaign draw many of the same
+ * texts, and steps are immutable.
  */
 final class StepCache {
   private static final int MAX_STEPS = 4096;
