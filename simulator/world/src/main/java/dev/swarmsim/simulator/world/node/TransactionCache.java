@@ -27,9 +27,6 @@ public final class TransactionCache {
     ByteString known = entries[slot(index)];
     if (known == null || !equal(known, entry)) {
       put(index, entry, read(entry));
-    } else {
-      // Recovered entries are adjacent in memory, so the next replay compares them faster.
-      entries[slot(index)] = entry;
     }
     return changes[slot(index)];
   }
