@@ -111,7 +111,6 @@ public final class Checks {
 
   private static final class Group {
     private final SharedHistory history = new SharedHistory();
-
     private final StepReaders ofSteps = new StepReaders();
     private final Map<CheckInput, List<Check>> readers = new EnumMap<>(CheckInput.class);
 
@@ -302,7 +301,6 @@ public final class Checks {
             "check \"%s\" is registered as \"%s\" in Checks.ALL; use the same name in both"
                 .formatted(check.name(), kind.name()));
       }
-
       CheckInput.readBy(check).forEach(input -> group.readersOf(input).add(check));
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);

@@ -32,7 +32,8 @@ final class UniqueAddresses extends StoreCheck {
 
   @Override
   public void committed(StoreCommit commit) {
-    if (begun && !changesEndpoints(commit.events())) {
+    List<StoreEvent<?>> changes = endpointChanges(commit.events());
+    if (begun && changes.isEmpty()) {
       return;
     }
     var allocated = new TreeSet<String>();
@@ -51,8 +52,6 @@ final class UniqueAddresses extends StoreCheck {
           .all(ObjectKind.NODE)
           .forEach(node -> allocate(ofNode(node), node.getId(), allocated));
     } else {
-      var changes = new ArrayList<>(commit.events());
-      changes.removeIf(UniqueAddresses::keepsEndpoints);
       // Process releases before allocations: one commit may do both for the same address.
       for (StoreEvent<?> event : changes) {
         held(event, StoreEvent::before).forEach(this::release);
@@ -71,17 +70,14 @@ final class UniqueAddresses extends StoreCheck {
     }
   }
 
-  private static boolean changesEndpoints(List<StoreEvent<?>> events) {
+  private static List<StoreEvent<?>> endpointChanges(List<StoreEvent<?>> events) {
+    var changes = new ArrayList<StoreEvent<?>>();
     for (StoreEvent<?> event : events) {
-      if (!keepsEndpoints(event)) {
-        return true;
+      if (!endpoints(event.before()).equals(endpoints(event.after()))) {
+        changes.add(event);
       }
     }
-    return false;
-  }
-
-  private static boolean keepsEndpoints(StoreEvent<?> event) {
-    return endpoints(event.before()).equals(endpoints(event.after()));
+    return changes;
   }
 
   /** Returns the part of an object that holds its addresses. */
