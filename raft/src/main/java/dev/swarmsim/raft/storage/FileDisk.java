@@ -211,6 +211,7 @@ public final class FileDisk implements Disk {
   }
 
   private record OpenFile(String path, FileChannel channel) implements DiskFile {
+    // Tried without gain: writing them in smaller pieces.
     private static final byte[] ZEROS = new byte[256 << 10];
 
     @Override

@@ -149,7 +149,6 @@ final class SegmentWriter {
   }
 
   private long reservedFor(long end) {
-    // Tried without gain: writing the zeros in small pieces.
     long least = Math.max(PAGE_BYTES, segmentBytes / FIRST_RESERVE_DIVISOR);
     long ahead = Math.min(MAX_RESERVE_BYTES, Math.max(least, end));
     return Math.max(end, Math.min(pages(end + ahead), pages(segmentBytes)));
