@@ -141,6 +141,17 @@ class PlannerTest {
   }
 
   @Test
+  void restartPolicyWithoutConditionIsStoredAsAny() {
+    String stack = "services: {web: {image: nginx, deploy: {restart_policy: {%smax_attempts: 3}}}}";
+    Rehearsal swarm = TestSwarms.after("managers: 1", "node ls");
+    plan(swarm, "stack deploy -c - s <<< '" + stack.formatted("condition: any, ") + "'");
+
+    assertEquals(
+        List.of(), plan(swarm, "stack deploy -c - s <<< '" + stack.formatted("") + "'").changes());
+    assertEquals(1, swarm.state().services().size());
+  }
+
+  @Test
   void portConflictIsDockersError() {
     assertTrue(
         plan(web("-p 80:80 nginx"), "service create -p 80:80 nginx")
