@@ -8,26 +8,42 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs and campaigns that an older version stored, opened by every command that takes them. */
+/**
+ * Files that older versions stored, opened by every command that takes them.
+ *
+ * <p>A corrected behaviour changes trace hashes, so the tests do not require an old run to repeat.
+ * They require each command to say correctly whether it does.
+ */
 class OlderFilesTest {
-  private static final Path STORED = Path.of("src/test/resources/stored/70f2199");
-  private static final String NEW_RUN = "recorded by another version: swarmsim 0.1.0-SNAPSHOT; ";
+  private static final Path STORED = Path.of("src/test/resources/stored");
+  private static final Path SESSION =
+      Path.of("../scenarios/src/test/resources/recorded/session-6a13389");
+  private static final String OTHER_VERSION = "recorded by another version: swarmsim 0.1.0";
 
   @TempDir private Path folder;
   private final Shell shell = new Shell(new WorldSimulator());
 
   @BeforeEach
   void copy() throws IOException {
-    try (Stream<Path> files = Files.walk(STORED)) {
+    copy(STORED, folder);
+    copy(SESSION, folder.resolve("session"));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = folder.resolve(STORED.relativize(file));
+        Path copy = to.resolve(from.relativize(file));
         Files.createDirectories(copy.getParent());
         Files.copy(file, copy);
       }
@@ -38,67 +54,151 @@ class OlderFilesTest {
     return folder.resolve(name).toString();
   }
 
+  static Stream<String> runs() {
+    return Stream.of("70f2199", "6a13389")
+        .flatMap(commit -> Stream.of("run", "until", "failed").map(run -> commit + "/" + run));
+  }
+
+  /** Returns whether this build gives the lock file the trace hash that it records. */
+  private boolean repeats(String run) throws IOException {
+    String lock = at(run + "/run.lock.yaml");
+    Matcher hash = Pattern.compile("# hash: +(\\w+)").matcher(Files.readString(Path.of(lock)));
+    assertTrue(hash.find());
+    var ran =
+        run.endsWith("until")
+            ? shell.type("run", lock, "--failures", "off", "--until", "4s")
+            : shell.type("run", lock, "--failures", "off");
+    return ran.out().contains("trace " + hash.group(1));
+  }
+
+  private String comparison(String run) throws IOException {
+    return "\nthe new run "
+        + (repeats(run) ? "matches the recorded trace " : "differs from the recording");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"run", "until"})
-  void aRecordedRunIsReplayed(String run) {
+  @MethodSource("runs")
+  void aRecordedRunIsReplayed(String run) throws IOException {
+    boolean same = repeats(run);
+
     var said = shell.type("replay", at(run));
 
-    assertEquals(ExitCode.HELD, said.exitCode(), said.out() + said.err());
-    assertTrue(said.out().startsWith("recorded by another version: swarmsim 0.1.0"), said.out());
-    assertTrue(said.out().contains("\nreplayed  "), said.out());
+    assertEquals(same ? ExitCode.HELD : ExitCode.REPLAY_DIFFERED, said.exitCode(), said.out());
+    assertTrue(said.out().startsWith(OTHER_VERSION), said.out());
+    assertTrue(said.out().contains(same ? "\nreplayed  " : "first difference: "), said.out());
     assertEquals("", said.err());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"run", "until", "failed"})
-  void otherCommandsSayThatTheyShowANewRunAndCompareItsTrace(String run) {
-    String page = at("page.html");
+  @MethodSource("runs")
+  void otherCommandsSayThatTheyShowANewRunAndCompareItsTrace(String run) throws IOException {
+    String comparison = comparison(run);
     var commands =
         List.of(
-            List.of("report", at(run), "-o", page),
+            List.of("report", at(run), "-o", at("page.html")),
             List.of("explain", at(run), "elections"),
             List.of("inspect", at(run)),
             List.of("cause", at(run), "--rolls", "1", "--points", "2"),
-            List.of("shrink", at(run), "--wall", "1s"));
+            List.of("shrink", at(run), "--wall", "1s", "-o", at("small.yaml")));
 
     for (List<String> command : commands) {
       var said = shell.type(command.toArray(String[]::new));
 
       assertTrue(said.exitCode() <= ExitCode.CHECK_FAILED, command + said.err());
-      assertTrue(said.err().startsWith(NEW_RUN), command + said.err());
-      String comparison =
-          run.equals("failed") ? "differs from the recording" : "matches the recorded trace ";
-      assertTrue(said.err().contains("\nthe new run " + comparison), said.err());
+      assertTrue(said.err().startsWith(OTHER_VERSION), command + said.err());
+      assertTrue(said.err().contains(comparison), said.err());
     }
   }
 
-  @Test
-  void aWalkComparesTheTracesAtItsEnd() {
-    var whole = shell.typing("to 1m\nquit\n").type("step", at("run"));
-    var part = shell.typing("next\nquit\n").type("step", at("run"));
+  @ParameterizedTest
+  @ValueSource(strings = {"70f2199/run", "6a13389/run"})
+  void aWalkComparesTheTracesAtItsEnd(String run) throws IOException {
+    String comparison = comparison(run);
 
-    assertTrue(whole.err().startsWith(NEW_RUN), whole.err());
-    assertTrue(whole.err().contains("\nthe new run matches the recorded trace "), whole.err());
+    var whole = shell.typing("to 1m\nquit\n").type("step", at(run));
+    var part = shell.typing("next\nquit\n").type("step", at(run));
+
+    assertTrue(whole.err().startsWith(OTHER_VERSION), whole.err());
+    assertTrue(whole.err().contains(comparison), whole.err());
     assertFalse(part.err().contains("trace"), part.err());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"run", "until", "failed"})
+  @MethodSource("runs")
   void aLockFileIsStillAScenario(String run) {
     String lock = at(run + "/run.lock.yaml");
 
-    var ran = shell.type("run", lock);
+    var ran = shell.type("run", lock, "--failures", "off");
     var valid = shell.type("validate", lock);
 
-    assertEquals(ExitCode.HELD, ran.exitCode(), ran.err());
+    // Who wins the election of a failed run depends on the build.
+    int worst = run.endsWith("failed") ? ExitCode.CHECK_FAILED : ExitCode.HELD;
+    assertTrue(ran.exitCode() <= worst, ran.out());
     assertEquals("", ran.err());
     assertEquals("valid    " + lock + "\n", valid.out());
   }
 
   @Test
+  void aSessionIsReplayedAndShown() {
+    var replayed = shell.type("replay", at("session"));
+    var report = shell.type("report", at("session"), "-o", at("page.html"));
+    var explained = shell.type("explain", at("session"), "web");
+    var inspected = shell.type("inspect", at("session"));
+
+    assertTrue(
+        List.of(ExitCode.HELD, ExitCode.REPLAY_DIFFERED).contains(replayed.exitCode()),
+        replayed.err());
+    assertTrue(replayed.out().contains("another version"), replayed.out());
+    assertEquals(ExitCode.HELD, report.exitCode(), report.err());
+    assertTrue(explained.out().contains("web.3"), explained.out() + explained.err());
+    assertTrue(inspected.out().contains("m2"), inspected.out() + inspected.err());
+  }
+
+  @Test
+  void aLessonStillHolds() {
+    var said = shell.type("lesson", at("6a13389/lesson.yaml"), "-o", at("lesson.html"));
+
+    assertEquals(ExitCode.HELD, said.exitCode(), said.out() + said.err());
+    assertTrue(Files.exists(folder.resolve("lesson.html")));
+  }
+
+  @Test
+  void aSwarmFileAnswersEveryQuestion() throws IOException {
+    String swarm = at("6a13389/small.swarm");
+    Files.writeString(folder.resolve("new.yml"), "services: {api: {image: nginx}}\n");
+    var expected =
+        Map.of(
+            List.of("survive", swarm), "db",
+            List.of("safe", swarm, "w1", "--to", "drain"), "db",
+            List.of("reboots", swarm), "w1",
+            List.of("rebalance", swarm), "",
+            List.of("recover", swarm, "--down", "m2,m3"), "--force-new-cluster",
+            List.of("plan", "--on", swarm, "-c", at("new.yml"), "shop"), "shop_api");
+
+    expected.forEach(
+        (command, text) -> {
+          var said = shell.type(command.toArray(String[]::new));
+
+          assertEquals("", said.err(), command.toString());
+          assertTrue(!said.out().isEmpty() && said.out().contains(text), command + said.out());
+        });
+  }
+
+  @Test
+  void theStatusOfShardsIsRead() {
+    var status = shell.type("fuzz", "--status", at("6a13389/night"));
+    var merged = shell.type("fuzz", "--merge", at("6a13389/night"));
+
+    assertEquals("", status.err());
+    assertTrue(status.out().startsWith("8 of 8 runs, 5 failed; shards: 2 ended"), status.out());
+    assertEquals(ExitCode.CHECK_FAILED, merged.exitCode(), merged.err());
+    assertTrue(merged.out().contains("\nheld 3, broken 5"), merged.out());
+  }
+
+  @Test
   void aRunWithAnElectionDiffersButFailsAgainUnderThePapersRules() throws IOException {
-    var replayed = shell.type("replay", at("failed"));
-    Path lock = folder.resolve("failed/run.lock.yaml");
+    var replayed = shell.type("replay", at("70f2199/failed"));
+    Path lock = folder.resolve("70f2199/failed/run.lock.yaml");
     Files.writeString(lock, Files.readString(lock) + "settings: {election-rules: paper}\n");
     var ran = shell.type("run", lock.toString());
 
@@ -111,12 +211,12 @@ class OlderFilesTest {
   /** The recorded hash stands for a version that behaves otherwise. */
   @Test
   void aRunThatIsAnotherByNowIsSaidToBeOne() throws IOException {
-    Path lock = folder.resolve("run/run.lock.yaml");
+    Path lock = folder.resolve("70f2199/run/run.lock.yaml");
     Files.writeString(
         lock, Files.readString(lock).replaceFirst("(# hash: +)[0-9a-f]+", "$10123456789abcdef"));
 
-    var replayed = shell.type("replay", at("run"));
-    var report = shell.type("report", at("run"), "-o", at("page.html"));
+    var replayed = shell.type("replay", at("70f2199/run"));
+    var report = shell.type("report", at("70f2199/run"), "-o", at("page.html"));
 
     assertEquals(ExitCode.REPLAY_DIFFERED, replayed.exitCode());
     assertTrue(replayed.out().startsWith("recorded by another version: "), replayed.out());
@@ -127,25 +227,28 @@ class OlderFilesTest {
             .contains("The new run differs from the recording"));
   }
 
-  @Test
-  void aKilledCampaignIsResumed() throws IOException {
-    String scenario = at("second.yaml");
+  @ParameterizedTest
+  @ValueSource(strings = {"70f2199", "6a13389"})
+  void aKilledCampaignIsResumed(String commit) throws IOException {
+    String killed = at(commit + "/killed");
 
-    var said = shell.type("fuzz", scenario, "--out", at("killed"), "--resume");
-    var merged = shell.type("fuzz", "--merge", at("killed"));
+    var said = shell.type("fuzz", at(commit + "/second.yaml"), "--out", killed, "--resume");
+    var merged = shell.type("fuzz", "--merge", killed);
 
     assertEquals(ExitCode.CHECK_FAILED, said.exitCode(), said.err());
     assertEquals("", said.err());
-    assertTrue(said.out().contains("including 3 earlier runs: held 4, broken 4"), said.out());
-    assertTrue(
-        said.out().contains("runs by build: 3 by swarmsim 0.1.0-SNAPSHOT; 5 by "), said.out());
-    assertEquals(10, Files.readAllLines(Path.of(at("killed"), "results.jsonl")).size());
-    assertTrue(merged.out().contains("\nheld 4, broken 4"), merged.out());
+    Matcher counts =
+        Pattern.compile("including 3 earlier runs: (held (\\d), broken (\\d))").matcher(said.out());
+    assertTrue(counts.find(), said.out());
+    assertEquals(8, Integer.parseInt(counts.group(2)) + Integer.parseInt(counts.group(3)));
+    assertTrue(said.out().contains("3 by swarmsim 0.1.0"), said.out());
+    assertEquals(10, Files.readAllLines(Path.of(killed, "results.jsonl")).size());
+    assertTrue(merged.out().contains("\n" + counts.group(1)), merged.out());
   }
 
   @Test
   void theShardsOfACampaignAreMerged() {
-    var said = shell.type("fuzz", "--merge", at("shard0"), at("shard1"));
+    var said = shell.type("fuzz", "--merge", at("70f2199/shard0"), at("70f2199/shard1"));
 
     assertEquals(ExitCode.CHECK_FAILED, said.exitCode(), said.err());
     assertTrue(said.out().contains("\nheld 2, broken 6"), said.out());
@@ -154,10 +257,10 @@ class OlderFilesTest {
 
   @Test
   void resultsWhoseScenarioCannotBeComparedCountOnlyOnDemand() throws IOException {
-    Path scenario = folder.resolve("second.yaml");
+    Path scenario = folder.resolve("70f2199/second.yaml");
     Files.writeString(scenario, Files.readString(scenario).replace("After the", "When the"));
     String[] resume = {
-      "fuzz", scenario.toString(), "--out", at("killed"), "--resume", "--seeds", "0..2"
+      "fuzz", scenario.toString(), "--out", at("70f2199/killed"), "--resume", "--seeds", "0..2"
     };
 
     var refused = shell.type(resume);

@@ -16,13 +16,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Served swarms that commit 70f2199 recorded come back whole, in this build and in builds that
+ * Served swarms that earlier commits recorded come back whole, in this build and in builds that
  * behave otherwise.
  */
 class RecordedSessionsTest {
-  private static final Path RECORDED = Path.of("src/test/resources/recorded/session-70f2199");
+  private static final Path RECORDED = Path.of("src/test/resources/recorded");
 
-  private static final List<String> SESSIONS = List.of("shop", "killed", "joined");
+  private static final List<String> SESSIONS =
+      List.of("70f2199/shop", "70f2199/killed", "70f2199/joined", "6a13389/session");
 
   private static final Change OTHER_DELAY =
       new Change(
@@ -104,6 +105,6 @@ class RecordedSessionsTest {
   }
 
   private static String journal(String session) {
-    return RECORDED.resolve(session + ".jsonl").toString();
+    return RECORDED.resolve("session-" + session + ".jsonl").toString();
   }
 }
