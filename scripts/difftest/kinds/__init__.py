@@ -1,0 +1,1 @@
+"""The kinds of work. The parent package says what each module has."""
