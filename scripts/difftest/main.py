@@ -15,6 +15,7 @@ from .shrink import shrink
 from .swarm import Swarm, served_like
 
 KINDS = [
+    "service",
     "network",
     "volume",
 ]

@@ -6,6 +6,7 @@ import re
 import subprocess
 import tempfile
 import time
+from datetime import datetime
 from pathlib import Path
 
 from .engine import Engine, Failure
@@ -56,6 +57,13 @@ class Swarm:
             return TIME.sub("<time>", ID.sub("<id>", text))
 
         return map_texts(observation, neutral)
+
+    def seconds(self):
+        """Returns the swarm's clock. Only differences have a meaning."""
+        if self.speed == 1:
+            return time.monotonic()
+        whole, fraction = re.match(r"([^.Z]+)(\.\d+|)", self.manager.get("/info")["SystemTime"]).groups()
+        return datetime.fromisoformat(whole).timestamp() + float(fraction or 0)
 
     def wait(self, condition, seconds=30):
         """Polls until the condition is truthy or the swarm's clock has advanced that far; returns its last value."""
