@@ -33,7 +33,7 @@ final class LogOperations {
 
   private static CompletableFuture<HttpResponse> ofContainer(EngineCall call) {
     requireStream(call, BAD_REQUEST);
-    return call.node().ask(engine -> LogStream.of(call, engine.lifecycle().find(call.argument())));
+    return call.ask(daemon -> LogStream.of(call, daemon.containers().findLogged(call.argument())));
   }
 
   private static CompletableFuture<HttpResponse> ofService(EngineCall call) {

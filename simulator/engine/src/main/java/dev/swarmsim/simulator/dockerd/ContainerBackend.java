@@ -5,15 +5,16 @@ import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.ContainerJson;
+import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.time.VirtualClock;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +80,15 @@ public final class ContainerBackend {
                     ImageName.of(container.task().getSpec().getContainer().getImage())));
   }
 
+  /** Finds a container whose log is requested, and fails if its log driver keeps none. */
+  public Container findLogged(String reference) {
+    Container container = find(reference);
+    if (!ContainerSettings.of(container).keepsLog()) {
+      throw new EngineException(501, "configured logging driver does not support reading");
+    }
+    return container;
+  }
+
   /** Returns the JSON of {@code docker inspect}. */
   public Map<String, Object> inspect(String reference) {
     Container container = find(reference);
@@ -95,7 +105,7 @@ public final class ContainerBackend {
     ContainerPlan plan = parsed(() -> ContainerCreateJson.read(body, withoutSlash(name)));
     ContainerSpec spec = plan.task().getSpec().getContainer();
     Optional<Image> image = engine.content().image(spec.getImage()).map(LocalImage::image);
-    if (spec.getImage().isEmpty() || image.filter(known -> lacksCommand(spec, known)).isPresent()) {
+    if (spec.getImage().isEmpty()) {
       throw DaemonErrors.invalid("No command specified");
     }
     return engine
@@ -110,12 +120,6 @@ public final class ContainerBackend {
                                     ContainerCreateJson.withImage(body, known.config()),
                                     plan.name())))
                 .orElse(plan));
-  }
-
-  /** An image that is based on a public one may inherit a command that is not known. */
-  private static boolean lacksCommand(ContainerSpec given, Image image) {
-    ContainerSpec spec = image.config().applyTo(given);
-    return spec.getCommandCount() + spec.getArgsCount() == 0 && image.origin().isEmpty();
   }
 
   /** Returns the warnings for a container that was just created. */
@@ -133,17 +137,13 @@ public final class ContainerBackend {
    * @param body the JSON tree of {@code POST /containers/ID/update}
    */
   public CompletableFuture<Void> update(String reference, Map<?, ?> body) {
-    Map<String, Object> host = new LinkedHashMap<>();
-    body.forEach((key, value) -> host.put(String.valueOf(key), value));
-    Object policy = host.remove("RestartPolicy");
-    boolean named =
-        policy instanceof Map<?, ?> map
-            && map.get("Name") instanceof String text
-            && !text.isEmpty();
-    Optional<ContainerPlan.Restart> restart =
-        named ? Optional.of(parsed(() -> ContainerCreateJson.restart(policy))) : Optional.empty();
-    host.values().removeIf(value -> value == null || value.equals(0L) || value.equals(""));
-    return engine.lifecycle().update(reference, restart, host);
+    Map<String, Object> host = parsed(() -> ContainerCreateJson.changes(body));
+    return engine
+        .lifecycle()
+        .update(
+            reference,
+            Optional.ofNullable(host.get("RestartPolicy")).map(ContainerCreateJson::restart),
+            host);
   }
 
   /**
@@ -179,7 +179,7 @@ public final class ContainerBackend {
     try {
       return parser.get();
     } catch (JsonException malformed) {
-      throw DaemonErrors.invalid(malformed.getMessage());
+      throw DaemonErrors.unclassified(malformed.getMessage());
     }
   }
 }

@@ -125,7 +125,7 @@ public record Container(
     return new Container(
         id,
         name,
-        task,
+        withError(""),
         command,
         State.RUNNING,
         createdAtNanos,
@@ -176,6 +176,36 @@ public record Container(
   /** Returns a copy with another plan and that plan's name. */
   public Container with(ContainerPlan other) {
     return changed(other.name(), task, state, health, Optional.of(other), restarts);
+  }
+
+  /** Returns why the latest start failed; empty if it succeeded. */
+  public String startError() {
+    return task.getStatus().getErr();
+  }
+
+  /** Returns a copy whose start has failed. */
+  public Container notStarted(int code, String error) {
+    return new Container(
+        id,
+        name,
+        withError(error),
+        command,
+        state == State.RESTARTING ? State.EXITED : state,
+        createdAtNanos,
+        startedAtNanos,
+        endedAtNanos,
+        code,
+        health,
+        healthLog,
+        oomKilled,
+        own,
+        restarts);
+  }
+
+  private Task withError(String error) {
+    return error.equals(startError())
+        ? task
+        : task.toBuilder().setStatus(task.getStatus().toBuilder().setErr(error)).build();
   }
 
   /** Returns a copy that is waiting to restart. */

@@ -69,6 +69,16 @@ public record ContainerPlan(
     return new ContainerPlan(other, task, networks, restart, autoRemove, config, host);
   }
 
+  /** Returns a copy with another task. */
+  public ContainerPlan with(Task other) {
+    return new ContainerPlan(name, other, networks, restart, autoRemove, config, host);
+  }
+
+  /** Returns a copy with another restart policy and {@code HostConfig}. */
+  public ContainerPlan with(Restart otherRestart, Map<String, Object> otherHost) {
+    return new ContainerPlan(name, task, networks, otherRestart, autoRemove, config, otherHost);
+  }
+
   /** Returns the requested networks as the client named them. */
   public List<String> networkNames() {
     return List.copyOf(networks.keySet());

@@ -4,8 +4,6 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,8 +12,6 @@ import java.util.stream.Stream;
  * was requested, so that this costs nothing until a command shows it.
  */
 public final class ImageDefaults {
-  private static final List<String> MERGED =
-      List.of("Cmd", "Entrypoint", "Env", "Healthcheck", "Labels");
 
   private ImageDefaults() {}
 
@@ -48,20 +44,7 @@ public final class ImageDefaults {
         container.health(),
         container.healthLog(),
         container.oomKilled(),
-        container.own().map(ImageDefaults::withoutMerged),
+        container.own(),
         container.restarts());
-  }
-
-  private static ContainerPlan withoutMerged(ContainerPlan plan) {
-    var config = new LinkedHashMap<>(plan.config());
-    MERGED.forEach(config::remove);
-    return new ContainerPlan(
-        plan.name(),
-        plan.task(),
-        plan.networks(),
-        plan.restart(),
-        plan.autoRemove(),
-        config,
-        plan.host());
   }
 }

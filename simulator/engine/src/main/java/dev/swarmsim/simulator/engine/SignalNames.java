@@ -16,10 +16,13 @@ public final class SignalNames {
 
   /** Returns whether a signal is empty, a number, or a name with or without {@code SIG}. */
   public static boolean isValid(String name) {
+    if (name.isEmpty()) {
+      return true;
+    }
     String upper = name.toUpperCase(Locale.ROOT);
     String bare = upper.startsWith("SIG") ? upper.substring(3) : upper;
-    return bare.isEmpty()
-        || SIGNALS.contains(bare)
-        || bare.matches("[1-9][0-9]?|RT(MIN\\+|MAX-)[0-9]{1,2}");
+    return SIGNALS.contains(bare)
+        || name.matches("[-+]?0*[1-9][0-9]{0,17}")
+        || bare.matches("RTMIN\\+([1-9]|1[0-5])|RTMAX-([1-9]|1[0-4])");
   }
 }

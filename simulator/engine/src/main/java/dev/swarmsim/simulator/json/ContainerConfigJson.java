@@ -1,134 +1,101 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerPlan;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dev.swarmsim.simulator.image.Image;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** JSON of a container's {@code Config} and {@code HostConfig}. */
+/** JSON of a container's {@code Config} and {@code HostConfig}, with the daemon's defaults. */
 final class ContainerConfigJson {
-  private static final int SHORT_ID = 12;
+  private static final long SHARED_MEMORY_BYTES = 64L << 20;
+
+  private static final List<String> MASKED =
+      List.of(
+          "/proc/asound",
+          "/proc/acpi",
+          "/proc/kcore",
+          "/proc/keys",
+          "/proc/latency_stats",
+          "/proc/timer_list",
+          "/proc/timer_stats",
+          "/proc/sched_debug",
+          "/proc/scsi",
+          "/sys/firmware");
+
+  private static final List<String> READ_ONLY =
+      List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
   private ContainerConfigJson() {}
 
-  /**
-   * Returns {@code Config}. For a standalone container, the client's values override the defaults.
-   */
-  static Map<String, Object> config(Container container, Map<String, String> labels) {
-    Map<String, Object> made = made(container, labels);
-    return container.own().map(own -> over(made, own.config())).orElse(made);
-  }
-
-  private static Map<String, Object> over(Map<String, Object> made, Map<String, Object> requested) {
-    Map<String, Object> all = new LinkedHashMap<>(made);
-    requested.forEach(
-        (key, value) -> {
-          boolean unset = value == null || value.equals("");
-          if (!all.containsKey(key) || !unset) {
-            all.put(key, value);
-          }
-        });
-    return all;
-  }
-
-  private static Map<String, Object> made(Container container, Map<String, String> labels) {
+  /** Returns {@code Config}. The container's spec already has the defaults of its image. */
+  static Map<String, Object> config(Container container, Image image) {
     ContainerSpec spec = container.task().getSpec().getContainer();
-    boolean named = !spec.getHostname().isEmpty();
-    Map<String, Object> full = ContainerSpecShapes.CONTAINER.write(spec);
-    return ContainerDefaults.config(
+    JsonView given = ContainerSettings.of(container).config();
+    var ports = new TreeSet<>(given.map("ExposedPorts").keySet());
+    ports.addAll(image.config().ports());
+    Map<String, Object> config = given.copy();
+    config.putAll(
         new JsonObject()
-            .put("Hostname", named ? spec.getHostname() : container.id().substring(0, SHORT_ID))
+            .put(
+                "Hostname",
+                spec.getHostname().isEmpty() ? Image.shortId(container.id()) : spec.getHostname())
             .put("User", spec.getUser())
-            .put("Tty", spec.getTty())
-            .put("OpenStdin", spec.getOpenStdin())
+            .put("ExposedPorts", ImageDocuments.set(List.copyOf(ports)))
             .put("Env", orNull(spec.getEnvList()))
             .put("Cmd", orNull(spec.getArgsList()))
-            .putIfAny("Healthcheck", full.get("Healthcheck"))
-            .put("Image", spec.getImage())
-            .put("WorkingDir", spec.getDir())
-            .put("Entrypoint", orNull(spec.getCommandList()))
-            .put("Labels", labels)
-            .putIfAny("StopSignal", spec.getStopSignal())
+            .put("Healthcheck", ContainerSpecShapes.CONTAINER.write(spec).get("Healthcheck"))
+            .put("Volumes", given.map("Volumes").isEmpty() ? null : given.fields().get("Volumes"))
+            .put("WorkingDir", spec.getDir().isEmpty() ? "" : FileTrees.resolve("/", spec.getDir()))
+            .put("Labels", ContainerJson.labels(container))
+            .put("StopSignal", spec.getStopSignal())
             .build());
+    if (spec.getCommandCount() > 0) {
+      config.put(
+          "Entrypoint", spec.getCommandList().equals(List.of("")) ? null : spec.getCommandList());
+    } else if (!given.texts("Entrypoint").isEmpty()) {
+      config.remove("Entrypoint");
+    }
+    return ContainerTypes.CONFIG.read(config);
   }
 
-  /**
-   * Returns {@code HostConfig}. For a standalone container, the client's values override the
-   * defaults.
-   */
+  /** Returns {@code HostConfig} (moby, {@code adaptContainerSettings}). */
   static Map<String, Object> host(Container container) {
-    Map<String, Object> granted = granted(container.task().getSpec());
-    if (container.own().isEmpty()) {
-      return granted;
+    ContainerSettings settings = ContainerSettings.of(container);
+    JsonView given = settings.host();
+    Map<String, Object> host = given.copy();
+    host.put("LogConfig", Map.of("Type", settings.logDriver(), "Config", settings.logOptions()));
+    Map.of(
+            "NetworkMode",
+            "default",
+            "CgroupnsMode",
+            "host",
+            "IpcMode",
+            "private",
+            "Runtime",
+            "runc")
+        .forEach(
+            (key, usual) -> host.put(key, given.text(key).isEmpty() ? usual : given.text(key)));
+    if (given.number("ShmSize") == 0) {
+      host.put("ShmSize", SHARED_MEMORY_BYTES);
     }
-    ContainerPlan own = container.own().get();
-    Map<String, Object> all = over(granted, own.host());
-    all.put("RestartPolicy", policy(own.restart()));
-    all.put("AutoRemove", own.autoRemove());
-    return all;
-  }
-
-  private static Map<String, Object> policy(ContainerPlan.Restart restart) {
-    return new JsonObject()
-        .put("Name", ContainerCreateJson.name(restart.when()))
-        .put("MaximumRetryCount", restart.most())
-        .build();
-  }
-
-  private static Map<String, Object> granted(TaskSpec task) {
-    ContainerSpec spec = task.getContainer();
-    Map<String, Object> full = ContainerSpecShapes.CONTAINER.write(spec);
-    long pids = task.getLimits().getPids();
-    var log =
-        new JsonObject()
-            .put("Type", task.hasLogDriver() ? task.getLogDriver().getName() : "json-file")
-            .put("Config", new TreeMap<>(task.getLogDriver().getOptionsMap()));
-    long memory = task.getLimits().getMemoryBytes();
-    return ContainerDefaults.host(
-        new JsonObject()
-            .put("LogConfig", log.build())
-            .put("NetworkMode", "default")
-            .put("CapAdd", orNull(spec.getCapabilityAddList()))
-            .put("CapDrop", orNull(spec.getCapabilityDropList()))
-            .put("Dns", orNull(spec.getDns().getNameserversList()))
-            .put("DnsOptions", orNull(spec.getDns().getOptionsList()))
-            .put("DnsSearch", orNull(spec.getDns().getSearchList()))
-            .put("ExtraHosts", orNull(extraHosts(spec)))
-            .put("GroupAdd", orNull(spec.getGroupsList()))
-            .put("ReadonlyRootfs", spec.getReadOnly())
-            .putIfAny("Sysctls", full.get("Sysctls"))
-            .put("Isolation", full.get("Isolation"))
-            .put("Memory", memory)
-            .put("NanoCpus", task.getLimits().getNanoCpus())
-            .put("MemorySwap", 2 * memory)
-            .put("PidsLimit", pids == 0 ? null : pids)
-            .put("Ulimits", full.getOrDefault("Ulimits", List.of()))
-            .putIfAny("Mounts", full.get("Mounts"))
-            .put("Init", spec.hasInit() ? spec.getInit() : null)
-            .build());
-  }
-
-  /**
-   * Converts hosts from the service format, "address name", to the container format,
-   * "name:address".
-   */
-  private static List<String> extraHosts(ContainerSpec spec) {
-    List<String> hosts = new ArrayList<>();
-    for (String line : spec.getHostsList()) {
-      String[] words = line.strip().split("\\s+", -1);
-      for (int i = 1; i < words.length; i++) {
-        hosts.add(words[i] + ":" + words[0]);
-      }
+    host.put("MemorySwap", ContainerSettings.swapBytes(given));
+    host.remove("MemorySwappiness", -1L);
+    host.remove("CpuPercent", Math.max(0, given.number("CpuPercent")));
+    if (given.number("PidsLimit") <= 0) {
+      host.remove("PidsLimit");
     }
-    return hosts;
+    host.putIfAbsent("OomKillDisable", false);
+    if (!given.flag("Privileged")) {
+      host.putIfAbsent("MaskedPaths", MASKED);
+      host.putIfAbsent("ReadonlyPaths", READ_ONLY);
+    }
+    return ContainerTypes.HOST.read(host);
   }
 
   private static Object orNull(List<String> words) {
-    return words.isEmpty() ? null : List.copyOf(words);
+    return words.isEmpty() ? null : words;
   }
 }

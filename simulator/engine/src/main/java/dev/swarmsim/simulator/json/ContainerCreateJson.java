@@ -8,125 +8,114 @@ import dev.swarmsim.simulator.image.ImageConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Parses {@code POST /containers/create}. Simulated settings go into the task and the restart
- * policy; the whole request is also kept for inspect.
+ * policy; all known fields are also kept, as {@link ContainerTypes} decodes them.
  */
 public final class ContainerCreateJson {
-  private static final String STRUCT = "ContainerConfigWrapper";
-  private static final String HOST = "HostConfig";
-  private static final String NETWORKING = "NetworkingConfig";
+
+  private static final String UPDATABLE =
+      "BlkioWeight|Cpu(Shares|Period|Quota|setCpus|setMems)|NanoCpus|Memory(Swap|Reservation)?"
+          + "|KernelMemory|PidsLimit|RestartPolicy";
 
   private ContainerCreateJson() {}
 
   /**
-   * Parses a request body.
+   * Parses a request body. Values are validated later, when the container is created.
    *
    * @param name without a leading slash; empty to generate one
-   * @throws JsonException if the body is invalid
+   * @throws JsonException if a field has the wrong type
    */
   public static ContainerPlan read(Object body, String name) {
-    JsonFields fields = JsonFields.root(STRUCT, body);
-    JsonFields host = object(fields, HOST);
-    Map<String, Object> config = map(body);
-    Map<String, Object> hostMap = map(value(config, HOST));
-    config.keySet().removeIf(key -> key.equalsIgnoreCase(HOST));
-    Map<String, Object> networking = map(value(config, NETWORKING));
-    config.keySet().removeIf(key -> key.equalsIgnoreCase(NETWORKING));
+    Map<String, Object> config = ContainerTypes.CONFIG.read(body);
+    var request = new JsonView(ContainerTypes.REQUEST.read(body));
+    JsonView host = request.object("HostConfig");
+
     return new ContainerPlan(
         name,
-        task(fields, host),
-        networks(hostMap, networking),
-        restart(object(host, "RestartPolicy")),
-        host.flag("AutoRemove").orElse(false),
+        task(new ContainerSettings(new JsonView(config), host)),
+        networks(host, request.object("NetworkingConfig").object("EndpointsConfig")),
+        restart(host.object("RestartPolicy").fields()),
+        host.flag("AutoRemove"),
         config,
-        hostMap);
+        host.copy());
   }
 
   /**
-   * Reads a restart policy, {@code {"Name": "on-failure", "MaximumRetryCount": 3}}.
+   * Parses the body of an update into the fields that it changes: those that are not zero.
    *
-   * @throws JsonException if there is no such policy
+   * @throws JsonException if a field has the wrong type
    */
-  public static ContainerPlan.Restart restart(Object policy) {
-    return restart(JsonFields.root("RestartPolicy", policy));
+  public static Map<String, Object> changes(Object body) {
+    Map<String, Object> host = ContainerTypes.HOST.read(body);
+    Map<String, Object> zero = ContainerTypes.HOST.read(null);
+    host.entrySet()
+        .removeIf(
+            field ->
+                !field.getKey().matches(UPDATABLE)
+                    || Objects.equals(field.getValue(), zero.get(field.getKey())));
+    if (JsonView.of(host.get("RestartPolicy")).text("Name").isEmpty()) {
+      host.remove("RestartPolicy");
+    }
+    return host;
   }
 
-  private static ContainerPlan.Restart restart(JsonFields policy) {
-    int maxRetries = policy.number("MaximumRetryCount", "int").orElse(0L).intValue();
-    String name = policy.text("Name").orElse("");
-    return switch (name) {
-      case "", "no" -> ContainerPlan.Restart.NO;
+  /** Reads a restart policy, {@code {"Name": "on-failure", "MaximumRetryCount": 3}}. */
+  public static ContainerPlan.Restart restart(Object json) {
+    JsonView policy = JsonView.of(json);
+    return switch (policy.text("Name")) {
       case "on-failure" ->
-          new ContainerPlan.Restart(ContainerPlan.Restart.When.ON_FAILURE, maxRetries);
+          new ContainerPlan.Restart(
+              ContainerPlan.Restart.When.ON_FAILURE, (int) policy.number("MaximumRetryCount"));
       case "always" -> new ContainerPlan.Restart(ContainerPlan.Restart.When.ALWAYS, 0);
       case "unless-stopped" ->
           new ContainerPlan.Restart(ContainerPlan.Restart.When.UNLESS_STOPPED, 0);
-      default -> throw new JsonException("invalid restart policy '" + name + "'");
+      default -> ContainerPlan.Restart.NO;
     };
   }
 
-  private static JsonFields object(JsonFields in, String name) {
-    return in.object(name, name).orElseGet(() -> JsonFields.root(name, null));
-  }
-
-  private static Object value(Map<String, Object> map, String key) {
-    return map.entrySet().stream()
-        .filter(entry -> entry.getKey().equalsIgnoreCase(key) && entry.getValue() != null)
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse(Map.of());
-  }
-
-  private static Map<String, Object> map(Object tree) {
-    Map<String, Object> map = new LinkedHashMap<>();
-    if (tree instanceof Map<?, ?> given) {
-      given.forEach((key, value) -> map.put(String.valueOf(key), value));
-    }
-    return map;
-  }
-
   /** Returns the network of {@code NetworkMode}, followed by those of {@code EndpointsConfig}. */
-  private static Map<String, Object> networks(
-      Map<String, Object> host, Map<String, Object> networking) {
-    String mode = String.valueOf(host.getOrDefault("NetworkMode", "default"));
-    String first = mode.isEmpty() || mode.equals("default") ? "bridge" : mode;
-    Map<String, Object> endpoints = map(value(networking, "EndpointsConfig"));
+  private static Map<String, Object> networks(JsonView host, JsonView endpoints) {
     Map<String, Object> networks = new LinkedHashMap<>();
-    networks.put(first, endpoints.getOrDefault(first, Map.of()));
-    endpoints.forEach(
-        (name, endpoint) -> {
-          if (!name.equals("default")) {
-            networks.putIfAbsent(name, endpoint);
-          }
-        });
+    networks.put(networkName(host.text("NetworkMode")), Map.of());
+    endpoints.copy().forEach((name, endpoint) -> networks.put(networkName(name), endpoint));
     return networks;
   }
 
-  private static Task task(JsonFields fields, JsonFields host) {
+  private static String networkName(String mode) {
+    return mode.isEmpty() || mode.equals("default") ? "bridge" : mode;
+  }
+
+  private static Task task(ContainerSettings settings) {
+    JsonView config = settings.config();
+    JsonView host = settings.host();
     Task.Builder task = Task.newBuilder();
     ContainerSpec.Builder spec =
-        task.getSpecBuilder().setContainer(process(fields)).getContainerBuilder();
-    spec.setImage(fields.text("Image").orElse(""))
-        .setHostname(fields.text("Hostname").orElse(""))
-        .setTty(fields.flag("Tty").orElse(false))
-        .setOpenStdin(fields.flag("OpenStdin").orElse(false))
-        .setReadOnly(host.flag("ReadonlyRootfs").orElse(false))
+        task.getSpecBuilder()
+            .setContainer(process(JsonFields.root("Config", config.fields())))
+            .getContainerBuilder();
+    spec.setImage(config.text("Image"))
+        .setHostname(config.text("Hostname"))
+        .setTty(config.flag("Tty"))
+        .setOpenStdin(config.flag("OpenStdin"))
+        .setReadOnly(host.flag("ReadonlyRootfs"))
         .addAllCapabilityAdd(host.texts("CapAdd"))
         .addAllCapabilityDrop(host.texts("CapDrop"));
-    fields
-        .number("StopTimeout", "int")
-        .ifPresent(s -> spec.setStopGracePeriod(TimeUnit.SECONDS.toNanos(s)));
-    host.flag("Init").ifPresent(spec::setInit);
-
-    ContainerMountParser.addTo(spec, fields, host);
+    if (config.has("StopTimeout")) {
+      spec.setStopGracePeriod(TimeUnit.SECONDS.toNanos(config.number("StopTimeout")));
+    }
+    if (host.has("Init")) {
+      spec.setInit(host.flag("Init"));
+    }
+    ContainerMountParser.addTo(spec, settings);
     task.getSpecBuilder()
         .getLimitsBuilder()
-        .setMemoryBytes(host.number("Memory", "int64").orElse(0L))
-        .setNanoCpus(host.number("NanoCpus", "int64").orElse(0L));
-    task.getEndpointBuilder().getSpecBuilder().addAllPorts(PortBindingParser.read(fields, host));
+        .setMemoryBytes(host.number("Memory"))
+        .setNanoCpus(host.number("NanoCpus"));
+    task.getEndpointBuilder().getSpecBuilder().addAllPorts(PortBindingParser.read(settings));
     return task.build();
   }
 
@@ -149,7 +138,7 @@ public final class ContainerCreateJson {
   public static Object withImage(Object body, ImageConfig image) {
     ImageConfig all =
         ImageDocuments.readConfig(body).plusPorts(image.ports()).plusVolumes(image.volumes());
-    Map<String, Object> config = map(body);
+    Map<String, Object> config = JsonView.of(body).copy();
     config.putAll(
         new JsonObject()
             .putIfAny("ExposedPorts", ImageDocuments.set(all.ports()))
@@ -172,15 +161,5 @@ public final class ContainerCreateJson {
         .setStartInterval(from.number("StartInterval", "time.Duration").orElse(0L))
         .setRetries(from.number("Retries", "int").orElse(0L))
         .build();
-  }
-
-  /** Returns the API's name for a restart policy. */
-  static String name(ContainerPlan.Restart.When when) {
-    return switch (when) {
-      case NO -> "no";
-      case ON_FAILURE -> "on-failure";
-      case ALWAYS -> "always";
-      case UNLESS_STOPPED -> "unless-stopped";
-    };
   }
 }

@@ -52,10 +52,7 @@ public final class ContainerJson {
 
   /** Returns the details shown by inspect. */
   public static Map<String, Object> inspected(Container container, Image image) {
-    Map<String, Object> config = ContainerConfigJson.config(container, labels(container));
-    if (!image.config().ports().isEmpty()) {
-      config.putIfAbsent("ExposedPorts", ImageDocuments.set(image.config().ports()));
-    }
+
     List<String> words = new ArrayList<>(spec(container).getCommandList());
     words.addAll(spec(container).getArgsList());
     return new JsonObject()
@@ -80,7 +77,7 @@ public final class ContainerJson {
         .put("HostConfig", ContainerConfigJson.host(container))
         .put("GraphDriver", layers(container, image))
         .put("Mounts", ContainerMounts.of(container))
-        .put("Config", config)
+        .put("Config", ContainerConfigJson.config(container, image))
         .put("NetworkSettings", ContainerNetworkJson.settings(container))
         .build();
   }
@@ -105,14 +102,23 @@ public final class ContainerJson {
         .toList();
   }
 
+  /** Returns where the host has the container's root file system. */
+  public static String rootPath(Container container) {
+    return layer(container) + "/merged";
+  }
+
+  private static String layer(Container container) {
+    return LAYERS + new StringBuilder(container.id()).reverse();
+  }
+
   /** Returns the storage driver's directories. */
   private static Map<String, Object> layers(Container container, Image content) {
-    String layer = LAYERS + new StringBuilder(container.id()).reverse();
+    String layer = layer(container);
     String image = LAYERS + Image.hex(content.id());
     Map<String, Object> data =
         new JsonObject()
             .put("LowerDir", layer + "-init/diff:" + image + "/diff")
-            .put("MergedDir", layer + "/merged")
+            .put("MergedDir", rootPath(container))
             .put("UpperDir", layer + "/diff")
             .put("WorkDir", layer + "/work")
             .build();
@@ -127,12 +133,9 @@ public final class ContainerJson {
     return container.task().getSpec().getContainer();
   }
 
-  private static Object networkMode(Container container) {
-    return container
-        .own()
-        .map(own -> own.host().get("NetworkMode"))
-        .filter(mode -> !"".equals(mode))
-        .orElse("default");
+  private static String networkMode(Container container) {
+    String mode = ContainerSettings.of(container).host().text("NetworkMode");
+    return mode.isEmpty() ? "default" : mode;
   }
 
   private static long created(Container container) {
@@ -187,7 +190,7 @@ public final class ContainerJson {
         .put("Dead", false)
         .put("Pid", runs ? pid(container) : 0)
         .put("ExitCode", container.exitCode())
-        .put("Error", "")
+        .put("Error", container.startError())
         .put("StartedAt", timestamp(container.startedAtNanos()))
         .put("FinishedAt", timestamp(container.endedAtNanos()))
         .putIfAny("Health", healthLog(container))

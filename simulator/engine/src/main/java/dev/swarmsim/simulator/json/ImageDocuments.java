@@ -79,7 +79,10 @@ public final class ImageDocuments {
 
   static Map<String, Object> config(ImageConfig config) {
     ContainerSpec spec = config.process();
-    return ContainerDefaults.config(
+    Map<String, Object> json = ContainerTypes.CONFIG.read(Map.of());
+    // The order of the keys is part of the id of an image.
+    json.remove("Labels");
+    json.putAll(
         new JsonObject()
             .put("User", spec.getUser())
             .putIfAny("ExposedPorts", set(config.ports()))
@@ -94,6 +97,7 @@ public final class ImageDocuments {
             .putIfAny("StopSignal", spec.getStopSignal())
             .putIfAny("Shell", config.shell())
             .build());
+    return json;
   }
 
   /** Returns a set as Go writes it: an object with empty values. */

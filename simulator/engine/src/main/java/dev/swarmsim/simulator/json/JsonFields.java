@@ -168,7 +168,7 @@ final class JsonFields {
             .formatted(found, struct, path + name, type));
   }
 
-  private static String kind(Object value) {
+  static String kind(Object value) {
     return switch (value) {
       case String ignored -> "string";
       case Boolean ignored -> "bool";

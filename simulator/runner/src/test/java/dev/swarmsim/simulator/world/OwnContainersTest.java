@@ -227,7 +227,8 @@ class OwnContainersTest {
 
   @Test
   void aPortOfTheHostServesOneContainer() {
-    String ports = ",'HostConfig':{'PortBindings':{'80/tcp':[{'HostPort':'PORT'}]}}";
+    String ports =
+        ",'ExposedPorts':{'80/tcp':{}},'HostConfig':{'PortBindings':{'80/tcp':[{'HostPort':'PORT'}]}}";
     run("one", SLEEPER.replace("HOST", ports.replace("PORT", "8080")));
     String id =
         got(

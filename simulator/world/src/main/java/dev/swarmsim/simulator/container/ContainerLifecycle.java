@@ -4,9 +4,11 @@ import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.HealthLog;
@@ -50,6 +52,7 @@ public final class ContainerLifecycle {
   private final List<CompletableFuture<Integer>> awaitEnd = new ArrayList<>();
   private Optional<Container> container = Optional.empty();
   private Optional<HealthProbe> probe = Optional.empty();
+  private Optional<EngineException> startError = Optional.empty();
   private Runnable changed = () -> {};
 
   /** Numbers of active faults that fail the health check and that hang the process. */
@@ -168,7 +171,24 @@ public final class ContainerLifecycle {
       return;
     }
     setStarting(true);
-    startup.start(this::started, () -> setStarting(false));
+    startup.start(
+        () ->
+            StartChecks.run(
+                container.orElseThrow(), program().image(), () -> files().all(), host.plan()),
+        this::started,
+        this::startFailed);
+  }
+
+  /** Records why the container did not start. */
+  public void startFailed(EngineException error) {
+    startError = Optional.of(error);
+    edit(known -> known.notStarted(StartChecks.exitCode(error), error.getMessage()));
+    setStarting(false);
+  }
+
+  /** Returns the error of the latest start that failed. */
+  public Optional<EngineException> startError() {
+    return startError;
   }
 
   private void started() {
@@ -226,13 +246,16 @@ public final class ContainerLifecycle {
   private Optional<PlannedExit> planExit() {
     long start = container.orElseThrow().startedAtNanos();
     return PlannedExit.of(
-        behaviour, task.getSpec(), processes::exit, start, host.plan(), random.apply("exit"));
+        behaviour,
+        container.orElseThrow().task().getSpec(),
+        processes::exit,
+        start,
+        host.plan(),
+        random.apply("exit"));
   }
 
-  /**
-   * Recomputes the exit time, because the command may have been waiting for a file or for input.
-   */
-  private void rescheduleExit() {
+  /** Recomputes the exit time after a change of the memory limit, of a file, or of the input. */
+  public void rescheduleExit() {
     if (!stopping && processes.running()) {
       exitTimer.reschedule(planExit(), processes.ageNanos());
     }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.catalog.PublicImage;
+import dev.swarmsim.simulator.container.settings.CreateChecks;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineException;
@@ -41,6 +42,7 @@ record ContainerStartup(
   private static final long CREATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int ID_DIGITS = 64;
+  private static final String START_FAILED = "starting container failed: ";
 
   private static final String NOT_RUNNABLE =
       "failed to create shim task: OCI runtime create failed: runc create failed: "
@@ -53,9 +55,13 @@ record ContainerStartup(
    * @param made receives the new container
    */
   void create(String command, BiConsumer<Container, Image> made) {
-    Optional<String> error = CreateChecks.validate(task, host.plan());
-    if (error.isPresent()) {
-      timer.after(host.slowed(CREATE_NANOS), () -> reject(error.get()));
+    // The Engine has checked a standalone container before it created its volumes.
+    Optional<CreateChecks> checks =
+        standalone.isPresent() ? Optional.empty() : Optional.of(CreateChecks.of(task, host.plan()));
+    try {
+      checks.ifPresent(CreateChecks::beforeImage);
+    } catch (EngineException invalid) {
+      timer.after(host.slowed(CREATE_NANOS), () -> reject(invalid.getMessage()));
       return;
     }
     long readyNanos;
@@ -84,7 +90,7 @@ record ContainerStartup(
             image
                 .get()
                 .ifPresentOrElse(
-                    found -> make(command, container -> made.accept(container, found)),
+                    found -> make(command, checks, found, made),
                     () ->
                         reject(
                             behaviour
@@ -129,12 +135,22 @@ record ContainerStartup(
     return localImage();
   }
 
-  private void make(String command, Consumer<Container> made) {
+  private void make(
+      String command,
+      Optional<CreateChecks> checks,
+      Image image,
+      BiConsumer<Container, Image> made) {
+    try {
+      checks.ifPresent(remaining -> remaining.withImage(image));
+    } catch (EngineException invalid) {
+      reject(invalid.getMessage());
+      return;
+    }
     Behaviour.Failure failure = behaviour.creation();
     if (failure.happens(host.nowNanos(), random.apply("create"))) {
       reject(failure.error().orElse("Error response from daemon: no space left on device"));
     } else {
-      made.accept(container(newId(), command, host.nowNanos()));
+      made.accept(container(newId(), command, host.nowNanos()), image);
     }
   }
 
@@ -185,21 +201,28 @@ record ContainerStartup(
   /**
    * Starts the container.
    *
+   * @param checks throws an {@link EngineException} if the container's settings prevent the start
    * @param started called once its process is running
    * @param failed called before a failure is reported
    */
-  void start(Runnable started, Runnable failed) {
+  void start(Runnable checks, Runnable started, Consumer<EngineException> failed) {
     timer.after(
         host.slowed(behaviour.start().draw(random.apply("start"))),
         () -> {
-          Behaviour.Failure failure = behaviour.starting();
-          if (failure.happens(host.nowNanos(), random.apply("start-fails"))) {
-            String reason = "starting container failed: " + failure.error().orElse(NOT_RUNNABLE);
-            failed.run();
-            host.notifyAgent(new ContainerEvent.Failed(task.getId(), reason));
-          } else {
-            started.run();
+          try {
+            checks.run();
+            Behaviour.Failure failure = behaviour.starting();
+            if (failure.happens(host.nowNanos(), random.apply("start-fails"))) {
+              String prefix = standalone.isPresent() ? START_FAILED : "";
+              throw new EngineException(400, prefix + failure.error().orElse(NOT_RUNNABLE));
+            }
+          } catch (EngineException error) {
+            failed.accept(error);
+            host.notifyAgent(
+                new ContainerEvent.Failed(task.getId(), START_FAILED + error.getMessage()));
+            return;
           }
+          started.run();
         });
   }
 }

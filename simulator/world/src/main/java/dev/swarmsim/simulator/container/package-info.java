@@ -5,8 +5,8 @@
  * scenario's {@link dev.swarmsim.simulator.scenario.Behaviour}.
  *
  * <ul>
- *   <li>{@link ContainerStartup}, {@link CreateChecks}, {@link ImageStore}: pull, create and start,
- *       and how they fail.
+ *   <li>{@link ContainerStartup}, {@link ImageStore}: pull, create and start, and how they fail.
+ *       The checks of settings are in {@code container.settings}.
  *   <li>{@link ImageProgram}: what a container of an image runs. {@link BuildShell}: RUN
  *       instructions. {@link ContainerFiles}: files for cp and commit.
  *   <li>{@link RegistryDirectory}: which images need a push. {@link RegistryAccess} and {@link

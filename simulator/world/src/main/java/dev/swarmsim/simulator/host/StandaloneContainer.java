@@ -87,6 +87,7 @@ public final class StandaloneContainer implements HostContainer {
     try {
       listener.allocateEndpoints(this);
     } catch (EngineException unavailable) {
+      lifecycle.startFailed(unavailable);
       startFailed(unavailable);
       return starting;
     }
@@ -102,9 +103,6 @@ public final class StandaloneContainer implements HostContainer {
    * A failed start is not retried, whatever the restart policy (moby, {@code daemon/monitor.go}).
    */
   private void startFailed(EngineException error) {
-    if (container().state() == Container.State.RESTARTING) {
-      lifecycle.edit(known -> known.with(Container.State.EXITED));
-    }
     starting.completeExceptionally(error);
     if (plan().autoRemove()) {
       autoRemove();
@@ -168,8 +166,7 @@ public final class StandaloneContainer implements HostContainer {
       }
       case ContainerEvent.PrepareFailed failed ->
           created.completeExceptionally(new EngineException(BAD_REQUEST, failed.reason()));
-      case ContainerEvent.Failed failed ->
-          startFailed(new EngineException(BAD_REQUEST, failed.reason()));
+      case ContainerEvent.Failed failed -> startFailed(lifecycle.startError().orElseThrow());
       case ContainerEvent.Started healthy -> {
         // A start waits for the process, not for the health check.
       }

@@ -73,7 +73,10 @@ final class ContainerLifecycleTest {
                 ContainerSpec.newBuilder()
                     .setImage("nginx")
                     .addMounts(
-                        Mount.newBuilder().setType(Mount.Type.BIND).setSource("/no/such/dir")));
+                        Mount.newBuilder()
+                            .setType(Mount.Type.BIND)
+                            .setSource("/no/such/dir")
+                            .setTarget("/data")));
 
     life("a", spec, Behaviours.plain()).prepare("");
     ground.runFor(SECOND);

@@ -34,6 +34,13 @@ final class ContainerUpdateCommand extends EachContainerCommand {
       description = "CPU limit.")
   private Long nanoCpus;
 
+  @Option(
+      names = "--memory-swap",
+      paramLabel = "BYTES",
+      converter = Converters.SwapBytes.class,
+      description = "Limit of memory and swap together; -1 for none.")
+  private Long swapBytes;
+
   @Override
   public void check() {
     if (given().isEmpty()) {
@@ -46,6 +53,7 @@ final class ContainerUpdateCommand extends EachContainerCommand {
     var body =
         new JsonObject()
             .put("Memory", memoryBytes)
+            .put("MemorySwap", swapBytes)
             .put("NanoCpus", nanoCpus)
             .put("RestartPolicy", RestartFlag.json(restart));
     return context.daemon().containers().update(reference, body.build());

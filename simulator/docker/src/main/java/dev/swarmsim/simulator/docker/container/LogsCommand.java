@@ -31,7 +31,7 @@ final class LogsCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    String id = context.daemon().containers().find(arguments().getFirst()).id();
+    String id = context.daemon().containers().findLogged(arguments().getFirst()).id();
     var engine = context.engine();
     LogFilter filter = options.filter(context, until);
     options.printMatching(context, engine.logs(id), "", filter);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -136,6 +137,12 @@ final class StandaloneOptions {
       description = "Container that it can reach by name.")
   private List<String> links = new ArrayList<>();
 
+  @Option(names = "--log-driver", paramLabel = "DRIVER", description = "Log driver.")
+  private String logDriver = "";
+
+  @Option(names = "--log-opt", paramLabel = "NAME=VALUE", description = "Option of the log driver.")
+  private List<String> logOptions = new ArrayList<>();
+
   String name() {
     return name;
   }
@@ -165,7 +172,7 @@ final class StandaloneOptions {
             .putIfAny(
                 "ExposedPorts",
                 ImageDocuments.set(
-                    exposed.stream()
+                    Stream.concat(exposed.stream(), bindings().keySet().stream())
                         .map(port -> port.contains("/") ? port : port + "/tcp")
                         .toList()))
             .put("Tty", tty)
@@ -194,6 +201,7 @@ final class StandaloneOptions {
             .put("PortBindings", bindings())
             .put("RestartPolicy", RestartFlag.json(restart))
             .put("AutoRemove", remove)
+            .put("LogConfig", Map.of("Type", logDriver, "Config", SpecEdits.labels(logOptions)))
             .putIfAny("PublishAllPorts", publishAll)
             .putIfAny("ExtraHosts", List.copyOf(hosts))
             .putIfAny("Links", List.copyOf(links))

@@ -45,6 +45,13 @@ public final class Converters {
     }
   }
 
+  public static final class SwapBytes implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return text.equals("-1") ? -1L : new Bytes().convert(text);
+    }
+  }
+
   public static final class Duration implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {

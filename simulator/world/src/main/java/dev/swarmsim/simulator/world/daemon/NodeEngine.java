@@ -23,6 +23,7 @@ import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.engine.EventLog;
 import dev.swarmsim.simulator.world.engine.NodeContainers;
@@ -272,6 +273,7 @@ final class NodeEngine implements Engine {
             .containers()
             .tasks()
             .of(task.getId())
+            .filter(container -> ContainerSettings.of(container).keepsLog())
             .map(container -> logs(machine, container.id()))
             .orElse(List.of());
       }

@@ -1,6 +1,9 @@
 package dev.swarmsim.simulator.world.engine;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.settings.CreateChecks;
+import dev.swarmsim.simulator.container.settings.UpdateChecks;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -19,6 +22,9 @@ import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.host.StandaloneContainers;
 import dev.swarmsim.simulator.host.TaskContainer;
 import dev.swarmsim.simulator.host.Terminal;
+import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.json.ContainerSettings;
+import dev.swarmsim.simulator.json.JsonView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The Engine's container operations, for standalone containers and those of tasks. */
 public final class NodeContainers implements EngineContainers {
@@ -124,8 +131,10 @@ public final class NodeContainers implements EngineContainers {
             // The name is free again if the earlier creation fails.
             return earlier.handle((id, failure) -> plan).thenCompose(this::create);
           }
+          var checks = CreateChecks.of(named, containers().platform().plan());
+          checks.beforeImage();
+          checks.withImage(image(named.task().getSpec().getContainer().getImage()));
           checkName(named.name());
-          checkImage(named.task().getSpec().getContainer().getImage());
           CompletableFuture<String> created =
               endpoints
                   .planned(named)
@@ -138,7 +147,11 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public List<String> warnings(String reference) {
-    return containers().find(reference).lifecycle().warning().stream().toList();
+    HostContainer found = containers().find(reference);
+    return Stream.concat(
+            CreateChecks.warnings(ContainerSettings.of(found.container())).stream(),
+            found.lifecycle().warning().stream())
+        .toList();
   }
 
   private void checkName(String name) {
@@ -151,10 +164,12 @@ public final class NodeContainers implements EngineContainers {
     }
   }
 
-  private void checkImage(String image) {
-    if (containers().images().find(image, host.nowNanos()).isEmpty()) {
-      throw ContainerRefusals.noSuchImage(ImageName.of(image).tagged());
-    }
+  private Image image(String reference) {
+    return containers()
+        .images()
+        .find(reference, host.nowNanos())
+        .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(reference).tagged()))
+        .image();
   }
 
   @Override
@@ -335,24 +350,25 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> update(
-      String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> host) {
+      String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> changes) {
     return operations.submit(
         () -> {
           StandaloneContainer container = own(reference, "update");
-          ContainerPlan plan = container.container().own().orElseThrow();
+          Container before = container.container();
+          UpdateChecks.run(new JsonView(changes), before, containers().platform().plan());
+          ContainerPlan plan = before.own().orElseThrow();
           var all = new LinkedHashMap<>(plan.host());
-          all.putAll(host);
+          all.put("MemorySwap", ContainerSettings.swapBytes(new JsonView(all)));
+          all.putAll(changes);
+          Task.Builder task = before.task().toBuilder();
+          task.getSpecBuilder()
+              .getLimitsBuilder()
+              .setMemoryBytes(new JsonView(all).number("Memory"))
+              .setNanoCpus(new JsonView(all).number("NanoCpus"));
           container.edit(
               known ->
-                  known.with(
-                      new ContainerPlan(
-                          plan.name(),
-                          plan.task(),
-                          plan.networks(),
-                          restart.orElse(plan.restart()),
-                          plan.autoRemove(),
-                          plan.config(),
-                          all)));
+                  known.with(plan.with(restart.orElse(plan.restart()), all)).with(task.build()));
+          container.lifecycle().rescheduleExit();
           events.publish(container.container(), "update", Map.of());
           return null;
         });

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.container;
+package dev.swarmsim.simulator.container.settings;
 
 import dev.swarmsim.simulator.scenario.HostSetup;
 import java.util.ArrayDeque;

@@ -1,0 +1,74 @@
+package dev.swarmsim.simulator.container.settings;
+
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.json.ContainerSettings;
+import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.json.JsonView;
+import dev.swarmsim.simulator.scenario.NodePlan;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+/**
+ * What dockerd and runc check when a container starts, in their order. Every check throws an {@link
+ * EngineException}, which fails a task.
+ */
+public final class StartChecks {
+  private static final Set<String> IPC_MODES = Set.of("", "none", "private", "shareable", "host");
+
+  private StartChecks() {}
+
+  /**
+   * Checks a container.
+   *
+   * @param files supplies its files, which are needed only if all files of its image are known
+   */
+  public static void run(
+      Container container,
+      Image image,
+      Supplier<SortedMap<String, String>> files,
+      NodePlan machine) {
+    ContainerSettings settings = ContainerSettings.of(container);
+    JsonView host = settings.host();
+    var inImage = new ImageChecks(container, image, files);
+    ResourceChecks.limits(host, machine.host());
+    ResourceChecks.devices(host, machine.host());
+    inImage.user(host.texts("GroupAdd"));
+    if (!IPC_MODES.contains(host.text("IpcMode")) && settings.sharedWith("IpcMode").isEmpty()) {
+      throw Errors.unclassified("Invalid IPC mode: %s", host.text("IpcMode"));
+    }
+    seccompProfile(host);
+    MountChecks.tmpfsOptions(host);
+    LogDrivers.onStart(settings, container, image);
+    KernelChecks.names(settings);
+    ResourceChecks.cgroups(host, container.id());
+    KernelChecks.environment(container.task().getSpec().getContainer().getEnvList());
+    MountChecks.mounting(host, container);
+    KernelChecks.values(settings);
+    inImage.executable();
+  }
+
+  /** Returns the exit code of a container whose start failed with this error. */
+  public static int exitCode(EngineException error) {
+    return Errors.exitCode(error.getMessage());
+  }
+
+  private static void seccompProfile(JsonView host) {
+    String profile = "";
+    for (String option : host.texts("SecurityOpt")) {
+      if (option.startsWith("seccomp")) {
+        profile = option.substring("seccomp=".length());
+      }
+    }
+    if (!profile.isEmpty() && !profile.equals("unconfined") && !host.flag("Privileged")) {
+      try {
+        var unused = Json.parse(profile);
+      } catch (JsonException malformed) {
+        throw Errors.unclassified("Decoding seccomp profile failed: %s", malformed.getMessage());
+      }
+    }
+  }
+}
