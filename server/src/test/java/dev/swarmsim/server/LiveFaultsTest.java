@@ -28,16 +28,30 @@ class LiveFaultsTest {
   }
 
   @Test
-  void aRequestThatFillsTheStackFailsAlone() {
+  void aFilterNeedsNoStackForALongName() {
     try (Served swarm = Served.swarm(1, 0, 0, 20)) {
       swarm.post("m1", "/images/create?fromImage=nginx&tag=1", "");
       swarm.post("m1", "/containers/create?name=" + "a".repeat(10_000), "{\"Image\":\"nginx:1\"}");
       String filters = URLEncoder.encode("{\"name\":[\"(a|b)*$\"]}", StandardCharsets.UTF_8);
 
-      var refused = swarm.get("m1", "/containers/json?all=1&filters=" + filters);
+      var listed = swarm.get("m1", "/containers/json?all=1&filters=" + filters);
 
-      assertEquals(400, refused.statusCode(), refused.body());
-      assertTrue(refused.body().contains("nested too deeply"), refused.body());
+      assertTrue(listed.body().contains("\"Names\":[\"/aaa"), listed.body());
+    }
+  }
+
+  @Test
+  void aTaskThatFillsTheStackFailsAlone() {
+    try (Served swarm = Served.swarm(1, 0, 0, 20)) {
+      var failed =
+          swarm
+              .world()
+              .submit(
+                  stage -> {
+                    throw new StackOverflowError();
+                  });
+
+      assertTrue(failed.handle((result, error) -> error).join() instanceof StackOverflowError);
       assertNull(swarm.world().failure());
       assertEquals(200, swarm.get("m1", "/info").statusCode());
     }

@@ -2,6 +2,7 @@ package dev.swarmsim.server.classroom;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,10 @@ final class SeatWatchdog {
   private final ResourceProbe probe;
   private final LongSupplier clock;
   private final Map<SeatSwarm, SwarmUsage> usages = new HashMap<>();
+
+  /** Threads of stopped swarms that have not ended yet. */
+  private final Set<Thread> ending = new HashSet<>();
+
   private long nextHeapCheckNanos;
 
   private final class SwarmUsage {
@@ -58,6 +63,13 @@ final class SeatWatchdog {
   void check(List<Seat> seats) {
     List<SeatSwarm> swarms =
         seats.stream().map(Seat::swarm).filter(swarm -> swarm.stopReason().isEmpty()).toList();
+    usages.forEach(
+        (swarm, usage) -> {
+          if (!swarms.contains(swarm)) {
+            ending.addAll(usage.cpuNanos.keySet());
+          }
+        });
+    ending.removeIf(thread -> !thread.isAlive());
     usages.keySet().retainAll(Set.copyOf(swarms));
     for (SeatSwarm swarm : swarms) {
       SwarmUsage usage = usages.computeIfAbsent(swarm, unknown -> new SwarmUsage());
@@ -69,7 +81,8 @@ final class SeatWatchdog {
       }
       swarm.stopIfFailed();
     }
-    if (clock.getAsLong() - nextHeapCheckNanos >= 0 && probe.isHeapShort()) {
+    // The memory of a stopped swarm is not released before its threads end.
+    if (ending.isEmpty() && clock.getAsLong() - nextHeapCheckNanos >= 0 && probe.isHeapShort()) {
       nextHeapCheckNanos = clock.getAsLong() + RELEASE_NANOS;
       // The JVM does not know which thread retains an object, only which one allocated it.
       swarms.stream()

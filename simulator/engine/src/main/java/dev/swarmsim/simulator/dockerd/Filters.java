@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.dockerd;
 
+import dev.swarmsim.simulator.bounded.GoRegexp;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
@@ -110,17 +110,20 @@ public final class Filters {
     return values.isEmpty();
   }
 
-  /** Matches values as regular expressions, anywhere in the text. */
+  /** Matches values as regular expressions, anywhere in the text. dockerd skips malformed ones. */
   boolean matchesPattern(String key, String actual) {
-    return matches(key, value -> value.equals(actual) || occursIn(value, actual));
+    return matches(
+        key,
+        value ->
+            value.equals(actual) || compile(value).filter(it -> it.occursIn(actual)).isPresent());
   }
 
-  private static boolean occursIn(String expression, String text) {
+  /** Compiles an expression of a filter; empty if it is malformed. */
+  static Optional<GoRegexp> compile(String expression) {
     try {
-      return Pattern.compile(expression).matcher(text).find();
-    } catch (PatternSyntaxException malformed) {
-      // dockerd skips a value that does not compile.
-      return false;
+      return GoRegexp.compile(expression);
+    } catch (GoRegexp.TooLargeException large) {
+      throw DaemonErrors.invalid("invalid filter: " + large.getMessage());
     }
   }
 

@@ -1,14 +1,18 @@
 package dev.swarmsim.simulator.dockerd;
 
+import dev.swarmsim.simulator.bounded.GoRegexp;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.LocalImage;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Selects images (moby, daemon/images/images.go). */
 public record ImageFilter(Filters filters) {
+  private static final Pattern GLOB_TOKEN = Pattern.compile("(?s)\\[[^]\\[]++]|\\\\?.");
+
   public ImageFilter {
     filters.allowKeys("before", "dangling", "label", "reference", "since");
     filters.allowBooleans("dangling");
@@ -61,8 +65,29 @@ public record ImageFilter(Filters filters) {
         image.containers());
   }
 
+  /** Matches as Go's {@code path.Match} does, with and without the tag. */
   private static boolean matchesGlob(String tag, String glob) {
-    String expression = Pattern.quote(glob).replace("*", "\\E[^/]*\\Q").replace("?", "\\E[^/]\\Q");
-    return tag.matches(expression) || ImageName.of(tag).repository().matches(expression);
+    String expression =
+        GLOB_TOKEN
+            .matcher(glob)
+            .results()
+            .map(token -> translate(token.group()))
+            .collect(Collectors.joining("", "^", "$"));
+    GoRegexp pattern =
+        Filters.compile(expression)
+            .orElseThrow(() -> DaemonErrors.unclassified("syntax error in pattern"));
+    return pattern.occursIn(tag) || pattern.occursIn(ImageName.of(tag).repository());
+  }
+
+  private static String translate(String token) {
+    return switch (token) {
+      case "*" -> "[^/]*";
+      case "?" -> "[^/]";
+      case "[", "\\" -> throw DaemonErrors.unclassified("syntax error in pattern");
+      default ->
+          token.startsWith("[")
+              ? token
+              : GoRegexp.quote(token.substring(token.startsWith("\\") ? 1 : 0));
+    };
   }
 }

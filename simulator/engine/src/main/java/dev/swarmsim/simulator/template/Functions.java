@@ -31,12 +31,16 @@ final class Functions {
     OF_VALUES.put("index", Functions::index);
     OF_VALUES.put("slice", Functions::slice);
     OF_VALUES.put("print", Functions::print);
-    OF_VALUES.put("println", arguments -> joined(all(arguments)) + "\n");
+    OF_VALUES.put("println", arguments -> joined(arguments, all(arguments), " ") + "\n");
     OF_VALUES.put(
         "printf",
-        arguments -> Printf.of(text(arguments, 0), all(arguments).subList(1, arguments.count())));
+        arguments ->
+            Printf.of(
+                text(arguments, 0),
+                all(arguments).subList(1, arguments.count()),
+                arguments.budget()));
     Comparisons.addTo(OF_VALUES);
-    OF_VALUES.put("json", arguments -> json(only(arguments)));
+    OF_VALUES.put("json", arguments -> arguments.budget().counted(json(only(arguments))));
     OF_VALUES.put("lower", arguments -> onlyText(arguments).toLowerCase(Locale.ROOT));
     OF_VALUES.put("upper", arguments -> onlyText(arguments).toUpperCase(Locale.ROOT));
     OF_VALUES.put("title", arguments -> title(onlyText(arguments)));
@@ -77,7 +81,7 @@ final class Functions {
 
   private static int number(Arguments arguments, int index) {
     if (index < arguments.count() && arguments.get(index) instanceof Number number) {
-      return number.intValue();
+      return Math.clamp(number.longValue(), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
     throw arguments.fail("wrong type for value; expected int");
   }
@@ -139,8 +143,10 @@ final class Functions {
 
   /** Looks up a key. A string map returns an empty string for a missing one. */
   private static Object entry(Map<?, ?> map, String key) {
-    boolean texts = map.values().stream().allMatch(String.class::isInstance);
-    return map.containsKey(key) ? map.get(key) : texts ? "" : null;
+    if (map.containsKey(key)) {
+      return map.get(key);
+    }
+    return map.values().stream().allMatch(String.class::isInstance) ? "" : null;
   }
 
   private static Object slice(Arguments arguments) {
@@ -162,14 +168,15 @@ final class Functions {
     Object before = "";
     for (Object value : all(arguments)) {
       text.append(before instanceof String || value instanceof String ? "" : " ");
-      text.append(GoText.of(value));
+      text.append(arguments.format(value));
       before = value;
     }
     return text.toString();
   }
 
-  private static String joined(List<Object> values) {
-    return values.stream().map(GoText::of).collect(Collectors.joining(" "));
+  private static String joined(Arguments arguments, List<?> values, String between) {
+    arguments.budget().spend((long) values.size() * (between.length() + 1));
+    return values.stream().map(arguments::format).collect(Collectors.joining(between));
   }
 
   private static String json(Object value) {
@@ -183,7 +190,20 @@ final class Functions {
 
   private static Object split(Arguments arguments) {
     arguments.expect(2);
-    return List.of(text(arguments, 0).split(Pattern.quote(text(arguments, 1)), -1));
+    String text = text(arguments, 0);
+    String separator = text(arguments, 1);
+    // A search may compare the whole of a long separator at each position.
+    arguments.budget().spend((long) text.length() * (separator.length() / Long.SIZE));
+    var parts = new ArrayList<String>();
+    for (int from = 0; from < text.length() || (from == text.length() && !separator.isEmpty()); ) {
+      arguments.budget().step();
+      int found =
+          separator.isEmpty() ? text.offsetByCodePoints(from, 1) : text.indexOf(separator, from);
+      int to = found < 0 ? text.length() : found;
+      parts.add(text.substring(from, to));
+      from = to + separator.length();
+    }
+    return parts;
   }
 
   private static Object join(Arguments arguments) {
@@ -191,7 +211,7 @@ final class Functions {
     String between = text(arguments, 1);
     return switch (arguments.get(0)) {
       case null -> "";
-      case List<?> list -> list.stream().map(GoText::of).collect(Collectors.joining(between));
+      case List<?> list -> joined(arguments, list, between);
       case Object other ->
           throw arguments.fail(
               "wrong type for value; expected []string; got " + GoText.type(other));
@@ -201,14 +221,25 @@ final class Functions {
   private static Object pad(Arguments arguments) {
     arguments.expect(3);
     String text = text(arguments, 0);
-    return text.isEmpty()
-        ? text
-        : " ".repeat(number(arguments, 1)) + text + " ".repeat(number(arguments, 2));
+    return text.isEmpty() ? text : blanks(arguments, 1) + text + blanks(arguments, 2);
+  }
+
+  private static String blanks(Arguments arguments, int index) {
+    int count = number(arguments, index);
+    if (count < 0) {
+      throw arguments.fail("strings: negative Repeat count");
+    }
+    arguments.budget().spend(count);
+    return " ".repeat(count);
   }
 
   private static Object truncate(Arguments arguments) {
     arguments.expect(2);
     String text = text(arguments, 0);
-    return text.substring(0, Math.min(text.length(), number(arguments, 1)));
+    int length = number(arguments, 1);
+    if (length < 0) {
+      throw arguments.fail("runtime error: slice bounds out of range [:" + length + "]");
+    }
+    return text.substring(0, Math.min(text.length(), length));
   }
 }

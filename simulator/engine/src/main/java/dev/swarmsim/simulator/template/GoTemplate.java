@@ -7,9 +7,12 @@ import java.util.List;
  *
  * <p>Its data are {@link dev.swarmsim.simulator.json.Json} trees and {@link Struct}s. As in docker,
  * a missing map key prints {@code <no value>}, and selecting a field of it is an error.
+ *
+ * <p>All executions share one {@link TemplateBudget}, so parse a template for each use.
  */
 public final class GoTemplate {
   private final List<TemplateNode> pieces;
+  private final TemplateBudget budget = new TemplateBudget();
 
   private GoTemplate(List<TemplateNode> pieces) {
     this.pieces = pieces;
@@ -30,7 +33,7 @@ public final class GoTemplate {
    * @throws TemplateException if evaluation fails
    */
   public String fill(Object data) {
-    return new TemplateExecution(data, Functions.OF_VALUES).text(pieces);
+    return new TemplateExecution(data, Functions.OF_VALUES, budget).text(pieces);
   }
 
   /**
@@ -39,6 +42,6 @@ public final class GoTemplate {
    * @param headings the heading of each field
    */
   public String headings(Struct headings) {
-    return new TemplateExecution(headings, Functions.OF_HEADINGS).text(pieces);
+    return new TemplateExecution(headings, Functions.OF_HEADINGS, budget).text(pieces);
   }
 }

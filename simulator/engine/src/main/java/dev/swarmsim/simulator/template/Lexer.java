@@ -14,7 +14,7 @@ final class Lexer {
           (?<blank>\\s+)|(?<field>\\.[\\p{L}_][\\p{L}\\d_]*)\
           |(?<number>[+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+)(?![\\p{L}_]))|(?<dot>\\.)\
           |(?<variable>\\$[\\p{L}\\d_]*)|(?<word>[\\p{L}_][\\p{L}\\d_]*)\
-          |(?<text>"(?:[^"\\\\\\n]|\\\\.)*")|(?<raw>`[^`]*`)|(?<char>'(?:[^'\\\\]|\\\\.)')\
+          |(?<text>"(?:[^"\\\\\\n]|\\\\.)*+")|(?<raw>`[^`]*`)|(?<char>'(?:[^'\\\\]|\\\\.)')\
           |(?<sign>:=|[()|,=])\
           """);
 
@@ -27,10 +27,10 @@ final class Lexer {
    */
   static List<TemplateToken> tokens(String source, int from, int to) {
     List<TemplateToken> tokens = new ArrayList<>();
-    Matcher matcher = TOKEN.matcher(source).region(from, to);
+    Matcher matcher = TOKEN.matcher(source);
     int at = from;
     while (at < to) {
-      if (!matcher.find() || matcher.start() != at) {
+      if (!matcher.region(at, to).lookingAt()) {
         throw TemplateException.of(line(source, at) + ": " + errorMessage(source, at));
       }
       tokens.add(token(matcher, at));

@@ -5,19 +5,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Go's {@code printf} for the verbs that formats use: {@code %s %v %q %d %t %f %%}. */
 final class Printf {
   private static final Pattern VERB =
-      Pattern.compile("%(?<flags>[-+0 #]*)(?<width>\\d*)(?:\\.(?<places>\\d+))?(?<verb>.)");
+      Pattern.compile("%(?<flags>[-+0 #]*+)(?<width>\\d*+)(?:\\.(?<places>\\d++))?(?<verb>.)");
 
   private Printf() {}
 
-  static String of(String format, List<Object> values) {
+  static String of(String format, List<Object> values, TemplateBudget budget) {
     var text = new StringBuilder();
     Matcher matcher = VERB.matcher(format);
     int used = 0;
     while (matcher.find()) {
+      if (isTooLarge(matcher.group("width")) || isTooLarge(matcher.group("places"))) {
+        // Go gives up on the rest of the format.
+        matcher.appendReplacement(text, "%!(NOVERB)");
+        return text + extras(values, used, budget);
+      }
       String piece = "%";
       if (!matcher.group("verb").equals("%")) {
         piece =
@@ -26,14 +32,25 @@ final class Printf {
                 : "%!" + matcher.group("verb") + "(MISSING)";
         used++;
       }
-      matcher.appendReplacement(text, Matcher.quoteReplacement(piece));
+      matcher.appendReplacement(text, Matcher.quoteReplacement(budget.counted(piece)));
     }
     matcher.appendTail(text);
-    for (Object extra : values.subList(Math.min(used, values.size()), values.size())) {
-      text.append("%!(EXTRA ").append(GoText.type(extra)).append('=');
-      text.append(GoText.of(extra)).append(')');
-    }
-    return text.toString();
+    return text + extras(values, used, budget);
+  }
+
+  /** Go stops reading a number once the digits before the last exceed a million (fmt, parsenum). */
+  private static boolean isTooLarge(String digits) {
+    return digits != null
+        && (digits.length() > 8
+            || (!digits.isEmpty() && Integer.parseInt(digits) / 10 > 1_000_000));
+  }
+
+  private static String extras(List<Object> values, int used, TemplateBudget budget) {
+    return used >= values.size()
+        ? ""
+        : values.subList(used, values.size()).stream()
+            .map(extra -> budget.counted(GoText.type(extra) + "=" + GoText.of(extra)))
+            .collect(Collectors.joining(", ", "%!(EXTRA ", ")"));
   }
 
   private static String written(Matcher matcher, Object value) {

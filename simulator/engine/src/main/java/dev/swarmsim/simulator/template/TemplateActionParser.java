@@ -9,9 +9,12 @@ import java.util.List;
 
 /** Parses one action, the text between a pair of double braces. */
 final class TemplateActionParser {
+  private static final int MAX_NESTING = 100;
+
   private final String source;
   private final List<TemplateToken> tokens;
   private int next;
+  private int nesting;
 
   TemplateActionParser(String source, int from, int to) {
     this.source = source;
@@ -32,6 +35,13 @@ final class TemplateActionParser {
   void end() {
     if (token().kind() != Kind.END) {
       throw fail("unexpected <" + token().text() + "> in end");
+    }
+  }
+
+  /** Rejects blocks or parentheses that nest too deeply for the stack. */
+  void requireNesting(int levels) {
+    if (levels > MAX_NESTING) {
+      throw fail("exceeded swarmsim's limit of " + MAX_NESTING + " nested levels");
     }
   }
 
@@ -143,7 +153,9 @@ final class TemplateActionParser {
       throw fail("unexpected <" + token.text() + "> in operand");
     }
     skipBlanks();
+    requireNesting(++nesting);
     Pipeline inner = variablesAndCalls("parenthesized pipeline");
+    nesting--;
     if (!token().is(")")) {
       throw fail("unclosed left paren");
     }

@@ -4,12 +4,17 @@ import dev.swarmsim.simulator.template.Functions.Function;
 import dev.swarmsim.simulator.template.TemplateNode.Call;
 import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
 import dev.swarmsim.simulator.template.TemplateOperand.Place;
+import java.util.AbstractMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /** One execution of a template. */
 final class TemplateExecution {
@@ -37,14 +42,17 @@ final class TemplateExecution {
   private final StringBuilder text = new StringBuilder();
   private final Deque<Variable> variables = new ArrayDeque<>();
   private final Object data;
+  private final TemplateBudget budget;
 
-  TemplateExecution(Object data, Map<String, Function> functions) {
+  TemplateExecution(Object data, Map<String, Function> functions, TemplateBudget budget) {
     this.data = data;
+    this.budget = budget;
     this.functions = functions;
     variables.push(new Variable("$", data));
   }
 
   String text(List<TemplateNode> pieces) {
+    budget.refill();
     pieces(pieces, data);
     return text.toString();
   }
@@ -63,15 +71,16 @@ final class TemplateExecution {
   }
 
   private Flow piece(TemplateNode piece, Object dot) {
+    budget.step();
     return switch (piece) {
       case TemplateNode.Text(String plain) -> {
-        text.append(plain);
+        text.append(budget.counted(plain));
         yield Flow.PROCEED;
       }
       case TemplateNode.Output(Pipeline pipeline) -> {
         Object value = value(pipeline, dot);
         if (pipeline.variables().isEmpty()) {
-          text.append(GoText.of(value instanceof Absent ? GoText.NO_VALUE : value));
+          text.append(budget.counted(GoText.of(value instanceof Absent ? GoText.NO_VALUE : value)));
         }
         yield Flow.PROCEED;
       }
@@ -93,13 +102,15 @@ final class TemplateExecution {
   }
 
   private Flow loop(TemplateNode.Loop loop, Object dot) {
-    Map<Object, Object> items =
+    Iterator<? extends Map.Entry<?, ?>> items =
         items(present(value(new Pipeline(List.of(), false, loop.items().calls()), dot)));
-    if (items.isEmpty()) {
+    if (!items.hasNext()) {
       return pieces(loop.otherwise(), dot);
     }
     int known = variables.size();
-    for (Map.Entry<Object, Object> item : items.entrySet()) {
+    while (items.hasNext()) {
+      budget.step();
+      Map.Entry<?, ?> item = items.next();
       List<String> names = loop.items().variables();
       if (names.size() == 2) {
         variables.push(new Variable(names.getFirst(), item.getKey()));
@@ -117,24 +128,24 @@ final class TemplateExecution {
   }
 
   /** Returns the elements of a range, by index or key. */
-  private static Map<Object, Object> items(Object value) {
-    Map<Object, Object> items = new TreeMap<>();
-    switch (value) {
-      case null -> {}
-      case List<?> list -> {
-        for (int i = 0; i < list.size(); i++) {
-          items.put((long) i, list.get(i));
-        }
+  private Iterator<? extends Map.Entry<?, ?>> items(Object value) {
+    return switch (value) {
+      case null -> Collections.emptyIterator();
+      case List<?> list -> indexed(list.size(), i -> list.get((int) i));
+      case Map<?, ?> map -> {
+        map.forEach((key, entry) -> budget.step());
+        yield new TreeMap<Object, Object>(map).entrySet().iterator();
       }
-      case Map<?, ?> map -> items.putAll(map);
-      case Long number -> {
-        for (long i = 0; i < number; i++) {
-          items.put(i, i);
-        }
-      }
+      case Long number -> indexed(number, i -> i);
       default -> throw TemplateException.of("1: range can't iterate over " + GoText.of(value));
-    }
-    return items;
+    };
+  }
+
+  private static Iterator<? extends Map.Entry<?, ?>> indexed(
+      long count, LongFunction<Object> item) {
+    return LongStream.range(0, count)
+        .mapToObj(i -> new AbstractMap.SimpleImmutableEntry<>(i, item.apply(i)))
+        .iterator();
   }
 
   private void forget(int known) {
@@ -164,6 +175,7 @@ final class TemplateExecution {
    * @param last the result of the previous call, if any
    */
   private Object call(Call call, Object dot, List<Object> last) {
+    budget.step();
     TemplateOperand head = call.terms().getFirst();
     List<TemplateOperand> rest = call.terms().subList(1, call.terms().size());
     if (head instanceof TemplateOperand.Named(String name, Place place)) {
@@ -209,9 +221,20 @@ final class TemplateExecution {
     }
 
     Object get(int index) {
-      return index < terms.size()
-          ? present(term(terms.get(index), dot))
-          : last.get(index - terms.size());
+      Object value =
+          index < terms.size()
+              ? present(term(terms.get(index), dot))
+              : last.get(index - terms.size());
+      return value instanceof String string ? budget.counted(string) : value;
+    }
+
+    TemplateBudget budget() {
+      return budget;
+    }
+
+    /** Formats a value like {@code %v}, within the budget. */
+    String format(Object value) {
+      return budget.counted(GoText.of(value));
     }
 
     /** Checks the number of arguments. */
@@ -229,6 +252,7 @@ final class TemplateExecution {
   }
 
   private Object term(TemplateOperand term, Object dot) {
+    budget.step();
     return switch (term) {
       case TemplateOperand.Dot() -> dot;
       case TemplateOperand.Variable(String name) -> variable(name).value;
@@ -248,6 +272,7 @@ final class TemplateExecution {
       if (variable.name.equals(name)) {
         return variable;
       }
+      budget.step();
     }
     throw TemplateException.of("1: undefined variable \"" + name + '"');
   }

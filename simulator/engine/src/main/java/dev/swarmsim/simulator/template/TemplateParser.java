@@ -13,6 +13,7 @@ final class TemplateParser {
 
   private final String source;
   private int at;
+  private int nesting;
 
   private TemplateParser(String source) {
     this.source = source;
@@ -68,16 +69,21 @@ final class TemplateParser {
     String word = action.word();
     action.skipWord();
     Pipeline condition = action.pipeline(word);
+    action.requireNesting(++nesting);
     Part then = pieces(depth, true);
-    return new TemplateNode.Choice(
-        condition, word.equals("with"), then.pieces(), otherwise(then.closer(), depth));
+    List<TemplateNode> otherwise = otherwise(then.closer(), depth);
+    nesting--;
+    return new TemplateNode.Choice(condition, word.equals("with"), then.pieces(), otherwise);
   }
 
   private TemplateNode loop(TemplateActionParser action, int depth) {
     action.skipWord();
     Pipeline items = action.pipeline("range");
+    action.requireNesting(++nesting);
     Part body = pieces(depth + 1, true);
-    return new TemplateNode.Loop(items, body.pieces(), otherwise(body.closer(), depth));
+    List<TemplateNode> otherwise = otherwise(body.closer(), depth);
+    nesting--;
+    return new TemplateNode.Loop(items, body.pieces(), otherwise);
   }
 
   /**

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.json.Json;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TemplateTest {
   private static final Object SERVICE =
@@ -116,5 +118,46 @@ class TemplateTest {
     String text = GoTemplate.parse("{{slice .ID 0 5}}\t{{lower .Name}}").headings(headings);
 
     assertEquals("ID\tNAME", text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{{range 999999999}}{{range 999999999}}{{end}}{{end}}",
+        "{{pad .Name 999999999999 0}}",
+        "{{$x := .Name}}{{range 99}}{{$x = print $x $x}}{{end}}",
+        "{{$x := pad .Name 99999 0}}{{join (split $x \"\") $x}}",
+        "{{range 99}}{{printf \"%999999s\" $.Name}}{{end}}"
+      })
+  void workAndOutputAreBounded(String template) {
+    assertTrue(refused(template).contains("swarmsim's limit"));
+  }
+
+  @Test
+  void nestingIsBounded() {
+    assertTrue(refused("{{if 1}}".repeat(9_999)).contains("100 nested levels"));
+    assertTrue(refused("{{" + "(".repeat(9_999) + "}}").contains("100 nested levels"));
+  }
+
+  @Test
+  void rowsShareOneBudgetThatAUsualFormatNeverExhausts() {
+    GoTemplate usual = GoTemplate.parse("{{pad .Name 999 0}}");
+    GoTemplate costly = GoTemplate.parse("{{range 900000}}{{end}}");
+
+    for (int row = 0; row < 20_000; row++) {
+      assertEquals(1_002, usual.fill(SERVICE).length());
+    }
+    assertEquals("", costly.fill(SERVICE));
+    assertThrows(TemplateException.class, () -> costly.fill(SERVICE));
+  }
+
+  @Test
+  void aTemplateStopsWhenItsWorldIsClosed() {
+    Thread.currentThread().interrupt();
+    try {
+      assertThrows(CancellationException.class, () -> filled("x"));
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
   }
 }

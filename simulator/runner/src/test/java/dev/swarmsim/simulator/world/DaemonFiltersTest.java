@@ -122,4 +122,17 @@ class DaemonFiltersTest {
   private String docker(String line) {
     return swarm.docker("m1", line).strip().replace('\n', ' ');
   }
+
+  @Test
+  void patternsHaveGosSyntax() {
+    docker("volume create 123");
+    docker("volume create abc");
+    docker("pull redis");
+    docker("pull nginx");
+
+    assertEquals("123", docker("volume ls -q -f 'name=^[[:digit:]]+$'"));
+    assertEquals("abc", docker("volume ls -q -f 'name=(?P<n>b)'"));
+    assertEquals("", docker("volume ls -q -f 'name=^(?!abc)'"));
+    assertEquals("redis", docker("images -f 'reference=[p-s]e*s' --format {{.Repository}}"));
+  }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker.output;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.json.Json;
 import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** Format flag of inspect commands. */
@@ -27,8 +28,8 @@ public final class InspectOptions {
     FormatTemplate.parse(format);
   }
 
-  /** Formats one object. */
-  public String print(Map<String, Object> object) {
-    return format.equals("json") ? Json.compact(object) : FormatTemplate.parse(format).fill(object);
+  /** Returns a function that formats the objects of one command, within one template's budget. */
+  public Function<Map<String, Object>, String> formatter() {
+    return format.equals("json") ? Json::compact : FormatTemplate.parse(format)::fill;
   }
 }

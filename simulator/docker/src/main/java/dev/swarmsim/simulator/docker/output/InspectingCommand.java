@@ -79,7 +79,7 @@ public abstract class InspectingCommand extends Subcommand {
 
   private void printAll(CommandContext context, List<Map<String, Object>> found) {
     if (options.formatted()) {
-      found.forEach(object -> context.print(options.print(object)));
+      found.stream().map(options.formatter()).forEach(context::print);
     } else {
       context.print(Json.pretty(found));
     }

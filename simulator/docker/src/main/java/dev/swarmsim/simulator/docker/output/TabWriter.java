@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker.output;
 
+import dev.swarmsim.simulator.docker.command.DockerException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,8 +12,14 @@ public final class TabWriter {
   private static final int MIN_WIDTH = 10;
   private static final int PADDING = 3;
 
+  /** Bounds the padding, since one wide cell widens every row. */
+  private static final long MAX_BLANKS = 16 << 20;
+
+  private static final long BLANKS_PER_OBJECT = 2_000;
+
   private final List<List<String>> rows = new ArrayList<>();
   private final int minWidth;
+  private int objects;
 
   public TabWriter() {
     this(MIN_WIDTH);
@@ -25,13 +32,15 @@ public final class TabWriter {
 
   /** Adds a row. */
   public void add(List<String> cells) {
+    objects++;
     rows.add(List.copyOf(cells));
   }
 
   /** Adds one or more rows of tab-separated cells. */
   void addLine(String line) {
+    objects++;
     for (String row : line.split("\n", -1)) {
-      add(List.of(row.split("\t", -1)));
+      rows.add(List.of(row.split("\t", -1)));
     }
   }
 
@@ -42,12 +51,19 @@ public final class TabWriter {
       return "";
     }
     int[] widths = widths();
+    long blanksLeft = MAX_BLANKS + BLANKS_PER_OBJECT * objects;
     for (List<String> row : rows) {
       for (int i = 0; i < row.size(); i++) {
         String cell = row.get(i);
         text.append(cell);
         if (i + 1 < row.size()) {
-          text.append(" ".repeat(widths[i] - length(cell)));
+          int blanks = widths[i] - length(cell);
+          blanksLeft -= blanks;
+          if (blanksLeft < 0) {
+            throw DockerException.refusal(
+                "the table is too wide for swarmsim to align; use a format without \"table\"");
+          }
+          text.append(" ".repeat(blanks));
         }
       }
       text.append('\n');

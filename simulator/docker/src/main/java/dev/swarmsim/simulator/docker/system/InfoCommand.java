@@ -41,7 +41,7 @@ final class InfoCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     EngineInfo info = context.engine().info();
     if (options.formatted()) {
-      context.print(options.print(context.daemon().system().info()));
+      context.print(options.formatter().apply(context.daemon().system().info()));
       return Futures.done();
     }
     context.printText(

@@ -34,7 +34,7 @@ final class SystemVersionCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     String engine = context.engine().info().serverVersion();
     if (options.formatted()) {
-      context.print(options.print(json(engine)));
+      context.print(options.formatter().apply(json(engine)));
       return Futures.done();
     }
     context.printText(

@@ -1,66 +1,40 @@
 package dev.swarmsim.simulator.container.tool;
 
-import java.util.ArrayList;
+import dev.swarmsim.simulator.bounded.GoRegexp;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * {@code grep} for fixed strings and simple patterns: {@code . * ^ $}, escaped characters and
- * alternatives. Matching does not backtrack, so no pattern can stall a world.
+ * {@code grep} for fixed strings and for basic and extended expressions without back-references.
+ * They are translated for {@link GoRegexp}, so no pattern can stall a world.
  */
 final class Grep {
-  private static final int ANY = -1;
+  /** A bracket expression, an escape, or one character. */
+  private static final Pattern TOKEN =
+      Pattern.compile("(?s)\\[\\^?+]?+(?:\\[:[a-z]+:]|[^]\\[]|\\[(?![.=:]))*+]|\\\\?.");
 
-  private record Atom(int character, boolean repeated) {}
+  /** Operators that a basic expression writes with a backslash, an extended one without. */
+  private static final String OPERATORS = "(){}|+?";
 
-  private final List<Atom> atoms = new ArrayList<>();
+  /** Letters that mean the same after a backslash in grep and in Go. */
+  private static final String CLASSES = "bBsSwW";
 
-  private Grep(String pattern, boolean fixed, boolean extended) {
-    boolean atStart = !fixed && pattern.startsWith("^");
-    boolean atEnd = !fixed && pattern.endsWith("$") && !pattern.endsWith("\\$");
-    if (!atStart) {
-      atoms.add(new Atom(ANY, true));
-    }
-    int end = pattern.length() - (atEnd ? 1 : 0);
-    for (int i = atStart ? 1 : 0; i < end; i++) {
-      char next = pattern.charAt(i);
-      if (fixed) {
-        atoms.add(new Atom(next, false));
-      } else if (next == '\\') {
-        ToolOptions.require(++i < end && ".*[]^$/-\\".indexOf(pattern.charAt(i)) >= 0, pattern);
-        atoms.add(new Atom(pattern.charAt(i), false));
-      } else if (next == '*' && i > (atStart ? 1 : 0)) {
-        atoms.add(new Atom(atoms.removeLast().character(), true));
-      } else {
-        ToolOptions.require((extended ? "[(){+?" : "[").indexOf(next) < 0, pattern);
-        atoms.add(new Atom(next == '.' ? ANY : next, false));
-      }
-    }
-    if (!atEnd) {
-      atoms.add(new Atom(ANY, true));
-    }
-  }
+  private Grep() {}
 
   static TextFilter parse(List<String> words) {
     var options = new ToolOptions(words, "c E F i q v");
-    UnaryOperator<String> fold = text -> options.has("i") ? text.toLowerCase(Locale.ROOT) : text;
-    String or = options.has("E") ? "|" : "\\|";
-    List<Grep> alternatives =
-        Stream.of(
-                options
-                    .operands(1, 2)
-                    .getFirst()
-                    .split(options.has("F") ? "\n" : Pattern.quote(or), -1))
-            .map(pattern -> new Grep(fold.apply(pattern), options.has("F"), options.has("E")))
+    List<Predicate<String>> patterns =
+        Stream.of(options.operands(1, 2).getFirst().split("\n", -1))
+            .map(pattern -> options.has("F") ? fixed(pattern, options) : regular(pattern, options))
             .toList();
     Predicate<String> selected =
-        line ->
-            alternatives.stream().anyMatch(grep -> grep.matches(fold.apply(line)))
-                != options.has("v");
+        line -> patterns.stream().anyMatch(pattern -> pattern.test(line)) != options.has("v");
     return new TextFilter(
         options.operands().stream().skip(1).findFirst(),
         text -> {
@@ -70,18 +44,63 @@ final class Grep {
         });
   }
 
-  private boolean matches(String line) {
-    // reached[i]: the atoms so far can match the first i characters.
-    var reached = new boolean[line.length() + 1];
-    reached[0] = true;
-    for (Atom atom : atoms) {
-      boolean[] next = atom.repeated() ? reached : new boolean[reached.length];
-      for (int i = 0; i < line.length(); i++) {
-        next[i + 1] |=
-            reached[i] && (atom.character() == ANY || atom.character() == line.charAt(i));
-      }
-      reached = next;
+  private static Predicate<String> fixed(String pattern, ToolOptions options) {
+    UnaryOperator<String> fold = text -> options.has("i") ? text.toLowerCase(Locale.ROOT) : text;
+    String folded = fold.apply(pattern);
+    return line -> fold.apply(line).contains(folded);
+  }
+
+  private static Predicate<String> regular(String pattern, ToolOptions options) {
+    Optional<GoRegexp> compiled;
+    try {
+      compiled =
+          GoRegexp.compile((options.has("i") ? "(?i)" : "") + translate(pattern, options.has("E")));
+    } catch (GoRegexp.TooLargeException large) {
+      compiled = Optional.empty();
     }
-    return reached[line.length()];
+    ToolOptions.require(compiled.isPresent(), pattern);
+    return compiled.orElseThrow()::occursIn;
+  }
+
+  private static String translate(String pattern, boolean extended) {
+    var result = new StringBuilder();
+    String previous = "(";
+    for (Matcher found = TOKEN.matcher(pattern); found.find(); ) {
+      String token = found.group();
+      String last = token.substring(token.offsetByCodePoints(token.length(), -1));
+      boolean escaped = token.startsWith("\\");
+      boolean starts = previous.equals("(") || previous.equals("|");
+      String next;
+      if (token.startsWith("[")) {
+        ToolOptions.require(token.length() > 1, pattern);
+        next = token.replace("\\", "\\\\");
+      } else if (OPERATORS.contains(last)) {
+        next = escaped == extended ? "\\" + last : last;
+        // Go would read (? as the start of flags.
+        ToolOptions.require(!(next.equals("?") && starts), pattern);
+      } else if (escaped) {
+        boolean literal = token.length() == 2 && ".*[]^$/-\\\":,=@#%&! _".contains(last);
+        ToolOptions.require(literal || CLASSES.contains(last), pattern);
+        next = literal ? GoRegexp.quote(last) : token;
+      } else {
+        // In a basic expression, anchors count only at the ends of an alternative.
+        boolean ends =
+            found.end() == pattern.length()
+                || pattern.startsWith("\\|", found.end())
+                || pattern.startsWith("\\)", found.end());
+        boolean special =
+            switch (token) {
+              case "." -> true;
+              case "*" -> !starts && !previous.equals("^");
+              case "^" -> extended || starts;
+              case "$" -> extended || ends;
+              default -> false;
+            };
+        next = special ? token : GoRegexp.quote(token);
+      }
+      result.append(next);
+      previous = next;
+    }
+    return result.toString();
   }
 }

@@ -41,6 +41,8 @@ class PipesAndScriptsTest {
           """
           seq 12 | grep '^1.*2$' => 12
           seq 3 | grep -vE '1|3' => 2
+          seq 12 | grep -E '^[[:digit:]]{2}$' | grep '1\\(0\\|2\\)' => 10,12
+          echo 'a+(B)' | grep -i '^a+(b)$' => a+(B)
           echo a | grep -q b || echo none => none
           seq 9 | head -4 | tail -n 2 | sort -r => 4,3
           seq 2 | while read n; do sleep 1; echo x$n; done | wc -l => 2
