@@ -70,7 +70,7 @@ final class ControlViews implements HttpHandler {
       }
       case "/metrics" -> world.submit(this::metrics);
       case "/kubernetes" ->
-          world.submitAtCurrentTime(stage -> json(Json.compact(world.kubernetes().phasesJson())));
+          world.submit(stage -> json(Json.compact(world.kubernetes().phasesJson())));
       case "/state" ->
           switch (request.parameter("cut").orElse("all")) {
             case "all" -> state(LiveState.Links.ALL);

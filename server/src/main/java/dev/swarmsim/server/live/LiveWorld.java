@@ -242,18 +242,6 @@ public final class LiveWorld implements AutoCloseable {
     return met.completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Runs a task that shows the time. The clock otherwise rests at the last event until the next one
-   * is due.
-   */
-  public <T> CompletableFuture<T> submitAtCurrentTime(Function<WorldStage, T> task) {
-    return submit(
-        world -> {
-          runEvents(Math.min(pace.virtualAt(realClock.getAsLong()), world.nextNanos()));
-          return task.apply(world);
-        });
-  }
-
   /** Adds a callback that runs when the world is closed. */
   public void onClose(Runnable callback) {
     CompletableFuture<?> unused = closing.thenRun(callback);
@@ -290,7 +278,11 @@ public final class LiveWorld implements AutoCloseable {
     posted.add(
         () -> {
           // Run due events first, so that a replay can insert the task at the same position.
-          runEvents(stage.nowNanos());
+          // The clock rests while the thread sleeps, so it is moved up to the next event.
+          runEvents(
+              Math.max(
+                  stage.nowNanos(),
+                  Math.min(pace.virtualAt(realClock.getAsLong()), stage.nextNanos())));
           CompletableFuture<?> unused =
               execute(task)
                   .whenComplete(
@@ -312,7 +304,7 @@ public final class LiveWorld implements AutoCloseable {
     try {
       return task.apply(stage);
     } catch (RuntimeException | StackOverflowError error) {
-      // A stack overflow, for example in a client's regular expression, fails only this task.
+      // A stack overflow, for example on deeply nested input, fails only this task.
       return CompletableFuture.failedFuture(error);
     } catch (Error fatal) {
       failure = fatal;
@@ -368,7 +360,8 @@ public final class LiveWorld implements AutoCloseable {
     long due = pace.virtualAt(realClock.getAsLong());
     long now = stage.nowNanos();
     if (due > now) {
-      runEvents(Math.min(due, now + SLICE_NANOS));
+      // Time without events costs nothing, so the slice starts at the next event.
+      runEvents(Math.min(due, Math.min(due, stage.nextNanos()) + SLICE_NANOS));
     }
   }
 

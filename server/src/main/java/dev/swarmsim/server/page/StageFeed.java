@@ -50,7 +50,7 @@ public final class StageFeed {
                 live.recorder().changedAfter(after)
                     || seen.filter(known -> !known.equals(status(live))).isPresent(),
             Math.min(number(request, "wait"), MAX_WAIT_MILLIS))
-        .thenCompose(changed -> live.submitAtCurrentTime(stage -> part(world, after)))
+        .thenCompose(changed -> live.submit(stage -> part(world, after)))
         .exceptionally(
             failure ->
                 Map.of(
