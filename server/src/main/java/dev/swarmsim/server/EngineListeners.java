@@ -1,5 +1,6 @@
 package dev.swarmsim.server;
 
+import dev.swarmsim.server.api.BrowserGuard;
 import dev.swarmsim.server.http.Certificates;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpListener;
@@ -47,10 +48,11 @@ final class EngineListeners {
   }
 
   private void open() throws IOException {
+    var guarded = new BrowserGuard(api, certificates.isPresent());
     HttpListener port =
         certificates.isPresent()
-            ? server.open(address, certificates.get(), api)
-            : server.open(address, api);
+            ? server.open(address, certificates.get(), guarded)
+            : server.open(address, guarded);
     open.add(port);
     // Keep the port that the system chose, so that the node has the same one after a restart.
     address = port.address();

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The routes behind the live page. The page itself is tested in the cli module, in Chromium. */
 class LivePageTest {
@@ -112,6 +114,11 @@ class LivePageTest {
       assertEquals(403, status(port, "POST /pause", own, "Origin: null"));
       assertEquals(403, status(port, "POST /pause", own, "Origin: http://127.0.0.1:1"));
       assertEquals(403, status(port, "POST /pause", own, "Sec-Fetch-Site: cross-site"));
+      assertEquals(403, status(port, "GET /nodes", own, "Origin: https://evil.example"));
+      assertEquals(403, status(port, "GET /nodes", own, "Sec-Fetch-Site: same-site"));
+      assertEquals(
+          200,
+          status(port, "GET /", own, "Sec-Fetch-Site: cross-site", "Sec-Fetch-Dest: document"));
     }
   }
 
@@ -177,6 +184,28 @@ class LivePageTest {
       InputStream in = socket.getInputStream();
       String answer = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       return Integer.parseInt(answer.split(" ", 3)[1]);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          200 | Host: swarm.example
+          200 | Host: swarm.example; Sec-Fetch-Mode: cors; Accept-Language: *; User-Agent: node
+          200 | Host: swarmsim:2375; Origin: https://ui.example; Sec-Fetch-Site: same-origin
+          200 | Host: 10.0.0.5:2375; Origin: http://ui.example; X-Forwarded-For: 10.0.0.9
+          403 | Host: 127.0.0.1; Origin: http://other.example
+          403 | Host: 127.0.0.1; Sec-Fetch-Site: cross-site; X-Forwarded-For: 10.0.0.9
+          403 | Host: rebound.example; Origin: http://rebound.example; X-Forwarded-For: 10.0.0.9
+          403 | Host: rebound.example; User-Agent: Mozilla/5.0; Accept-Language: en
+          """)
+  void anEngineRejectsOnlyThePagesOfOtherSites(int status, String headers) throws IOException {
+    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+      int port = swarm.server().addresses().get("m1").getPort();
+
+      assertEquals(status, status(port, "GET /_ping", headers.split("; ", -1)));
     }
   }
 }

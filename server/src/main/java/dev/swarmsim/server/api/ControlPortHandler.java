@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * Entry point of the control port: guards the {@link ControlRoutes}.
  *
  * <p>Protects against other sites' pages in a local browser: the Host header must name this
- * machine, and a write must not come from another origin.
+ * machine, and only a link may come from another origin.
  */
 public final class ControlPortHandler implements HttpHandler {
   private static final int FORBIDDEN = 403;
@@ -53,16 +53,8 @@ public final class ControlPortHandler implements HttpHandler {
           "the control port accepts local requests only: use 127.0.0.1 or localhost, not \"%s\""
               .formatted(host));
     }
-    if (isRead(request)) {
-      return Optional.empty();
-    }
-    Optional<String> origin = request.header("origin");
-    boolean foreign =
-        origin.filter(from -> !from.equals("http://" + host)).isPresent()
-            || request.header("sec-fetch-site").filter("cross-site"::equals).isPresent();
-    return foreign
-        ? Optional.of(
-            "cross-origin request from \"%s\" is not allowed".formatted(origin.orElse("?")))
+    return BrowserGuard.isFromOtherSite(request) || BrowserGuard.hasOtherOrigin(request, false)
+        ? Optional.of(BrowserGuard.crossOrigin(request))
         : Optional.empty();
   }
 

@@ -84,7 +84,9 @@ public final class ClassroomServer implements AutoCloseable {
     try {
       boolean tls = options.certificates().isPresent();
       var address = new InetSocketAddress(options.host(), options.firstPort());
-      HttpHandler students = responding(new StudentRoutes(classroom, tls));
+      var routes = new StudentRoutes(classroom, tls, clock);
+      HttpHandler students =
+          HttpHandler.perClient(client -> responding(request -> routes.handle(request, client)));
       HttpListener listener =
           tls
               ? server.open(address, options.certificates().get(), students)

@@ -1,41 +1,43 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
+import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /**
  * Routes of the students' port: the join page, {@code POST /join}, and the student's own seat at
  * {@code /seat/N/}. A cookie holds the seat's token.
  */
-final class StudentRoutes implements HttpHandler {
+final class StudentRoutes {
   private static final int MAX_NAME_CHARACTERS = 30;
 
   private final Classroom classroom;
+  private final JoinAttempts attempts;
   private final String cookieAttributes;
 
   /** Differs between classes, because all ports of a host share their cookies. */
   private final String cookiePrefix = "seat-" + AccessCodes.token().substring(0, 8) + "=";
 
-  StudentRoutes(Classroom classroom, boolean tls) {
+  StudentRoutes(Classroom classroom, boolean tls, LongSupplier clock) {
+    this.attempts = new JoinAttempts(clock);
     this.classroom = classroom;
     this.cookieAttributes =
         "; Path=/; Max-Age=86400; HttpOnly; SameSite=Lax" + (tls ? "; Secure" : "");
   }
 
-  @Override
-  public CompletableFuture<HttpResponse> handle(HttpRequest request) {
+  CompletableFuture<HttpResponse> handle(HttpRequest request, InetAddress client) {
     requireSameOrigin(request);
     Optional<Seat> own = token(request).flatMap(classroom::seatWithToken);
     Optional<SeatPath> path = SeatPath.parse(request.path());
     if (path.isEmpty()) {
-      return CompletableFuture.completedFuture(outsideSeat(request, own));
+      return CompletableFuture.completedFuture(outsideSeat(request, own, client));
     }
     if (own.isPresent() && own.get().number() == path.get().number()) {
       return own.get().handleStudent(path.get().inner(request));
@@ -49,9 +51,9 @@ final class StudentRoutes implements HttpHandler {
         });
   }
 
-  private HttpResponse outsideSeat(HttpRequest request, Optional<Seat> own) {
+  private HttpResponse outsideSeat(HttpRequest request, Optional<Seat> own, InetAddress client) {
     if (request.method().equals("POST") && request.path().equals("/join")) {
-      Seat seat = own.orElseGet(() -> join(request.body()));
+      Seat seat = own.orElseGet(() -> attempts.attempt(client, () -> join(request.body())));
       return HttpResponse.json(200, Json.compact(Map.of("seat", seat.number())))
           .with(Map.of("Set-Cookie", cookiePrefix + seat.token() + cookieAttributes));
     }

@@ -31,4 +31,9 @@ final class TokenBucket {
     tokens -= count;
     return true;
   }
+
+  /** Returns tokens that were taken. */
+  synchronized void refund(double count) {
+    tokens = Math.min(capacity, tokens + count);
+  }
 }

@@ -152,7 +152,11 @@ public final class HttpServer implements AutoCloseable {
                 channels.add(channel);
                 tls.ifPresent(
                     context -> channel.pipeline().addLast(context.newHandler(channel.alloc())));
-                install(channel, handler);
+                install(
+                    channel,
+                    channel.remoteAddress() instanceof InetSocketAddress client
+                        ? handler.forClient(client.getAddress())
+                        : handler);
               }
             });
   }

@@ -335,4 +335,14 @@ class ClassroomTest {
   private static void assertContains(String expected, String text) {
     assertTrue(text.contains(expected), text);
   }
+
+  @Test
+  void guessingTheCodeIsCutOff() {
+    for (int attempt = 0; attempt < 60; attempt++) {
+      assertEquals(403, visitor.tryJoin("AAAA-AAAA", "").statusCode());
+    }
+
+    assertEquals(429, visitor.tryJoin(server.joinCode(), "").statusCode());
+    assertEquals(200, first.post("/join", "").statusCode());
+  }
 }
