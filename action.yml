@@ -20,7 +20,7 @@ runs:
         hash=$(find pom.xml raft scheduler simulator server cli scenarios -name target -prune -o -type f -print0 |
           sort -z | xargs -0 sha256sum | sha256sum)
         echo "hash=${hash%% *}" >>"$GITHUB_OUTPUT"
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: ${{ runner.temp }}/swarmsim/swarmsim.jar
         key: swarmsim-${{ steps.source.outputs.hash }}

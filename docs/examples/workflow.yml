@@ -5,7 +5,7 @@ jobs:
   scenarios:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with: {submodules: true}
       - uses: ./tools/swarmsim
         with: {arguments: scenarios/}
@@ -16,14 +16,14 @@ jobs:
     strategy:
       matrix: {shard: [0, 1, 2, 3]}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with: {submodules: true}
       - uses: ./tools/swarmsim
         with:
           command: fuzz
           arguments: --seeds ${{ github.sha }} --time 5m --failures 1 --shard ${{ matrix.shard }}/4 --out part
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: part${{ matrix.shard }}
           path: part
@@ -33,9 +33,9 @@ jobs:
     if: ${{ !cancelled() && needs.shards.result != 'skipped' }}
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with: {submodules: true}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with: {path: parts}
       - uses: ./tools/swarmsim
         with: {command: fuzz, arguments: --merge parts}
