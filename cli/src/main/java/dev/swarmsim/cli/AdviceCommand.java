@@ -6,7 +6,6 @@ import dev.swarmsim.cli.advice.AdviceText;
 import dev.swarmsim.cli.report.LogCondenser;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.JsonOutput;
-import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.advice.Advice;
@@ -25,7 +24,6 @@ import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -184,12 +182,8 @@ abstract class AdviceCommand extends CliCommand {
     require(
         advice.run().isPresent() || (!showRun && saveRun.isEmpty()),
         "there is no run behind this result to show or save");
-    if (saveRun.isPresent()) {
-      createPrivate(saveRun.get());
-      try (LineFeedWriter out = ReportSink.writer(saveRun.get())) {
-        out.write(ScenarioWriter.write(advice.run().orElseThrow()));
-      }
-    }
+    saveRun.ifPresent(
+        file -> ReportSink.writePrivate(file, ScenarioWriter.write(advice.run().orElseThrow())));
     try (ReportSink sink = ReportSink.open(output, this)) {
       Paint paint = sink.paint(context);
       if (showRun) {
@@ -197,22 +191,9 @@ abstract class AdviceCommand extends CliCommand {
       } else {
         render(advice, paint).forEach(sink::line);
       }
+      sink.commit();
     }
     output.ifPresent(file -> print(file + ": " + advice.verdict()));
-  }
-
-  /** Creates a file that only its owner can read, since a saved run may contain secrets. */
-  private static void createPrivate(Path file) {
-    if (Files.exists(file)
-        || !file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      return;
-    }
-    try {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    } catch (IOException unwritable) {
-      throw ReportSink.error(file, IoErrorText.of(unwritable));
-    }
   }
 
   private Format format() {

@@ -1,7 +1,6 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.CauseReport;
-import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSearch;
@@ -119,10 +118,17 @@ final class CauseCommand extends CliCommand {
 
   private void write(
       Path page, Scenario scenario, RunResult failing, TimelineRecorder camera, Cause cause) {
-    try (LineFeedWriter out = ReportSink.writer(page)) {
-      new HtmlReportWriter(context, selection.notice().note(failing.traceHash()))
-          .write(selection.named(), scenario, failing, camera.timeline(), Optional.of(cause), out);
-    }
+    ReportSink.write(
+        page,
+        out ->
+            new HtmlReportWriter(context, selection.notice().note(failing.traceHash()))
+                .write(
+                    selection.named(),
+                    scenario,
+                    failing,
+                    camera.timeline(),
+                    Optional.of(cause),
+                    out));
   }
 
   private ReseededRun reseeded(Scenario scenario, RunOptions options) {

@@ -149,6 +149,7 @@ final class FuzzCommand extends CliCommand {
         case JSON -> sink.line(outcome.report().json(build));
         case JUNIT -> sink.line(outcome.report().junit(build));
       }
+      sink.commit();
     }
     outcome.problems().forEach(this::printError);
     reporting.annotate(outcome.report().annotations(), this, context);
@@ -166,6 +167,7 @@ final class FuzzCommand extends CliCommand {
     }
     try (var sink = reporting.open(this)) {
       FuzzStatus.lines(named).forEach(sink::line);
+      sink.commit();
     }
     return ExitCode.HELD;
   }

@@ -18,12 +18,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -138,8 +137,10 @@ final class ImportCommand extends CliCommand {
 
   private SwarmCapture live() {
     DockerHost host = engine.resolve(context.environment());
-    try (var client = new ReadOnlyClient(host, timeoutNanos, context.interrupted())) {
-      return new LiveSwarmReader(client).read(this::earlierImport);
+    Map<String, String> headers = engine.headers(context.environment(), this::printError);
+    Optional<String> version = DockerHostOptions.apiVersion(context.environment());
+    try (var client = new ReadOnlyClient(host, headers, timeoutNanos, context.interrupted())) {
+      return new LiveSwarmReader(client, version).read(this::earlierImport);
     } catch (IOException | ImportException failed) {
       throw new ImportException("cannot import from " + host + ": " + failed.getMessage());
     }
@@ -176,22 +177,15 @@ final class ImportCommand extends CliCommand {
     return forgetKey ? hidden.withoutKey() : hidden;
   }
 
-  /**
-   * Replaces the file in one step. A temporary file is readable by its owner only, and stays so.
-   */
+  /** Replaces the file with one that only its owner can read. */
   private void write(String text) {
     if (toStandardOutput()) {
       printData(text, context);
       return;
     }
-    try {
-      Path partial = Files.createTempFile(output.toAbsolutePath().getParent(), ".import", null);
-      try {
-        Files.write(partial, text.getBytes(StandardCharsets.UTF_8), StandardOpenOption.SYNC);
-        Files.move(partial, output, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(partial);
-      }
+    try (ReplacedFile file = ReplacedFile.open(output, true)) {
+      file.write(text.getBytes(StandardCharsets.UTF_8));
+      file.commit();
     } catch (IOException failed) {
       throw usage("cannot write \"" + output + "\": " + IoErrorText.of(failed));
     }

@@ -1,6 +1,5 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
@@ -126,9 +125,7 @@ final class LessonCommand extends CliCommand {
   }
 
   private void write(Path file, String html) {
-    try (LineFeedWriter writer = ReportSink.writer(file)) {
-      writer.print(html);
-    }
+    ReportSink.write(file, writer -> writer.print(html));
     print("wrote " + file);
   }
 

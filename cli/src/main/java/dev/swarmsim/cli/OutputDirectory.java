@@ -17,6 +17,16 @@ final class OutputDirectory {
    * @throws UserErrorException if it cannot be created or contains other files
    */
   static void prepare(Path path, List<String> ours) {
+    create(path, ours);
+    try {
+      empty(path, ours);
+    } catch (IOException unwritable) {
+      throw error(path, IoErrorText.of(unwritable));
+    }
+  }
+
+  /** Like {@link #prepare}, but keeps an earlier recording. */
+  static void create(Path path, List<String> ours) {
     try {
       if (Files.exists(path) && !Files.isDirectory(path)) {
         throw error(path, "it is a file, not a directory");
@@ -24,6 +34,7 @@ final class OutputDirectory {
       Files.createDirectories(path);
       try (Stream<Path> content = Files.list(path)) {
         content
+            .filter(file -> !ReplacedFile.isPartial(file))
             .map(file -> file.getFileName().toString())
             .filter(name -> !ours.contains(name))
             .min(String::compareTo)
@@ -33,7 +44,6 @@ final class OutputDirectory {
                       path, "it contains \"" + other + "\"; choose an empty or new directory");
                 });
       }
-      empty(path, ours);
     } catch (IOException unwritable) {
       throw error(path, IoErrorText.of(unwritable));
     }

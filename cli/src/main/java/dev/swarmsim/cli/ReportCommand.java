@@ -3,7 +3,6 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.report.FollowUpCommands;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.text.DurationConverter;
-import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.RequestReporter;
 import dev.swarmsim.server.session.SessionWorld;
@@ -72,13 +71,14 @@ final class ReportCommand extends CliCommand {
     var camera = new TimelineRecorder(scenario);
     RunOptions options = frame.map(selection.options()::until).orElseGet(selection::options);
     RunResult result;
-    try (LineFeedWriter out = ReportSink.writer(output)) {
+    try (ReportFile out = ReportSink.writer(output)) {
       result = simulator.run(scenario, camera.on(options), line -> {});
       if (frame.isPresent()) {
         return writeFrame(scenario, camera, out);
       }
       new HtmlReportWriter(context, notice.note(result.traceHash()))
           .write(selection.named(), scenario, result, camera.timeline(), out);
+      out.commit();
     }
     notice.printComparison(result.traceHash(), this::printError);
     var outcome =
@@ -107,20 +107,22 @@ final class ReportCommand extends CliCommand {
             this::printError);
     requests.end();
     RunResult result = session.result(world);
-    try (LineFeedWriter out = ReportSink.writer(output)) {
+    try (ReportFile out = ReportSink.writer(output)) {
       if (frame.isPresent()) {
         return writeFrame(session.scenario(), camera, out);
       }
       new HtmlReportWriter(context)
           .writeSession(selection.named(), session.scenario(), result, camera.timeline(), out);
+      out.commit();
     }
     printSummary(result, result.held() ? "held" : "broken");
     return result.held() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
   }
 
-  private int writeFrame(Scenario scenario, TimelineRecorder camera, LineFeedWriter out) {
+  private int writeFrame(Scenario scenario, TimelineRecorder camera, ReportFile out) {
     long time = frame.orElseThrow();
     out.write(RingDrawing.svg(camera.timeline(), time));
+    out.commit();
     print(output + ": " + scenario.name() + " at " + VirtualTimes.clock(time));
     return ExitCode.HELD;
   }

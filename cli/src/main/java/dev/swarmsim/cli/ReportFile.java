@@ -4,17 +4,14 @@ import dev.swarmsim.cli.text.LineFeedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
  * UTF-8 output file for a report. It is opened before the run, so that a bad path fails early; its
- * old content stays until the first write.
+ * old content stays until {@link #commit}.
  */
 final class ReportFile extends LineFeedWriter {
   private final Path path;
@@ -26,43 +23,38 @@ final class ReportFile extends LineFeedWriter {
     this.target = target;
   }
 
-  static ReportFile open(Path path) throws IOException {
+  static ReportFile open(Path path, boolean ownerOnly) throws IOException {
     Path directory = path.getParent();
     if (directory != null && !Files.exists(directory)) {
       Files.createDirectories(directory);
     }
-    FileChannel channel =
-        FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    return new ReportFile(path, new Target(channel, Files.isRegularFile(path)));
+    return new ReportFile(path, new Target(ReplacedFile.open(path, ownerOnly)));
   }
 
   /**
-   * {@inheritDoc}
+   * Replaces the file with the report, which is complete.
    *
    * @throws UserErrorException if not all of it could be written
    */
-  @Override
-  public void close() {
-    super.close();
-    if (target.failure.isPresent()) {
-      throw ReportSink.error(path, target.failure.get().getMessage());
+  void commit() {
+    flush();
+    try {
+      if (target.failure.isPresent()) {
+        throw target.failure.get();
+      }
+      target.file.commit();
+    } catch (IOException failed) {
+      throw ReportSink.error(path, IoErrorText.of(failed));
     }
   }
 
   /** Stores the first I/O error, which {@code PrintWriter} would swallow. */
   private static final class Target extends OutputStream {
-    private final FileChannel channel;
-    private final OutputStream out;
-    private boolean replaces;
+    private final ReplacedFile file;
     private Optional<IOException> failure = Optional.empty();
 
-    /**
-     * @param replaces whether to truncate the file before the first write
-     */
-    Target(FileChannel channel, boolean replaces) {
-      this.channel = channel;
-      this.out = Channels.newOutputStream(channel);
-      this.replaces = replaces;
+    Target(ReplacedFile file) {
+      this.file = file;
     }
 
     @Override
@@ -73,11 +65,7 @@ final class ReportFile extends LineFeedWriter {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       try {
-        if (replaces) {
-          channel.truncate(0);
-          replaces = false;
-        }
-        out.write(bytes, offset, length);
+        file.write(bytes, offset, length);
       } catch (IOException failed) {
         failure = failure.or(() -> Optional.of(failed));
         throw failed;
@@ -86,7 +74,7 @@ final class ReportFile extends LineFeedWriter {
 
     @Override
     public void close() throws IOException {
-      channel.close();
+      file.close();
     }
   }
 }

@@ -4,7 +4,6 @@ import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Paint;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,9 +12,9 @@ import java.util.function.Consumer;
 /** Destination of a report: standard output or a UTF-8 file. */
 final class ReportSink implements AutoCloseable {
   private final CliCommand command;
-  private final Optional<LineFeedWriter> file;
+  private final Optional<ReportFile> file;
 
-  private ReportSink(CliCommand command, Optional<LineFeedWriter> file) {
+  private ReportSink(CliCommand command, Optional<ReportFile> file) {
     this.command = command;
     this.file = file;
   }
@@ -40,20 +39,45 @@ final class ReportSink implements AutoCloseable {
     return file.isPresent() ? command.paint(CliContext.none()) : command.paint(context);
   }
 
+  /** Replaces the file, if there is one. Without this call, closing keeps its old content. */
+  void commit() {
+    file.ifPresent(ReportFile::commit);
+  }
+
   @Override
   public void close() {
-    file.ifPresent(LineFeedWriter::close);
+    file.ifPresent(ReportFile::close);
   }
 
   /**
    * Opens a UTF-8 file for writing, and creates its directory if needed.
    *
-   * @return a writer that throws on close if a write failed
+   * @return a writer that must be committed
    * @throws UserErrorException if it cannot be opened
    */
-  static LineFeedWriter writer(Path path) {
+  static ReportFile writer(Path path) {
+    return writer(path, false);
+  }
+
+  /** Replaces a file with what a function writes. */
+  static void write(Path path, Consumer<LineFeedWriter> content) {
+    try (ReportFile out = writer(path)) {
+      content.accept(out);
+      out.commit();
+    }
+  }
+
+  /** Replaces a file with a text that may contain secrets, so that only its owner can read it. */
+  static void writePrivate(Path path, String text) {
+    try (ReportFile out = writer(path, true)) {
+      out.write(text);
+      out.commit();
+    }
+  }
+
+  private static ReportFile writer(Path path, boolean ownerOnly) {
     try {
-      return ReportFile.open(path);
+      return ReportFile.open(path, ownerOnly);
     } catch (NoSuchFileException missing) {
       throw error(path, "its directory cannot be created");
     } catch (IOException unwritable) {
@@ -67,15 +91,7 @@ final class ReportSink implements AutoCloseable {
    * @throws UserErrorException if it cannot
    */
   static void requireWritable(Path path) {
-    boolean there = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     writer(path).close();
-    if (!there) {
-      try {
-        Files.delete(path);
-      } catch (IOException kept) {
-        throw error(path, IoErrorText.of(kept));
-      }
-    }
   }
 
   static UserErrorException error(Path path, String reason) {

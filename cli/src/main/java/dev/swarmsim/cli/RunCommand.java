@@ -120,6 +120,7 @@ final class RunCommand extends CliCommand {
             case TEXT -> batch.printText(files, sink::line);
             case JSON, JUNIT -> batch.report(files, reporting.format(), sink::line);
           };
+      sink.commit();
       reporting.annotate(GitHubAnnotations.of(outcomes), this, context);
       return exitCode(outcomes);
     }

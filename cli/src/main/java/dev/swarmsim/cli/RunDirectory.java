@@ -14,9 +14,9 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -42,12 +42,12 @@ final class RunDirectory {
   }
 
   /**
-   * Creates the directory, or deletes an earlier recording from it.
+   * Creates the directory. An earlier recording stays until the new one is complete.
    *
    * @throws UserErrorException if it cannot be created or contains other files
    */
   static RunDirectory prepare(Path path) {
-    OutputDirectory.prepare(path, FILE_NAMES);
+    OutputDirectory.create(path, FILE_NAMES);
     return new RunDirectory(path);
   }
 
@@ -66,19 +66,23 @@ final class RunDirectory {
     long lines =
         recording.trace().length() - recording.trace().firstKept() + recording.remarks().size();
     String trace = lines > MAX_UNCOMPRESSED_LINES ? COMPRESSED_TRACE : TRACE;
-    try {
-      Files.writeString(path.resolve(LOCK), header.over(recording.lock()));
-      try (Writer out = writer(path.resolve(trace))) {
-        TraceText.write(recording, Version.build(), line -> line(out, line));
+    try (var lockFile = ReplacedFile.open(path.resolve(LOCK), false);
+        var traceFile = ReplacedFile.open(path.resolve(trace), false);
+        var logFile = ReplacedFile.open(path.resolve(LOG), false);
+        var resultFile = ReplacedFile.open(path.resolve(RESULT), false)) {
+      lockFile.write(header.over(recording.lock()).getBytes(StandardCharsets.UTF_8));
+      write(
+          traceFile,
+          trace.equals(COMPRESSED_TRACE),
+          out -> TraceText.write(recording, Version.build(), out));
+      int width =
+          recording.lock().cluster().names().stream().mapToInt(String::length).max().orElse(0);
+      write(logFile, false, out -> log.forEach(new LogPrinter(width, Paint.PLAIN, out)::print));
+      write(resultFile, false, out -> out.accept(RunJson.text(recording, Version.build(), trace)));
+      OutputDirectory.empty(path, List.of(RESULT, TRACE, COMPRESSED_TRACE));
+      for (ReplacedFile file : List.of(lockFile, traceFile, logFile, resultFile)) {
+        file.commit();
       }
-      try (Writer out = writer(path.resolve(LOG))) {
-        int width =
-            recording.lock().cluster().names().stream().mapToInt(String::length).max().orElse(0);
-        var printer = new LogPrinter(width, Paint.PLAIN, line -> line(out, line));
-        log.forEach(printer::print);
-      }
-      Files.writeString(
-          path.resolve(RESULT), RunJson.text(recording, Version.build(), trace) + "\n");
     } catch (IOException unwritable) {
       throw OutputDirectory.error(path, IoErrorText.of(unwritable));
     } catch (UncheckedIOException unwritable) {
@@ -86,11 +90,16 @@ final class RunDirectory {
     }
   }
 
-  private static Writer writer(Path file) throws IOException {
-    OutputStream plain = Files.newOutputStream(file);
-    OutputStream out =
-        file.toString().endsWith(".gz") ? new GZIPOutputStream(plain, 1 << 16) : plain;
-    return new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+  /** Writes the lines that a function produces, and leaves the file open. */
+  private static void write(ReplacedFile file, boolean compressed, Consumer<Consumer<String>> lines)
+      throws IOException {
+    OutputStream bytes = compressed ? new GZIPOutputStream(file, 1 << 16) : file;
+    var out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
+    lines.accept(line -> line(out, line));
+    out.flush();
+    if (bytes instanceof GZIPOutputStream gzip) {
+      gzip.finish();
+    }
   }
 
   private static void line(Writer out, String line) {

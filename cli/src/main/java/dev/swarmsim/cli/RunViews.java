@@ -1,7 +1,6 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.ColumnLog;
-import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.picture.TimelineRecorder;
 import dev.swarmsim.simulator.run.ClientLog;
@@ -71,14 +70,14 @@ final class RunViews {
   void done(Path file, Scenario scenario, RunResult result) {
     log.ifPresent(ColumnLog::end);
     if (history.isPresent()) {
-      try (LineFeedWriter out = ReportSink.writer(history.get())) {
-        out.print(clients.page(scenario));
-      }
+      ReportSink.write(history.get(), out -> out.print(clients.page(scenario)));
     }
     if (html.isPresent() && camera.isPresent()) {
-      try (LineFeedWriter out = ReportSink.writer(html.get())) {
-        new HtmlReportWriter(context).write(file, scenario, result, camera.get().timeline(), out);
-      }
+      ReportSink.write(
+          html.get(),
+          out ->
+              new HtmlReportWriter(context)
+                  .write(file, scenario, result, camera.get().timeline(), out));
     }
   }
 }

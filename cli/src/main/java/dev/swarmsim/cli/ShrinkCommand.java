@@ -98,6 +98,7 @@ final class ShrinkCommand extends CliCommand {
     }
     try (var sink = ReportSink.open(output, this)) {
       sink.line(scenario);
+      sink.commit();
     } catch (UserErrorException unwritable) {
       print(scenario);
       throw unwritable;

@@ -5,11 +5,13 @@ import static dev.swarmsim.cli.ImportFixtures.imported;
 import static dev.swarmsim.cli.ImportFixtures.scenario;
 import static dev.swarmsim.cli.ImportFixtures.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.remote.DockerHostOptions;
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.http.Certificates;
+import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.run.WorldStage;
 import io.netty.pkitesting.CertificateBuilder;
@@ -23,6 +25,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -172,5 +175,38 @@ class ImportConnectionTest {
         "ssh://ops@box.invalid: expected ssh://",
         shell.type("import", "-H", "ssh://ops:secret@box.invalid"));
     assertRejected("expected ssh://", shell.type("import", "-H", "ssh://-v"));
+  }
+
+  @Test
+  void headersOfTheEnvironmentReplaceThoseOfTheConfiguration() throws IOException {
+    write("config.json", "{\"HttpHeaders\": {\"X-Team\": \"shop\", \"Host\": \"other\"}}");
+
+    assertEquals(Map.of("X-Team", "shop"), headers(""));
+    assertEquals(Map.of("A", "1,2", "B", "x=y"), headers("\"A=1,2\", B=x=y"));
+    assertThrows(ImportException.class, () -> headers("A"));
+    assertThrows(ImportException.class, () -> headers("A=1\r\nB: 2"));
+  }
+
+  private Map<String, String> headers(String variable) {
+    return new DockerHostOptions()
+        .headers(
+            Map.of("DOCKER_CONFIG", home.toString(), "DOCKER_CUSTOM_HEADERS", variable),
+            Assertions::fail);
+  }
+
+  @Test
+  void tlsFlagsAndTheApiVersionAreDockers() throws Exception {
+    try (var served =
+        new ServedForImport(scenario("cluster: {managers: 1}"), ListenOptions.free())) {
+      String host = served.host("m1");
+
+      assertRejected(
+          "TLS failed", shell(home).type("import", "-o", "-", "-H", host, "--tlsverify=false"));
+      assertTrue(
+          imported(shell(home).with("DOCKER_TLS", "1"), "-H", host, "--tls=false").hasQuorum());
+      assertRejected(
+          "too old",
+          shell(home).with("DOCKER_API_VERSION", "1.1").type("import", "-o", "-", "-H", host));
+    }
   }
 }

@@ -13,7 +13,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,10 +44,10 @@ public final class DockerHostOptions {
   private Optional<Path> config = Optional.empty();
 
   @Option(names = "--tls", description = "Use TLS without verifying the Engine.")
-  private boolean tls;
+  private Optional<Boolean> tls = Optional.empty();
 
   @Option(names = "--tlsverify", description = "Use TLS and verify the Engine.")
-  private boolean verify;
+  private Optional<Boolean> verify = Optional.empty();
 
   @Option(
       names = "--tlscacert",
@@ -80,21 +81,12 @@ public final class DockerHostOptions {
     if (host.isPresent() && context.isPresent()) {
       throw new ImportException("use either --host or --context, not both");
     }
-    Function<String, Optional<String>> variable =
-        name -> Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
-    Path directory =
-        config
-            .or(() -> variable.apply("DOCKER_CONFIG").map(Path::of))
-            .orElseGet(
-                () ->
-                    Path.of(
-                        variable.apply("HOME").orElseGet(() -> System.getProperty("user.home")),
-                        ".docker"));
-    Optional<String> url = host.or(() -> variable.apply("DOCKER_HOST"));
+    Path directory = directory(environment);
+    Optional<String> url = host.or(() -> variable(environment, "DOCKER_HOST"));
     String name =
         context
             .or(() -> url.map(given -> DEFAULT_CONTEXT))
-            .or(() -> variable.apply("DOCKER_CONTEXT"))
+            .or(() -> variable(environment, "DOCKER_CONTEXT"))
             .orElseGet(
                 () ->
                     existing(directory.resolve("config.json"))
@@ -103,11 +95,14 @@ public final class DockerHostOptions {
     if (!name.isEmpty() && !name.equals(DEFAULT_CONTEXT)) {
       return ofContext(directory.resolve("contexts"), name, environment);
     }
-    boolean verifies = verify || variable.apply("DOCKER_TLS_VERIFY").isPresent();
-    if (!tls && !verifies && variable.apply("DOCKER_TLS").isEmpty()) {
+    boolean verifies = verify.orElse(variable(environment, "DOCKER_TLS_VERIFY").isPresent());
+    // As in docker, any --tlsverify turns TLS on, even --tlsverify=false.
+    if (verify.isEmpty()
+        && !verifies
+        && !tls.orElse(variable(environment, "DOCKER_TLS").isPresent())) {
       return new DockerHost(url.orElse(""), Optional.empty(), environment);
     }
-    Path files = variable.apply("DOCKER_CERT_PATH").map(Path::of).orElse(directory);
+    Path files = variable(environment, "DOCKER_CERT_PATH").map(Path::of).orElse(directory);
     var secured =
         new ClientTls(
             Optional.of(authority.orElse(files.resolve("ca.pem"))),
@@ -115,6 +110,59 @@ public final class DockerHostOptions {
             key.or(() -> existing(files.resolve("key.pem"))),
             verifies);
     return new DockerHost(url.orElse(""), Optional.of(secured), environment);
+  }
+
+  /**
+   * Returns the extra headers of each request.
+   *
+   * @param warnings receives the reason if the configuration is unreadable
+   * @throws ImportException if a header is malformed
+   */
+  public Map<String, String> headers(Map<String, String> environment, Consumer<String> warnings) {
+    Optional<String> custom = variable(environment, CustomHeaders.VARIABLE);
+    if (custom.isPresent()) {
+      // As in docker, they replace those of the configuration.
+      return CustomHeaders.parse(custom.get());
+    }
+    Path file = directory(environment).resolve("config.json");
+    var configured = new TreeMap<String, String>();
+    try {
+      existing(file)
+          .ifPresent(
+              found ->
+                  json(found)
+                      .at("HttpHeaders")
+                      .fields()
+                      .forEach((name, value) -> configured.put(name, String.valueOf(value))));
+    } catch (ImportException unreadable) {
+      warnings.accept("warning: cannot read " + file + ", so its HttpHeaders are not sent");
+      return Map.of();
+    }
+    return CustomHeaders.checked(configured);
+  }
+
+  /** Returns the API version that {@code DOCKER_API_VERSION} fixes, such as {@code 1.44}. */
+  public static Optional<String> apiVersion(Map<String, String> environment) {
+    Optional<String> version =
+        variable(environment, "DOCKER_API_VERSION").map(text -> text.replaceFirst("^v", ""));
+    if (version.filter(text -> !text.matches("\\d+\\.\\d+")).isPresent()) {
+      throw new ImportException("DOCKER_API_VERSION must be a version such as 1.44, or unset");
+    }
+    return version;
+  }
+
+  private Path directory(Map<String, String> environment) {
+    return config
+        .or(() -> variable(environment, "DOCKER_CONFIG").map(Path::of))
+        .orElseGet(
+            () ->
+                Path.of(
+                    variable(environment, "HOME").orElseGet(() -> System.getProperty("user.home")),
+                    ".docker"));
+  }
+
+  private static Optional<String> variable(Map<String, String> environment, String name) {
+    return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }
 
   private static DockerHost ofContext(Path contexts, String name, Map<String, String> environment) {

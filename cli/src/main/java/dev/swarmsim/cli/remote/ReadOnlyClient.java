@@ -18,11 +18,13 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * HTTP client that can only send GET. It keeps one connection, so ssh authenticates once, and
@@ -35,6 +37,8 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
   private static final String BROKEN = "the connection closed before the response was complete";
 
   private final DockerHost host;
+  private final String headers;
+  private volatile boolean responded;
   private final long timeoutNanos;
   private final BooleanSupplier interrupted;
   private volatile Optional<EngineStream> stream = Optional.empty();
@@ -42,10 +46,19 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
   /**
    * Creates a client that connects on its first request.
    *
+   * @param headers extra headers of each request
    * @param timeoutNanos limit for each request
    * @param interrupted returns true to end a request with a {@link CancellationException}
    */
-  public ReadOnlyClient(DockerHost host, long timeoutNanos, BooleanSupplier interrupted) {
+  public ReadOnlyClient(
+      DockerHost host,
+      Map<String, String> headers,
+      long timeoutNanos,
+      BooleanSupplier interrupted) {
+    this.headers =
+        headers.entrySet().stream()
+            .map(header -> header.getKey() + ": " + header.getValue() + "\r\n")
+            .collect(Collectors.joining());
     this.host = host;
     this.timeoutNanos = timeoutNanos;
     this.interrupted = interrupted;
@@ -90,13 +103,17 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
             + path
             + " HTTP/1.1\r\nHost: "
             + host.authority()
-            + "\r\nUser-Agent: swarmsim-import\r\n\r\n";
+            + "\r\nUser-Agent: swarmsim-import\r\n"
+            + headers
+            + "\r\n";
     try {
-      open.out().write(request.getBytes(StandardCharsets.US_ASCII));
+      open.out().write(request.getBytes(StandardCharsets.UTF_8));
       open.out().flush();
-      return result(response(open.in()));
+      Result result = result(response(open.in()));
+      responded = true;
+      return result;
     } catch (IOException broken) {
-      String hint = path.equals("/version") ? "; check the address and the TLS options" : "";
+      String hint = responded ? "" : "; check the address and the TLS options";
       throw new IOException(
           open.failure().orElse("GET " + path + ": " + broken.getMessage() + hint), broken);
     }

@@ -23,9 +23,16 @@ public final class LiveSwarmReader {
       Pattern.compile("does not have a leader|no elected cluster leader|(?i:deadline ?exceeded)");
 
   private final EngineQueries engine;
+  private final Optional<String> apiVersion;
   private String prefix = "";
 
   public LiveSwarmReader(EngineQueries engine) {
+    this(engine, Optional.empty());
+  }
+
+  /** Creates a reader that uses the given API version; without one, the Engine's newest. */
+  public LiveSwarmReader(EngineQueries engine, Optional<String> apiVersion) {
+    this.apiVersion = apiVersion;
     this.engine = engine;
   }
 
@@ -36,7 +43,7 @@ public final class LiveSwarmReader {
    * @throws ImportException if the Engine is not a usable manager
    */
   public SwarmCapture read(Supplier<Optional<SwarmFile>> earlier) throws IOException {
-    String version = get("/version").text("ApiVersion");
+    String version = apiVersion.isPresent() ? apiVersion.get() : get("/version").text("ApiVersion");
     if (!version.matches("\\d+\\.\\d+")) {
       throw notDocker("/version");
     }
