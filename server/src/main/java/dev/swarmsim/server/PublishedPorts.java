@@ -159,7 +159,8 @@ final class PublishedPorts {
                 request.path(),
                 query,
                 request.header("authorization").orElse(""),
-                request.body()));
+                request.body()),
+            request.headers());
     return HttpResponse.of(
             reply.status(),
             reply.headers().getOrDefault("Content-Type", ""),

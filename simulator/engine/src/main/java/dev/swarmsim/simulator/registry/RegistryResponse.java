@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.registry;
 
 import dev.swarmsim.simulator.json.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * An HTTP response of a registry.
@@ -29,5 +31,30 @@ public record RegistryResponse(int status, SortedMap<String, String> headers, St
     var all = new TreeMap<>(headers);
     all.put(header, value);
     return new RegistryResponse(status, all, body);
+  }
+
+  /**
+   * Returns status 304 instead of content that the client has already.
+   *
+   * @param ifNoneMatch the request's {@code If-None-Match} header; empty for none
+   */
+  public RegistryResponse unlessCached(String ifNoneMatch) {
+    String tag = headers.get("Etag");
+    if (tag == null) {
+      return this;
+    }
+    // Blobs follow RFC 9110; for manifests, distribution compares one tag, with or without quotes.
+    boolean cached =
+        "application/octet-stream".equals(headers.get("Content-Type"))
+            ? Stream.of(ifNoneMatch.split(",", -1))
+                .map(String::strip)
+                .anyMatch(List.of("*", tag, "W/" + tag)::contains)
+            : ifNoneMatch.equals(tag) || ifNoneMatch.equals(headers.get(DIGEST));
+    if (!cached) {
+      return this;
+    }
+    var rest = new TreeMap<>(headers);
+    rest.remove("Content-Type");
+    return new RegistryResponse(304, rest, "");
   }
 }

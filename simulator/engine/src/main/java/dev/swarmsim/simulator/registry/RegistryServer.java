@@ -26,6 +26,7 @@ public final class RegistryServer {
           "/v2/([a-z0-9][a-z0-9._/-]{0,254}?)/(tags|manifests|blobs/uploads|blobs)/([\\w.:-]{0,128})");
   private static final int DEFAULT_PORT = 5000;
   private static final int DEFAULT_PAGE = 100;
+  private static final int MAX_PAGE = 1_000;
 
   private final SortedMap<String, String> files;
   private final Map<String, String> environment;
@@ -122,16 +123,17 @@ public final class RegistryServer {
   }
 
   private RegistryResponse catalog(RegistryRequest request) {
+    // As in distribution 2.8, a count that is negative or not a number is ignored.
     String count = request.parameter("n");
-    if (!count.matches("\\d{0,3}|1000")) {
-      return RegistryError.PAGINATION_NUMBER_INVALID.response(Map.of("n", count));
+    long size = count.matches("\\+?\\d{1,18}") ? Long.parseLong(count) : DEFAULT_PAGE;
+    if (size > MAX_PAGE) {
+      return RegistryError.PAGINATION_NUMBER_INVALID.response(Map.of("n", size));
     }
-    int size = count.isEmpty() ? DEFAULT_PAGE : Integer.parseInt(count);
     List<String> rest =
         storage.repositories().stream()
             .filter(name -> name.compareTo(request.parameter("last")) > 0)
             .toList();
-    List<String> page = rest.subList(0, Math.min(size, rest.size()));
+    List<String> page = rest.subList(0, (int) Math.min(size, rest.size()));
     RegistryResponse response = RegistryResponse.json(200, Map.of("repositories", page));
     return page.isEmpty() || page.size() == rest.size()
         ? response

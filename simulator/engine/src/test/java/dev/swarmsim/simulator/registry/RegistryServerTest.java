@@ -84,4 +84,23 @@ class RegistryServerTest {
     assertEquals(202, send("DELETE", manifest, "").status());
     assertEquals("{\"name\":\"app\",\"tags\":null}\n", send("GET", "/v2/app/tags/list", "").body());
   }
+
+  @Test
+  void contentThatTheClientHasIsNotSentAgain() {
+    push("a");
+    RegistryResponse manifest = send("GET", "/v2/a/manifests/1", "");
+    RegistryResponse blob = send("GET", "/v2/a/blobs/" + Scratch.IMAGE.id(), "");
+
+    assertEquals(304, manifest.unlessCached(manifest.headers().get("Etag")).status());
+    assertEquals(manifest, manifest.unlessCached(blob.headers().get("Etag")));
+    assertEquals("", blob.unlessCached("\"other\", W/" + blob.headers().get("Etag")).body());
+  }
+
+  @Test
+  void theCatalogIgnoresACountThatIsNone() {
+    push("a");
+
+    assertEquals(send("GET", "/v2/_catalog", ""), send("GET", "/v2/_catalog?n=abc", ""));
+    assertEquals(send("GET", "/v2/_catalog", ""), send("GET", "/v2/_catalog?n=-1", ""));
+  }
 }

@@ -43,18 +43,21 @@ public final class ContainerServers {
             call.target(),
             call.headers().getOrDefault("authorization", ""),
             FileContent.of(call.body().toByteArray()));
-    return Optional.of(reply(route, request));
+    return Optional.of(reply(route, request, call.headers()));
   }
 
   /**
    * Returns the response of a registry, a file of a web server, or else a line that names the
    * container.
    */
-  public static HttpReply reply(Route.Open route, RegistryRequest request) {
+  public static HttpReply reply(
+      Route.Open route, RegistryRequest request, Map<String, String> headers) {
     try {
       return RegistryProcess.of(route.container())
           .filter(registry -> registry.port() == route.port())
-          .map(registry -> registry.handle(request))
+          .map(
+              registry ->
+                  registry.handle(request).unlessCached(headers.getOrDefault("if-none-match", "")))
           .map(response -> reply(response.status(), response.headers(), response.body()))
           .or(() -> document(route.container(), request.path()))
           .orElseGet(() -> identity(route));
