@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.Passwords;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,12 +28,18 @@ record TypedCommand(long startNanos, String node, String line) {
     }
     String typed = request.body().strip().replaceFirst("^docker ", "");
     String line =
-        typed.substring(DockerCommandLine.commandStart(typed)).replaceFirst("(?s)<<<.*", "<<< ...");
+        Passwords.hide(typed.substring(DockerCommandLine.commandStart(typed)))
+            .replaceFirst("(?s)<<<.*", "<<< ...");
     return request
         .parameter("on")
         .or(() -> stage.names().stream().findFirst())
         .filter(stage.names()::contains)
         .map(node -> new TypedCommand(stage.nowNanos(), node, line));
+  }
+
+  /** The error for a line that does not parse quotes all of it, with its input. */
+  private static String withoutQuotedLine(String error) {
+    return error.replaceFirst("(?s)(is never closed|ends with a backslash): .*", "$1");
   }
 
   /** Returns its result, given the response of the control port. */
@@ -42,7 +49,8 @@ record TypedCommand(long startNanos, String node, String line) {
         && Json.parse(whole.body()) instanceof Map<?, ?> fields
         && fields.get("exit") instanceof Long exit
         && fields.get("err") instanceof String err) {
-      return new DockerEnd(startNanos, endNanos, node, line, exit.intValue(), err);
+      return new DockerEnd(
+          startNanos, endNanos, node, line, exit.intValue(), withoutQuotedLine(err));
     }
     return new DockerEnd(startNanos, endNanos, node, line, 1, "the command could not be run");
   }

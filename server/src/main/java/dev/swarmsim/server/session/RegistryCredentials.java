@@ -7,10 +7,13 @@ import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -31,6 +34,9 @@ public final class RegistryCredentials {
   /** Loopback and the default node names. */
   private static final Pattern BUILD_REGISTRY =
       Pattern.compile("(localhost|127\\.0\\.0\\.1|[mwn][0-9]+)(:[0-9]+)?");
+
+  private static final Set<String> BEFORE_VALUE =
+      Set.of("-u", "--username", "-p", "--password", "<<<");
 
   private RegistryCredentials() {}
 
@@ -101,7 +107,33 @@ public final class RegistryCredentials {
         headers,
         LOGIN.matcher(request.path()).matches()
             ? Json.compact(json(forLogin(request)))
-            : request.body());
+            : request.path().equals("/docker") ? recordable(request.body()) : request.body());
+  }
+
+  /** Hides the password of a typed login, unless a simulated registry may check it. */
+  private static String recordable(String line) {
+    String hidden = Passwords.hideLogin(line);
+    return hidden.equals(line) || RegistryAddress.parse(loginServer(hidden)).isLocal()
+        ? line
+        : hidden;
+  }
+
+  /** Returns the argument of a login command; empty for none. */
+  private static String loginServer(String line) {
+    List<String> words;
+    try {
+      words = DockerCommandLine.parse(line);
+    } catch (IllegalArgumentException malformed) {
+      return "";
+    }
+    for (int i = words.indexOf("login") + 1; i < words.size(); i++) {
+      if (BEFORE_VALUE.contains(words.get(i))) {
+        i++;
+      } else if (!words.get(i).startsWith("-")) {
+        return words.get(i);
+      }
+    }
+    return "";
   }
 
   private static RegistryLogin login(RegistryAddress server, Map<String, Object> fields) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.server.session;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,5 +36,22 @@ class RegistryCredentialsTest {
             StandardCharsets.UTF_8);
     assertTrue(kept.contains("simulated"), kept);
     assertFalse(kept.contains("real"), kept);
+  }
+
+  @Test
+  void aTypedLoginKeepsItsPasswordOnlyForASimulatedRegistry() {
+    String local = "login -u a.example --password-stdin m1:5000 <<< hush";
+
+    assertEquals(local, recorded(local));
+    assertEquals(
+        "login -u m1 --password-stdin <<< ***",
+        recorded("login -u m1 --password-stdin <<< 'hush\n'"));
+    assertEquals("login -p *** -u a shop.example", recorded("login -p hush -u a shop.example"));
+  }
+
+  private static String recorded(String line) {
+    return RegistryCredentials.recordable(
+            new HttpRequest("POST", "/docker", Map.of(), Map.of(), line))
+        .body();
   }
 }

@@ -25,7 +25,7 @@ final class LoginCommand extends Subcommand {
   @Option(
       names = {"-p", "--password"},
       paramLabel = "PASSWORD",
-      description = "Password. Commands are recorded, so do not use a real one.")
+      description = "Password. Scenario and lock files keep it, so do not use a real one.")
   private String password = "";
 
   @Option(names = "--password-stdin", description = "Reads the password from standard input.")
