@@ -103,6 +103,12 @@ public final class MachinePlatform implements ContainerPlatform {
     return registryDown;
   }
 
+  /** Like {@link #registryIsDown}, for a request: its failure counts as an effect of the fault. */
+  public boolean failsRegistryRequest() {
+    pullsFailed += registryDown ? 1 : 0;
+    return registryDown;
+  }
+
   /** Returns the number of pulls that failed because the registries were unreachable. */
   public long pullsFailed() {
     return pullsFailed;
@@ -210,8 +216,7 @@ public final class MachinePlatform implements ContainerPlatform {
 
     @Override
     public boolean registryUnreachable() {
-      pullsFailed += registryDown ? 1 : 0;
-      return registryDown;
+      return failsRegistryRequest();
     }
 
     @Override

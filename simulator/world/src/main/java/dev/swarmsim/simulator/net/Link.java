@@ -81,7 +81,12 @@ final class Link {
   }
 
   long sampleDelay(RandomGenerator random) {
-    return (long) (delay.draw(random) * slowness) + drawExtra(random);
+    long usual = (long) (delay.draw(random) * slowness);
+    long extra = drawExtra(random);
+    if (extra > 0) {
+      delayed++;
+    }
+    return usual + extra;
   }
 
   private long drawExtra(RandomGenerator random) {

@@ -123,8 +123,8 @@ public final class SimNetwork {
   }
 
   /**
-   * Draws a one-way delay of a link from the given stream, without affecting the link's own draws
-   * or counters.
+   * Draws a one-way delay of a link from the given stream, without affecting the link's own draws.
+   * An extra delay is counted.
    */
   public long sampleDelayNanos(String from, String to, RandomGenerator random) {
     return link(from, to).sampleDelay(random);
@@ -174,6 +174,11 @@ public final class SimNetwork {
 
   boolean cutting() {
     return cutting;
+  }
+
+  /** Counts a connection attempt that a cut dropped, for traffic that is computed and not sent. */
+  public void countUnanswered(String from, String to) {
+    link(from, to).silent++;
   }
 
   /** Returns the counters of one direction. */

@@ -105,9 +105,10 @@ public final class ClockFaults {
    * @param wrongNanos the offset caused by this fault alone; negative for behind
    */
   private Supplier<String> effect(String name, LongSupplier wrongNanos) {
+    boolean ranAtStart = world.daemon(name).isPresent();
     return () -> {
       long wrong = wrongNanos.getAsLong();
-      boolean seen = world.daemon(name).isPresent();
+      boolean seen = ranAtStart || world.daemon(name).isPresent();
       return wrong == 0 || !seen
           ? ""
           : "the clock of %s went %s %s"

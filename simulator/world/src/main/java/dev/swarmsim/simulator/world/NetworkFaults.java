@@ -1,13 +1,19 @@
 package dev.swarmsim.simulator.world;
 
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.scheduler.model.NetworkAttachment;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.net.NetCounters;
 import dev.swarmsim.simulator.scenario.Distribution;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -103,7 +109,7 @@ public final class NetworkFaults {
   }
 
   private Supplier<String> cut(String fault, LinkSet cut, String text) {
-    Supplier<String> effect = effect(cut);
+    Supplier<String> effect = effectOfCut(cut);
     int count = links.cut(fault, cut);
     world.faults().log("%s (%s)".formatted(text, count(count)));
     world.changed();
@@ -184,7 +190,7 @@ public final class NetworkFaults {
    */
   public Supplier<String> swizzle(String fault, List<String> names, long forNanos) {
     running.add(fault);
-    Supplier<String> effect = effect(set(names, world.names(), true, true));
+    Supplier<String> effect = effectOfCut(set(names, world.names(), true, true));
     RandomGenerator random = world.streams().stream("swizzle", fault);
     long step = forNanos / 2 / names.size();
     List<String> going = shuffled(names, random);
@@ -284,6 +290,50 @@ public final class NetworkFaults {
   private Supplier<String> effect(LinkSet touched) {
     NetCounters before = counters(touched);
     return () -> EffectText.of(counters(touched).minus(before));
+  }
+
+  /**
+   * Like {@link #effect}. Without any lost message a cut still changes names and routes, if it runs
+   * through an overlay network at its start or its end.
+   */
+  private Supplier<String> effectOfCut(LinkSet cut) {
+    Supplier<String> messages = effect(cut);
+    long startNanos = world.nowNanos();
+    boolean atStart = splitsOverlay(cut);
+    return () -> {
+      String text = messages.get();
+      return text.isEmpty() && world.nowNanos() > startNanos && (atStart || splitsOverlay(cut))
+          ? "containers were cut off from other nodes"
+          : text;
+    };
+  }
+
+  private boolean splitsOverlay(LinkSet cut) {
+    var hosts = new TreeMap<String, Set<String>>();
+    var published = new TreeSet<String>();
+    var members = new ArrayList<String>();
+    for (String name : world.names()) {
+      Machine machine = world.machine(name);
+      if (machine.powered() && machine.saved().isPresent()) {
+        members.add(name);
+        for (Container container : machine.containers().active()) {
+          for (NetworkAttachment attachment : container.task().getNetworksList()) {
+            Network network = attachment.getNetwork();
+            if (container.state().alive()
+                && Networks.OVERLAY.equals(network.getDriverState().getName())) {
+              (Networks.isIngress(network)
+                      ? published
+                      : hosts.computeIfAbsent(network.getId(), id -> new TreeSet<>()))
+                  .add(name);
+            }
+          }
+        }
+      }
+    }
+    // Every node of the swarm forwards published ports.
+    LinkSet overlay = set(members, published, true, true);
+    hosts.values().forEach(names -> overlay.addBetween(names, names));
+    return !overlay.intersection(cut).isEmpty();
   }
 
   private NetCounters counters(LinkSet touched) {

@@ -68,7 +68,7 @@ public final class MutualTls {
   /** A manager uses its open connection to the leader; a worker needs a new handshake. */
   private boolean canCall(Daemon node, Daemon issuer) {
     if (!issuer.machine().up()
-        || !node.world().gossip().connected(node.machine(), issuer.machine())) {
+        || !node.world().gossip().attempt(node.machine(), issuer.machine())) {
       return false;
     }
     return node.manager().isPresent()

@@ -268,7 +268,7 @@ final class NodeEngine implements Engine {
     for (Machine machine : world.machines().all()) {
       boolean here =
           machine.saved().filter(known -> known.nodeId().equals(task.getNodeId())).isPresent();
-      if (here && machine.up() && world.gossip().connected(daemon.machine(), machine)) {
+      if (here && machine.up() && world.gossip().attempt(daemon.machine(), machine)) {
         return machine
             .containers()
             .tasks()

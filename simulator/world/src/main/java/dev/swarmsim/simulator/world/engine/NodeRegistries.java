@@ -104,7 +104,7 @@ public final class NodeRegistries implements EngineRegistries {
     ImageStore.Pull pull =
         here
             ? new ImageStore.Pull(
-                now + LATENCY_NANOS, !platform().registryIsDown() && !behaviour.missing())
+                now + LATENCY_NANOS, !platform().failsRegistryRequest() && !behaviour.missing())
             : store().fetch(name.tagged(), now, () -> access().host().pull(behaviour, random));
     Optional<EngineException> error =
         pull.succeeds() ? Optional.empty() : Optional.of(error(name, behaviour));
@@ -185,7 +185,7 @@ public final class NodeRegistries implements EngineRegistries {
           if (access().needsPush(name)) {
             return access().client(RegistryAddress.of(name), login).resolve(name).digest();
           }
-          if (platform().registryIsDown()) {
+          if (platform().failsRegistryRequest()) {
             throw ContainerRefusals.registryUnreachable();
           }
           if (platform().behaviour(name.tagged()).image().missing()) {

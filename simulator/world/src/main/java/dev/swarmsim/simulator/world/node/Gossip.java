@@ -158,4 +158,14 @@ public final class Gossip {
         || (!network.blocked(one.hostname(), other.hostname())
             && !network.blocked(other.hostname(), one.hostname()));
   }
+
+  /** Like {@link #connected}, for real traffic: a failure counts as an effect of the cut. */
+  public boolean attempt(Machine from, Machine to) {
+    if (connected(from, to)) {
+      return true;
+    }
+    boolean outgoing = network.blocked(from.hostname(), to.hostname());
+    network.countUnanswered((outgoing ? from : to).hostname(), (outgoing ? to : from).hostname());
+    return false;
+  }
 }

@@ -84,7 +84,17 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
             : neighbours
                 .containerAt(address)
                 .map(Neighbours.Attached::owner)
-                .or(() -> neighbours.machineAt(address).filter(neighbours::reaches));
+                .or(
+                    () ->
+                        neighbours
+                            .machineAt(address)
+                            .filter(
+                                machine ->
+                                    machine.powered()
+                                        && neighbours
+                                            .world()
+                                            .gossip()
+                                            .attempt(neighbours.machine(), machine)));
     return target.stream()
         .mapToLong(machine -> traffic.roundTripNanos(machine.hostname()))
         .findFirst();

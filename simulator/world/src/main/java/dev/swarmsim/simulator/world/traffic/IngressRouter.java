@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Routes connections to published ports and balances them over the tasks that a node knows. */
@@ -35,7 +36,10 @@ public final class IngressRouter {
                   .flatMap(
                       task ->
                           known.stream().filter(backend -> backend.task().equals(task)).findFirst())
-                  .flatMap(backend -> ingress(entry, backend, protocol, port))
+                  .flatMap(
+                      backend ->
+                          ingress(backend, protocol, port)
+                              .map(target -> forward(entry, backend, target)))
                   .orElseGet(Route.Closed::new);
             });
   }
@@ -48,7 +52,13 @@ public final class IngressRouter {
             .orElseGet(
                 () ->
                     gossip.known(entry).stream()
-                        .flatMap(backend -> ingress(entry, backend, protocol, port).stream())
+                        .flatMap(
+                            backend ->
+                                ingress(backend, protocol, port)
+                                    .map(
+                                        target ->
+                                            forward(entry, backend, target, gossip::connected))
+                                    .stream())
                         .toList());
     return !routes.isEmpty() && routes.stream().allMatch(Route.Open.class::isInstance);
   }
@@ -75,10 +85,11 @@ public final class IngressRouter {
     return Optional.empty();
   }
 
-  private Optional<Route> ingress(
-      Machine entry, Gossip.Known backend, PortConfig.Protocol protocol, int port) {
-    return target(RoutingMesh.ports(backend.task(), PortConfig.PublishMode.INGRESS), protocol, port)
-        .map(target -> forward(entry, backend, target));
+  /** Returns the task's port behind a port of the routing mesh. */
+  private static Optional<Integer> ingress(
+      Gossip.Known backend, PortConfig.Protocol protocol, int port) {
+    return target(
+        RoutingMesh.ports(backend.task(), PortConfig.PublishMode.INGRESS), protocol, port);
   }
 
   private static Optional<Integer> target(
@@ -91,12 +102,17 @@ public final class IngressRouter {
 
   /** Forwards a connection to a task, which may be gone without the entry node knowing it. */
   Route forward(Machine entry, Gossip.Known backend, int port) {
+    return forward(entry, backend, port, gossip::attempt);
+  }
+
+  private static Route forward(
+      Machine entry, Gossip.Known backend, int port, BiPredicate<Machine, Machine> link) {
     Machine owner = backend.owner();
     String id = backend.task().getId();
     if (!owner.powered()) {
       return stale(entry, backend, "has no power");
     }
-    if (!gossip.connected(entry, owner)) {
+    if (!link.test(entry, owner)) {
       return stale(entry, backend, "it cannot reach");
     }
     return Gossip.serving(owner).stream().anyMatch(task -> task.getId().equals(id))

@@ -45,7 +45,7 @@ public final class MachineTraffic implements MachineNetwork {
   }
 
   Route connect(Machine entry, int port) {
-    return world.gossip().connected(machine, entry)
+    return world.gossip().attempt(machine, entry)
         ? router.route(entry, PortConfig.Protocol.TCP, port)
         : new Route.Silent(machine.hostname() + " cannot reach " + entry.hostname());
   }
