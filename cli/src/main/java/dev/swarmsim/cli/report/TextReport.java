@@ -60,6 +60,9 @@ public final class TextReport {
                         + ", "
                         + VirtualTimes.clock(ran.result().virtualNanos())
                         + " virtual"));
+        ran.result().findings().stream()
+            .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
+            .forEach(finding -> lines.accept("  " + finding));
         if (!ran.result().held()) {
           ran.result().checks().stream()
               .filter(check -> check.outcome() != CheckResult.Outcome.HELD)

@@ -6,9 +6,9 @@ import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.phrase.Phrase;
-import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class DockerSteps {
 
   private final SimWorld world;
   private final Observers observers;
-  private final Ledger ledger;
+
   private final Workspace files;
   private final Map<String, String> variables = new TreeMap<>();
   private Started latest = new Started(0, "", "");
@@ -36,25 +36,26 @@ final class DockerSteps {
   /** A started command. */
   private record Started(long atNanos, String node, String line) {}
 
-  DockerSteps(SimWorld world, Observers observers, Ledger ledger, Workspace files) {
+  DockerSteps(SimWorld world, Observers observers, Workspace files) {
     this.world = world;
     this.observers = observers;
-    this.ledger = ledger;
+
     this.files = files;
   }
 
   /** Starts a command. Its check is decided when it exits. */
-  void run(Action.Docker step, int number, String node) {
+  void run(Action.Docker step, StepVerdict verdict, String node) {
     String line = step.commandWith(variables);
     long startNanos = world.nowNanos();
-    var command = new Started(startNanos, node, line);
+    String shown = Passwords.hide(line);
+    var command = new Started(startNanos, node, shown);
     latest = command;
-    observers.log(StoryLine.Kind.COMMAND, node, "docker " + line);
+    observers.log(StoryLine.Kind.COMMAND, node, "docker " + shown);
     Optional<Engine> engine = world.engine(node);
     if (engine.isEmpty()) {
       DockerResult unreachable = noDaemon(node);
-      ended(step, number, command, unreachable);
-      observers.dockerEnded(end(startNanos, node, line, unreachable));
+      ended(step, verdict, command, unreachable);
+      observers.dockerEnded(end(startNanos, node, shown, unreachable));
       return;
     }
     CompletableFuture<?> unused =
@@ -65,8 +66,8 @@ final class DockerSteps {
                   if (failure != null) {
                     world.fail(failure);
                   } else {
-                    ended(step, number, command, result);
-                    observers.dockerEnded(end(startNanos, node, line, result));
+                    ended(step, verdict, command, result);
+                    observers.dockerEnded(end(startNanos, node, shown, result));
                   }
                 });
   }
@@ -90,7 +91,8 @@ final class DockerSteps {
             + ":2375. Is the docker daemon running?\n");
   }
 
-  private void ended(Action.Docker step, int number, Started command, DockerResult result) {
+  private void ended(
+      Action.Docker step, StepVerdict verdict, Started command, DockerResult result) {
     String node = command.node();
     long age = world.nowNanos() - command.atNanos();
     boolean prints = !(result.stdout() + result.stderr()).isEmpty();
@@ -110,15 +112,35 @@ final class DockerSteps {
             "docker",
             Phrase.hashOfOutput(result.stdout() + result.stderr()) * 31L + result.exitCode());
     step.as().ifPresent(name -> variables.put(name, result.stdout().strip()));
-    Optional<String> mismatch = mismatch(step, result);
-    ledger.decide(
-        number,
-        mismatch.isEmpty() ? Outcome.HELD : Outcome.BROKEN,
-        world.nowNanos(),
-        mismatch.orElse(""));
+    decide(step, verdict, result);
   }
 
-  private static Optional<String> mismatch(Action.Docker step, DockerResult result) {
+  private static void decide(Action.Docker step, StepVerdict verdict, DockerResult result) {
+    String printed = result.stdout() + result.stderr();
+    Optional<String> exit = wrongExit(step, result);
+    Optional<String> missing =
+        step.shows().stream()
+            .filter(text -> !contains(printed, text))
+            .findFirst()
+            .map(text -> "the output does not contain \"%s\": %s".formatted(text, brief(printed)));
+    Optional<String> forbidden =
+        step.lacks().stream()
+            .filter(text -> contains(printed, text))
+            .findFirst()
+            .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
+    boolean excused =
+        verdict.mayFail() && exit.isPresent() && step.refused().isEmpty() && step.exit().isEmpty();
+    if (!excused) {
+      verdict.checked(exit.or(() -> missing).or(() -> forbidden));
+    } else if (forbidden.isPresent()) {
+      verdict.checked(forbidden);
+    } else {
+      // The expected text may be that of a success.
+      verdict.excused(exit.orElseThrow(), missing.isPresent());
+    }
+  }
+
+  private static Optional<String> wrongExit(Action.Docker step, DockerResult result) {
     String printed = result.stdout() + result.stderr();
     if (step.refused().isPresent()) {
       String text = step.refused().get();
@@ -136,18 +158,6 @@ final class DockerSteps {
       return Optional.of(
           "exit code %d instead of %d: %s"
               .formatted(result.exitCode(), expectedExit, brief(printed)));
-    }
-    for (String text : step.shows()) {
-      if (!contains(printed, text)) {
-        return Optional.of(
-            "the output does not contain \"%s\": %s".formatted(text, brief(printed)));
-      }
-    }
-    for (String text : step.lacks()) {
-      if (contains(printed, text)) {
-        return Optional.of(
-            "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
-      }
     }
     return Optional.empty();
   }

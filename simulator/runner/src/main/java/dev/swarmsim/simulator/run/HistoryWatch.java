@@ -60,6 +60,13 @@ final class HistoryWatch {
         return;
       }
       List<ClientOperation> seen = clients.end();
+      if (seen.isEmpty() && history.linearizable() != History.Linearizable.CONTROL) {
+        world
+            .faults()
+            .ongoing()
+            .find(
+                RunResult.NOT_CHECKED + "history: no client ran an operation; it needs a workload");
+      }
       Verdict verdict =
           switch (history.linearizable()) {
             case WRITES -> HistoryChecker.writes(seen, history.budget());

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** Results of a run's checks, in order of registration. */
 final class Ledger {
   private final List<CheckResult> results = new ArrayList<>();
-  private final List<Boolean> excused = new ArrayList<>();
+
   private final Map<Integer, String> named = new TreeMap<>();
 
   /**
@@ -19,16 +19,6 @@ final class Ledger {
    * @return its number, for {@link #decide}
    */
   int enter(String name, int line) {
-    return enter(name, line, false);
-  }
-
-  /**
-   * Registers an undecided check.
-   *
-   * @param mayFail whether a failure counts as held; its detail is kept
-   */
-  int enter(String name, int line, boolean mayFail) {
-    excused.add(mayFail);
     results.add(new CheckResult(name, Outcome.UNDECIDED, Optional.empty(), "", line));
     return results.size() - 1;
   }
@@ -62,12 +52,19 @@ final class Ledger {
     if (open.outcome() == Outcome.UNDECIDED) {
       results.set(
           number,
-          new CheckResult(
-              open.name(),
-              outcome == Outcome.BROKEN && excused.get(number) ? Outcome.HELD : outcome,
-              Optional.of(timeNanos),
-              detail,
-              open.line()));
+          new CheckResult(open.name(), outcome, Optional.of(timeNanos), detail, open.line()));
+    }
+  }
+
+  /**
+   * Fails a check, even one that has held so far, as a repeated step may. The first failure stays.
+   */
+  void fail(int number, long timeNanos, String detail) {
+    CheckResult old = results.get(number);
+    if (old.outcome() != Outcome.BROKEN) {
+      results.set(
+          number,
+          new CheckResult(old.name(), Outcome.BROKEN, Optional.of(timeNanos), detail, old.line()));
     }
   }
 

@@ -22,8 +22,8 @@ final class MeshSteps {
     this.observers = observers;
   }
 
-  /** Sends the requests; returns an error if the responses are not as expected. */
-  Optional<String> request(Action.Request request, String node) {
+  /** Sends the requests and checks the responses. */
+  void request(Action.Request request, String node, StepVerdict verdict) {
     var protocol = PortConfig.Protocol.valueOf(request.protocol().toUpperCase(Locale.ROOT));
     var responses = new ArrayList<String>();
     boolean allServed = true;
@@ -32,37 +32,56 @@ final class MeshSteps {
       responses.add(response.toString());
       allServed &= response instanceof Answer.Served;
     }
-    return check(request, responses, allServed, request.shows(), request.lacks());
+    check(request, responses, allServed, request.shows(), request.lacks(), verdict);
   }
 
-  /** Looks up the name; returns an error if the result is not as expected. */
-  Optional<String> resolve(Action.Resolve lookup, String node) {
+  /** Looks up the name and checks the result. */
+  void resolve(Action.Resolve lookup, String node, StepVerdict verdict) {
     List<String> response;
     try {
       response = world.mesh().resolve(node, lookup.from(), lookup.name());
     } catch (IllegalArgumentException noContainer) {
-      return Optional.of(noContainer.getMessage());
+      verdict.failed(noContainer.getMessage());
+      return;
     }
     boolean known = !response.isEmpty();
-    return check(
-        lookup, known ? response : List.of("no such name"), known, lookup.shows(), lookup.lacks());
+    check(
+        lookup,
+        known ? response : List.of("no such name"),
+        known,
+        lookup.shows(),
+        lookup.lacks(),
+        verdict);
   }
 
-  private Optional<String> check(
-      Action action, List<String> responses, boolean good, List<String> shows, List<String> lacks) {
+  private void check(
+      Action action,
+      List<String> responses,
+      boolean good,
+      List<String> shows,
+      List<String> lacks,
+      StepVerdict verdict) {
     observers.log(StoryLine.Kind.COMMAND, "", action.toString());
     responses.forEach(line -> observers.log(StoryLine.Kind.OUTPUT, "", line));
     String output = String.join("; ", responses);
-    for (String text : shows) {
-      if (!FirstWording.contains(output, text)) {
-        return Optional.of("no response contains \"%s\": %s".formatted(text, output));
-      }
+    Optional<String> missing =
+        shows.stream()
+            .filter(text -> !FirstWording.contains(output, text))
+            .findFirst()
+            .map(text -> "no response contains \"%s\": %s".formatted(text, output));
+    Optional<String> forbidden =
+        lacks.stream()
+            .filter(text -> FirstWording.contains(output, text))
+            .findFirst()
+            .map(text -> "responses must not contain \"%s\": %s".formatted(text, output));
+    Optional<String> mismatch =
+        missing
+            .or(() -> forbidden)
+            .or(() -> Optional.of(output).filter(all -> !good && shows.isEmpty()));
+    if (verdict.mayFail() && !good && mismatch.isPresent() && forbidden.isEmpty()) {
+      verdict.excused(mismatch.get(), missing.isPresent());
+    } else {
+      verdict.checked(mismatch);
     }
-    for (String text : lacks) {
-      if (FirstWording.contains(output, text)) {
-        return Optional.of("responses must not contain \"%s\": %s".formatted(text, output));
-      }
-    }
-    return good || !shows.isEmpty() ? Optional.empty() : Optional.of(output);
   }
 }

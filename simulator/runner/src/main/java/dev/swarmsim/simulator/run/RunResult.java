@@ -33,6 +33,9 @@ public record RunResult(
     List<CheckResult> checks,
     List<String> findings,
     SortedMap<String, Long> marks) {
+  /** Start of a finding about an expectation that was not evaluated, or had nothing to examine. */
+  public static final String NOT_CHECKED = "not checked: ";
+
   public RunResult {
     checks = List.copyOf(checks);
     findings = List.copyOf(findings);

@@ -13,11 +13,14 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs a scenario and decides its verdict. The same scenario, seed and version always produce the
@@ -35,6 +39,7 @@ public final class ScenarioRunner {
   private final Scenario scenario;
   private final Ledger ledger = new Ledger();
   private StepRunner steps;
+  private final List<StepRunner> added = new ArrayList<>();
   private ExpectationWatch expectations;
   private final Map<String, Integer> named = new TreeMap<>();
   private final WorldStage stage;
@@ -49,11 +54,14 @@ public final class ScenarioRunner {
   private final long lastExpectationNanos;
   private Optional<LivenessWatch> liveness = Optional.empty();
   private Optional<InitialSwarm> forming = Optional.empty();
+  private final ServiceNames services;
+  private List<Condition> aboutServices = List.of();
   private boolean broken;
 
   private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> log) {
     this.scenario = Draw.concrete(given, options.seed().orElse(given.seed()));
     this.seed = scenario.seed();
+    this.services = new ServiceNames(scenario.cluster());
     this.budget = new EventBudget(scenario.limits());
     for (Expectations.NamedCheck check : scenario.expect().checks()) {
       enter(check.name(), check.line());
@@ -186,9 +194,26 @@ public final class ScenarioRunner {
     expectations = new ExpectationWatch(world.queue(), stage.facts(), ledger, endsNanos);
     expectations.watch(scenario.expect());
     expectations.watch(scenario.expect().sometimes(), marks::marked);
+    watchServiceNames();
     history.schedule();
     reroll.ifPresent(
         other -> world.queue().at(other.atNanos(), () -> world.streams().reroll(other.salt())));
+  }
+
+  private void watchServiceNames() {
+    Expectations expect = scenario.expect();
+    aboutServices =
+        Stream.of(
+                expect.always().stream().map(Expectations.During::that),
+                expect.never().stream().map(Expectations.During::that),
+                expect.at().stream().map(Expectations.Moment::that),
+                expect.eventually().stream().map(Expectations.Eventually::that))
+            .flatMap(conditions -> conditions)
+            .filter(that -> !that.services().isEmpty())
+            .toList();
+    if (!aboutServices.isEmpty()) {
+      stage.observers().add(services);
+    }
   }
 
   /**
@@ -198,8 +223,8 @@ public final class ScenarioRunner {
    * @param files the files that its docker command can read
    */
   public void add(Step step, Workspace files) {
-    new StepRunner(world, stage.observers(), ledger, stage.accounts(), files)
-        .schedule(List.of(step));
+    added.add(new StepRunner(world, stage.observers(), ledger, stage.accounts(), files));
+    added.getLast().schedule(List.of(step));
   }
 
   /** Returns the simulated world. */
@@ -309,6 +334,14 @@ public final class ScenarioRunner {
     for (int number : named.values()) {
       ledger.decide(number, Outcome.HELD, world.nowNanos(), "");
     }
+    if (!broken && !stoppedEarly()) {
+      steps.excuseUnfinished();
+      added.forEach(StepRunner::excuseUnfinished);
+      aboutServices.stream()
+          .flatMap(that -> services.missingIn(that).stream())
+          .distinct()
+          .forEach(missing -> world.faults().ongoing().find(RunResult.NOT_CHECKED + missing));
+    }
     if (!broken) {
       for (int number = 0; number < ledger.size(); number++) {
         if (!stoppedEarly()) {
@@ -327,6 +360,11 @@ public final class ScenarioRunner {
     return endsNanos < scenario.endsNanos();
   }
 
+  /** Compares signatures; an older one may contain a password. */
+  private static boolean same(Failure failure, String signature) {
+    return Passwords.hide(failure.signature()).equals(Passwords.hide(signature));
+  }
+
   private boolean held() {
     List<CheckResult> results = ledger.results();
     if (stoppedEarly() && results.stream().noneMatch(one -> one.outcome() == Outcome.BROKEN)) {
@@ -340,8 +378,7 @@ public final class ScenarioRunner {
           RunResult.failure(results, world.nowNanos())
               .filter(
                   failure ->
-                      failure.signature().equals(signature)
-                          || failure.on(scenario.cluster()).signature().equals(signature))
+                      same(failure, signature) || same(failure.on(scenario.cluster()), signature))
               .isPresent();
     };
   }

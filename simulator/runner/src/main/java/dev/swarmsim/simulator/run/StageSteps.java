@@ -1,12 +1,14 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.docker.Workspace;
+import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs scenario steps on a {@link Stage}. */
 final class StageSteps {
@@ -26,12 +28,21 @@ final class StageSteps {
    * Runs a step immediately.
    *
    * @param settle executes the events that are due
-   * @return the error; empty if the step ran
+   * @return the error; empty if the step ran. The error of a command that ends later is logged
    */
   Optional<String> now(Step step, Runnable settle) {
     var ledger = new Ledger();
-    new StepRunner(world, observers, ledger, accounts, files).schedule(List.of(step));
+    var settled = new AtomicBoolean();
+    new StepRunner(world, observers, ledger, accounts, files)
+        .schedule(
+            List.of(step),
+            (failed, error) -> {
+              if (settled.get()) {
+                logFailure(failed, error);
+              }
+            });
     settle.run();
+    settled.set(true);
     return error(ledger, 0);
   }
 
@@ -45,20 +56,13 @@ final class StageSteps {
     for (Step step : steps) {
       shifted.add(step.at(Math.max(originNanos + step.atNanos(), world.nowNanos())));
     }
-    var ledger = new Ledger();
-    new StepRunner(world, observers, ledger, accounts, files).schedule(shifted);
-    for (int i = 0; i < shifted.size(); i++) {
-      int number = i;
-      world
-          .queue()
-          .at(
-              shifted.get(i).atNanos(),
-              () -> error(ledger, number).ifPresent(text -> logFailure(steps.get(number), text)));
-    }
+    new StepRunner(world, observers, new Ledger(), accounts, files)
+        .schedule(shifted, this::logFailure);
   }
 
   private void logFailure(Step step, String error) {
-    observers.log(StoryLine.Kind.CHECK, "", step.action() + " failed: " + error);
+    observers.log(
+        StoryLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + " failed: " + error);
   }
 
   private static Optional<String> error(Ledger ledger, int number) {

@@ -11,7 +11,6 @@ import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.TargetResolver;
 import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.UnresolvedTargetException;
-import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.why.UnknownSubjectException;
 import dev.swarmsim.simulator.world.SimWorld;
@@ -19,6 +18,7 @@ import dev.swarmsim.simulator.world.WorldFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** Runs a scenario's steps. Each resolves its targets when it runs, with its own random stream. */
@@ -31,6 +31,7 @@ final class StepRunner {
   private final Accounts accounts;
   private final MeshSteps mesh;
   private final List<Runnable> waiting = new ArrayList<>();
+  private final List<StepVerdict> verdicts = new ArrayList<>();
   private boolean frozen;
 
   StepRunner(
@@ -41,47 +42,45 @@ final class StepRunner {
     this.mesh = new MeshSteps(world, observers);
     this.faults = new FaultRunner(world);
     this.ledger = ledger;
-    this.docker = new DockerSteps(world, observers, ledger, files);
+    this.docker = new DockerSteps(world, observers, files);
   }
 
   void schedule(List<Step> steps) {
+    schedule(steps, (step, problem) -> {});
+  }
+
+  /**
+   * @param problems receives each failure, and each expectation that is not checked, when it occurs
+   */
+  void schedule(List<Step> steps, BiConsumer<Step, String> problems) {
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
       String fault = step.id().orElse("step " + (i + 1));
       RandomGenerator random = world.streams().stream("targets", fault);
-      int number = ledger.enter(name(step), step.line(), step.mayFail());
-      Runnable begin = () -> run(step, fault, number, random);
+      var verdict = new StepVerdict(world, ledger, step, problem -> problems.accept(step, problem));
+      verdicts.add(verdict);
+      Runnable begin = () -> run(step, fault, verdict, random);
       Runnable first =
           step.when()
-              .map(trigger -> watch(trigger, fault, number, begin))
+              .map(trigger -> watch(trigger, fault, verdict, begin))
               .<Runnable>map(watch -> watch::poll)
               .orElse(begin);
       world.queue().at(step.atNanos(), first);
     }
   }
 
-  private static String name(Step step) {
-    return step.when()
-        .map(trigger -> "when %s: %s".formatted(trigger.that().text(), step.action()))
-        .orElseGet(() -> "at %s: %s".formatted(Durations.format(step.atNanos()), step.action()));
-  }
-
-  private TriggerWatch watch(Trigger trigger, String fault, int number, Runnable begin) {
+  private TriggerWatch watch(Trigger trigger, String fault, StepVerdict verdict, Runnable begin) {
     var watch = new TriggerWatch(world.queue(), new WorldFacts(world), trigger, begin);
     waiting.add(
         () -> {
           if (!watch.hasFired()) {
-            ledger.decide(
-                number,
-                CheckResult.Outcome.HELD,
-                world.nowNanos(),
-                "its condition never came true");
             world
                 .faults()
                 .ongoing()
                 .find(
                     "%s never happened: %s never came true"
                         .formatted(fault, trigger.that().text()));
+            verdict.untriggered();
           }
         });
     return watch;
@@ -93,35 +92,39 @@ final class StepRunner {
     world.faults().ongoing().close();
   }
 
+  /** Decides the unfinished steps that may fail. Call it only for a run that reached its end. */
+  void excuseUnfinished() {
+    verdicts.forEach(StepVerdict::close);
+  }
+
   /** Stops further steps from starting and active faults from expiring. */
   void freeze() {
     frozen = true;
     world.faults().ongoing().freeze();
   }
 
-  private void run(Step step, String fault, int number, RandomGenerator random) {
+  private void run(Step step, String fault, StepVerdict verdict, RandomGenerator random) {
     if (frozen) {
-      ledger.decide(
-          number,
-          CheckResult.Outcome.HELD,
-          world.nowNanos(),
-          "skipped: the liveness phase had started");
+      verdict.frozen();
       return;
     }
+    verdict.begin();
     Action action;
     try {
       action = ActionTargets.mapped(step.action(), target -> Target.named(resolve(target, random)));
     } catch (UnresolvedTargetException e) {
-      ledger.decide(number, CheckResult.Outcome.BROKEN, world.nowNanos(), e.getMessage());
+      verdict.failed(e.getMessage());
       return;
     }
     observers.faultBegan(new FaultBegan(world.nowNanos(), fault, action, step.forNanos()));
     switch (action) {
-      case Action.Docker command -> docker.run(command, number, node(command.on()));
-      case Action.Explain question -> decide(number, explain(question));
-      case Action.Request request -> decide(number, mesh.request(request, node(request.on())));
-      case Action.Resolve question -> decide(number, mesh.resolve(question, node(question.on())));
-      case Fault done -> decide(number, run(done, fault, step.forNanos()));
+      case Action.Docker command -> docker.run(command, verdict, node(command.on()));
+      case Action.Explain question -> explain(question, verdict);
+      case Action.Request request -> mesh.request(request, node(request.on()), verdict);
+      case Action.Resolve question -> mesh.resolve(question, node(question.on()), verdict);
+      case Fault done ->
+          run(done, fault, step.forNanos())
+              .ifPresentOrElse(verdict::failed, () -> verdict.checked(Optional.empty()));
     }
   }
 
@@ -134,31 +137,25 @@ final class StepRunner {
     return Optional.empty();
   }
 
-  private void decide(int number, Optional<String> error) {
-    ledger.decide(
-        number,
-        error.isEmpty() ? CheckResult.Outcome.HELD : CheckResult.Outcome.BROKEN,
-        world.nowNanos(),
-        error.orElse(""));
-  }
-
-  /** Logs an explanation; returns an error if the subject or an expected text is missing. */
-  private Optional<String> explain(Action.Explain question) {
+  /** Logs an explanation and checks its text. */
+  private void explain(Action.Explain question, StepVerdict verdict) {
     List<String> lines;
     try {
       lines = accounts.of(question.subject());
     } catch (UnknownSubjectException unknown) {
-      return Optional.of(unknown.getMessage());
+      verdict.failed(unknown.getMessage());
+      return;
     }
     observers.log(StoryLine.Kind.COMMAND, "", question.toString());
     for (String line : lines) {
       observers.log(StoryLine.Kind.OUTPUT, "", line);
     }
     String output = String.join("\n", lines);
-    return question.shows().stream()
-        .filter(text -> !FirstWording.contains(output, text))
-        .findFirst()
-        .map(text -> "the output does not contain \"%s\": %s".formatted(text, output));
+    verdict.checked(
+        question.shows().stream()
+            .filter(text -> !FirstWording.contains(output, text))
+            .findFirst()
+            .map(text -> "the output does not contain \"%s\": %s".formatted(text, output)));
   }
 
   /** Returns the nodes that a target matches now. */

@@ -15,6 +15,7 @@ public final class StepSequence {
   private final Ledger ledger = new Ledger();
   private final StepRunner runner;
   private int started;
+  private Optional<String> error = Optional.empty();
 
   /**
    * @param files the files that docker commands can read
@@ -32,17 +33,18 @@ public final class StepSequence {
 
   /** Schedules a step for the current time. */
   public void start(Step step) {
-    started++;
+    int number = ++started;
+    error = Optional.empty();
     Optional<String> id = step.id().or(() -> Optional.of("action-" + started));
     runner.schedule(
         List.of(
             new Step(
-                id,
-                world.nowNanos(),
-                step.action(),
-                step.forNanos(),
-                step.line(),
-                step.mayFail())));
+                id, world.nowNanos(), step.action(), step.forNanos(), step.line(), step.mayFail())),
+        (failed, problem) -> {
+          if (number == started) {
+            error = Optional.of(problem);
+          }
+        });
   }
 
   /** Returns whether the latest step has ended. */
@@ -50,11 +52,9 @@ public final class StepSequence {
     return !ledger.open(started - 1);
   }
 
-  /** Returns why the latest step failed, if it did. */
+  /** Returns why the latest step failed, or why its expectations were not checked. */
   public Optional<String> error() {
-    return Optional.of(ledger.results().getLast())
-        .filter(result -> result.outcome() == CheckResult.Outcome.BROKEN)
-        .map(CheckResult::detail);
+    return error;
   }
 
   /** Runs a callback as an event after a virtual delay. */

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -26,6 +28,7 @@ final class ExpectReader {
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
   private final Map<String, Long> stepTimes = new TreeMap<>();
+  private final Set<String> triggered = new TreeSet<>();
 
   /**
    * @param vocabulary the names that conditions may use; if empty, conditions are skipped
@@ -41,6 +44,9 @@ final class ExpectReader {
     this.knownChecks = knownChecks;
     this.vocabulary = vocabulary;
     steps.forEach(step -> step.id().ifPresent(id -> stepTimes.put(id, step.atNanos())));
+    steps.stream()
+        .filter(step -> step.when().isPresent())
+        .forEach(step -> step.id().ifPresent(triggered::add));
   }
 
   Expectations expectations(Node node) {
@@ -108,6 +114,10 @@ final class ExpectReader {
     Optional<Section> section = Section.of(node, "verdict", List.of("breaks", "fails"), problems);
     Optional<Node> fails = section.flatMap(found -> found.get("fails"));
     if (fails.isPresent()) {
+      if (section.get().has("breaks")) {
+        problems.add(
+            section.get().keyNode("breaks"), "a verdict has either breaks or fails, not both");
+      }
       return scalars
           .text(fails.get(), "fails")
           .<ExpectedVerdict>map(ExpectedVerdict.Fails::new)
@@ -213,6 +223,13 @@ final class ExpectReader {
                 .formatted(text.get(), what),
             text.get(),
             stepTimes.keySet());
+      }
+      // A span that starts too early only checks more; any other time would miss the step.
+      if (triggered.contains(text.get()) && !what.equals("from")) {
+        problems.add(
+            node,
+            "the step \"%s\" waits for a condition, so its time is unknown; write a time for %s"
+                .formatted(text.get(), what));
       }
       return Optional.ofNullable(nanos);
     }

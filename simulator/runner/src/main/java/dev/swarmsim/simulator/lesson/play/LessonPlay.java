@@ -331,6 +331,11 @@ public final class LessonPlay {
     return result;
   }
 
+  /** Returns the checks that broke after this step's result, while the learner was reading. */
+  List<LessonProblem> problemsSinceResult() {
+    return List.copyOf(problems.subList(result.orElseThrow().problems().size(), problems.size()));
+  }
+
   /** Returns how many guesses have been decided. */
   public int guesses() {
     return guesses;

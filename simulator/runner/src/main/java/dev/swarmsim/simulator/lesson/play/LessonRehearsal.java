@@ -1,9 +1,12 @@
 package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
+import dev.swarmsim.simulator.run.ServiceNames;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,13 +79,44 @@ public final class LessonRehearsal {
    */
   public List<LessonProblem> check() {
     var problems = new TreeMap<Integer, LessonProblem>();
+    var services = new ServiceNames(lesson.scenario().cluster());
+    var listener =
+        new Listener() {
+          @Override
+          public void opened(WorldStage stage) {
+            stage.watchedBy(services);
+          }
+        };
     for (long readingNanos : new long[] {0, TimeUnit.SECONDS.toNanos(30)}) {
       for (List<Integer> path : paths()) {
-        play(path, readingNanos, new Listener() {})
+        play(path, readingNanos, listener)
             .forEach(problem -> problems.putIfAbsent(problem.line(), problem));
       }
     }
+    for (LessonStep step : lesson.steps()) {
+      conditions(step)
+          .flatMap(that -> services.missingIn(that).stream())
+          .forEach(
+              missing ->
+                  problems.putIfAbsent(step.line(), new LessonProblem(step.line(), missing)));
+    }
     return List.copyOf(problems.values());
+  }
+
+  private static Stream<Condition> conditions(LessonStep step) {
+    Stream<Condition> awaited =
+        Stream.of(
+                step.choices().stream().map(LessonStep.Choice::actions),
+                step.task().stream().map(LessonStep.Task::solution),
+                Stream.of(step.then()))
+            .flatMap(lists -> lists.flatMap(List::stream))
+            .filter(LessonAction.Until.class::isInstance)
+            .map(until -> ((LessonAction.Until) until).condition());
+    return Stream.of(
+            awaited,
+            step.task().flatMap(LessonStep.Task::goal).stream(),
+            step.options().stream().flatMap(option -> option.condition().stream()))
+        .flatMap(all -> all);
   }
 
   /**
@@ -115,6 +149,10 @@ public final class LessonRehearsal {
       found.forEach(
           problem -> problems.add(new LessonProblem(problem.line(), problem.message() + suffix)));
       stage.runFor(readingNanos);
+      play.problemsSinceResult()
+          .forEach(
+              problem ->
+                  problems.add(new LessonProblem(problem.line(), problem.message() + suffix)));
       play.next();
     }
     return problems;

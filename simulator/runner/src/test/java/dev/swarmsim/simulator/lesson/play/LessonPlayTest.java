@@ -57,6 +57,9 @@ class LessonPlayTest {
           42 | task: T, do: {crash: m2}, goal: not writable                             | not true within 10m
           42 | then: {on: m1, docker: service rm web}                                   | exit code 1
           42 | then: [{crash: m1}, {until: writable, takes: 0s..1s}]                    | not 0s..1s
+          42 | then: {until: running(wbe) == 0}                                         | never was a service
+          42 | then: {on: m1, docker: node ls, may-fail: true, shows: nothing}          | does not contain
+          42 | then: {on: m1, docker: service ps web, may-fail: true, shows: Running}   | not checked
           42 | then: {file: a.yml}                                                      | there is no "a.yml"
           42 | choose: [{text: a}, {text: b, do: {crash: all}}], then: {crash: leader}  | after the choice "b"
           """)

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -34,5 +35,12 @@ public record Condition(String text, Expression expression) {
     return asked.stream()
         .map(fact -> fact + " is " + fact.read(facts))
         .collect(Collectors.joining(", ", text + ": ", ""));
+  }
+
+  /** Returns the services that it names, in order. */
+  public List<String> services() {
+    var facts = new LinkedHashSet<Fact>();
+    expression.addFacts(facts);
+    return facts.stream().flatMap(fact -> fact.serviceName().stream()).toList();
   }
 }

@@ -5,6 +5,16 @@ import java.util.Optional;
 
 /** A value that a condition reads from the world. {@code toString} returns the scenario syntax. */
 public sealed interface Fact {
+  /** Returns the service that this fact is about, if any. */
+  default Optional<String> serviceName() {
+    return switch (this) {
+      case Running running -> running.service();
+      case Replicas replicas -> Optional.of(replicas.service());
+      case Pending pending -> Optional.of(pending.service());
+      case New waiting -> Optional.of(waiting.service());
+      default -> Optional.empty();
+    };
+  }
 
   /** Returns the type of the value. */
   default Type type() {

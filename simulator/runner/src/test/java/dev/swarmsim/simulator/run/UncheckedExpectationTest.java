@@ -1,0 +1,129 @@
+package dev.swarmsim.simulator.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An expectation is evaluated, or the run says that it was not. */
+final class UncheckedExpectationTest {
+  private static final String WEB =
+      "{at: 5s, on: m1, docker: service create -d --name web --mode global -p 80:80 nginx}";
+
+  private static List<String> unchecked(Told told) {
+    assertTrue(told.result().held(), told.toString());
+    return told.result().findings().stream()
+        .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "on: m1, docker: node ls, shows: nothing",
+        "on: m1, docker: node ls, lacks: m1",
+        "on: m1, docker: node ls, refused: no",
+        "on: m1, docker: node ls, exit: 3",
+        "on: m1, docker: service rm ghost, lacks: ghost",
+        "on: m1, request: 80, shows: nothing",
+        "on: m1, request: 81, lacks: refused",
+        "explain: web, shows: no such words"
+      })
+  void mayFailExcusesNoWrongOutput(String step) {
+    assertFalse(Told.of(WEB, "{at: 15s, may-fail: true, " + step + "}").result().held());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "on: m1, docker: service rm ghost",
+        "on: m1, docker: service rm ghost, shows: not found",
+        "on: m1, request: 81",
+        "crash: worker-of ghost.1"
+      })
+  void mayFailExcusesAFailure(String step) {
+    assertEquals(List.of(), unchecked(Told.of("{at: 15s, may-fail: true, " + step + "}")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "may-fail: true, on: m1, docker: service ps ghost, shows: Running",
+        "may-fail: true, on: worker-of ghost.1, docker: ps, shows: ghost",
+        "may-fail: true, on: m1, docker: run alpine sleep 999, shows: done",
+        "may-fail: true, on: m1, resolve: web, from: ghost, shows: '10.'",
+        "may-fail: true, explain: ghost, shows: down",
+        "when: leaders > 3, on: m1, docker: node ls, shows: m1"
+      })
+  void aSkippedExpectationIsAFinding(String step) {
+    assertEquals(1, unchecked(Told.of("{at: 15s, " + step + "}")).size());
+  }
+
+  @Test
+  void everyRepetitionOfAStepIsChecked() {
+    var told =
+        Told.of(
+            "{at: 5s, when: {that: not up(w1), times: 2}, on: m1, docker: volume ls, lacks: late}",
+            "{at: 10s, kill: w1, for: 1s}",
+            "{at: 15s, on: m1, docker: volume create late}",
+            "{at: 20s, kill: w1, for: 1s}");
+
+    assertTrue(told.result().failure().orElseThrow().text().contains("must not contain \"late\""));
+  }
+
+  @Test
+  void aStepAfterTheHealingIsAFinding() {
+    var told =
+        Told.with(
+            "liveness: {heal: 10s, converge-within: 1m}\n",
+            "{at: 10001ms, on: m1, docker: node ls, shows: nothing}");
+
+    assertTrue(unchecked(told).getFirst().endsWith("the liveness phase had started"));
+  }
+
+  @Test
+  void aConditionAboutNoServiceIsAFinding() {
+    var told =
+        Told.with("expect: {never: [{that: running(nginx) > 9}, {that: running(web) > 9}]}\n", WEB);
+
+    assertEquals(
+        List.of("not checked: running(nginx) > 9: there never was a service \"nginx\""),
+        unchecked(told));
+  }
+
+  @Test
+  void aHistoryWithoutClientsIsAFinding() {
+    assertEquals(1, unchecked(Told.with("expect: {history: {linearizable: all}}\n", WEB)).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "expect: {eventually: [{after: hit, within: 1s, that: writable}]} | its time is unknown",
+        "verdict: {fails: x, breaks: liveness} | not both"
+      })
+  void anExpectationThatWouldBeIgnoredIsRejected(String line, String reason) {
+    var rejected =
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> Told.with(line + "\n", "{when: writable, id: hit, crash: leader}"));
+
+    assertTrue(rejected.getMessage().contains(reason), rejected.getMessage());
+  }
+
+  @Test
+  void aStepsPasswordIsNotInTheResult() {
+    var told =
+        Told.of("{at: 5s, on: m1, docker: login -u ada -p hush shop.example, shows: Succeeded}");
+
+    assertTrue(told.result().held(), told.toString());
+    assertFalse(told.result().toString().contains("hush"));
+  }
+}
