@@ -128,8 +128,7 @@ final class DockerSteps {
             .filter(text -> contains(printed, text))
             .findFirst()
             .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
-    boolean excused =
-        verdict.mayFail() && exit.isPresent() && step.refused().isEmpty() && step.exit().isEmpty();
+    boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
     if (!excused) {
       verdict.checked(exit.or(() -> missing).or(() -> forbidden));
     } else if (forbidden.isPresent()) {
@@ -142,8 +141,9 @@ final class DockerSteps {
 
   private static Optional<String> wrongExit(Action.Docker step, DockerResult result) {
     String printed = result.stdout() + result.stderr();
-    if (step.refused().isPresent()) {
-      String text = step.refused().get();
+    Optional<String> error = step.refused();
+    if (error.isPresent()) {
+      String text = error.get();
       if (result.exitCode() == 0) {
         return Optional.of("expected the error \"" + text + "\", but the command succeeded");
       }
@@ -153,7 +153,7 @@ final class DockerSteps {
       }
     }
     int expectedExit = step.exit().orElse(0);
-    boolean exitMatters = step.exit().isPresent() || step.refused().isEmpty();
+    boolean exitMatters = step.exit().isPresent() || error.isEmpty();
     if (exitMatters && result.exitCode() != expectedExit) {
       return Optional.of(
           "exit code %d instead of %d: %s"

@@ -5,16 +5,23 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.expression.Condition;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
- * Collects the names of all services that ever existed. A condition counts 0 tasks for any other
- * name, so with a misspelt one it holds without examining anything.
+ * Collects the names of all services that existed, or that a command tried to create. A condition
+ * counts 0 tasks for any other name, so with a misspelt one it holds without examining anything.
  */
 public final class ServiceNames implements Observer {
+  private static final Pattern NAMED = Pattern.compile("--name[= ]['\"]?([\\w.-]+)");
+
   private final Set<String> existed = new TreeSet<>();
+
+  /** The words of failed deployments, which include the names of their stacks. */
+  private final Set<String> failedStacks = new TreeSet<>();
 
   /** Starts with the services of an imported swarm, which no commit creates. */
   public ServiceNames(ClusterPlan cluster) {
@@ -30,10 +37,25 @@ public final class ServiceNames implements Observer {
     }
   }
 
+  @Override
+  public void told(StoryLine line) {
+    if (line.kind() == StoryLine.Kind.COMMAND && line.text().contains("service create")) {
+      NAMED.matcher(line.text()).results().forEach(name -> existed.add(name.group(1)));
+    }
+  }
+
+  @Override
+  public void dockerEnded(DockerEnd end) {
+    if (end.exitCode() != 0 && end.line().contains("stack deploy")) {
+      failedStacks.addAll(List.of(end.line().split(" ", -1)));
+    }
+  }
+
   /** Describes the first service of a condition that never existed, if any. */
   public Optional<String> missingIn(Condition condition) {
     return condition.services().stream()
         .filter(name -> !existed.contains(name))
+        .filter(name -> failedStacks.stream().noneMatch(stack -> name.startsWith(stack + "_")))
         .findFirst()
         .map(name -> "%s: there never was a service \"%s\"".formatted(condition.text(), name));
   }

@@ -46,6 +46,11 @@ public sealed interface Action
       lacks = List.copyOf(lacks);
     }
 
+    /** Returns whether the step states how the command must end. */
+    public boolean expectsExit() {
+      return exit.isPresent() || refused.isPresent();
+    }
+
     /** Returns the names of the saved outputs that the command uses, in order. */
     public List<String> mentions() {
       return KEPT.matcher(command).results().map(result -> result.group(1)).toList();
