@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Validates a service spec in isolation, in the same order as SwarmKit. */
 final class ServiceSpecRules {
-  private static final Pattern DNS_LABEL = Pattern.compile("[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*");
+  private static final Pattern DNS_LABEL = Pattern.compile("[a-zA-Z0-9](?:[-_]*+[A-Za-z0-9]++)*+");
   private static final int MAX_NAME_CHARACTERS = 63;
 
   private ServiceSpecRules() {}

@@ -27,7 +27,8 @@ final class ServiceSpecRulesTest {
   @Test
   void aNameIsADnsLabelOfAtMostSixtyThreeCharacters() {
     assertEquals(invalid("meta: name must be provided"), refusal(named("")));
-    for (String name : new String[] {"-web", "web-", "we b", "we.b", "wéb"}) {
+    for (String name :
+        new String[] {"-web", "web-", "we b", "we.b", "wéb", "a".repeat(99_999) + "!"}) {
       assertEquals(
           invalid("name must be valid as a DNS name component"), refusal(named(name)), name);
     }

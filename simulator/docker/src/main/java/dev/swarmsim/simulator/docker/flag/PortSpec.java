@@ -34,7 +34,7 @@ public class PortSpec implements ITypeConverter<PortSpec.Ports> {
     }
   }
 
-  private static final Pattern LONG = Pattern.compile("\\w+=\\w+(,\\w+=\\w+)*");
+  private static final Pattern LONG = Pattern.compile("\\w+=\\w+(?:,\\w+=\\w+)*+");
   private static final Pattern PROTOCOL = Pattern.compile("(.*)/([a-zA-Z]+)");
 
   @Override
