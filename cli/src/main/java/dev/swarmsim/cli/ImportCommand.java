@@ -104,7 +104,7 @@ final class ImportCommand extends CliCommand {
     if (withValues && forgetKey) {
       throw usage("use either --with-values or --forget-key, not both");
     }
-    if (!saved.isEmpty() && (engine.namesEngine() || earlier.isPresent())) {
+    if (!saved.isEmpty() && engine.namesEngine()) {
       throw usage("import reads either files or a live swarm; name the file to write with -o");
     }
     if (!toStandardOutput() && !output.toString().endsWith(".swarm")) {
@@ -114,7 +114,8 @@ final class ImportCommand extends CliCommand {
       SwarmFile read =
           saved.isEmpty()
               ? SwarmFile.of(hide(live()))
-              : AssumedTasks.addTo(SwarmFile.of(hide(SavedOutputFiles.read(saved, context))));
+              : AssumedTasks.addTo(
+                  SwarmFile.of(hide(SavedOutputFiles.read(saved, context, this::earlierImport))));
       SwarmFile file = down.isEmpty() ? read : read.withDown(down);
       if (!EmbeddedSwarm.fits(file.text())) {
         throw new ImportException(

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.simulator.plan.DeploymentPlan;
+import dev.swarmsim.simulator.plan.Forecast;
 import dev.swarmsim.simulator.plan.PlanAdvice;
 import dev.swarmsim.simulator.plan.PlannedCommand;
 import dev.swarmsim.simulator.plan.Planner;
@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +31,8 @@ import picocli.CommandLine.Parameters;
       "  swarmsim plan --on shop.swarm -- service update --image nginx:1.28 shop_web"
     })
 final class PlanCommand extends AdviceCommand {
-  private static final int MAX_RUNS = 100;
+
+  private static final int FAILING_RUNS = 10;
   private static final Pattern PRIVATE_OPTION =
       Pattern.compile(
           "-[a-z]*[el].*|--(env(-add)?|args|entrypoint|health-cmd|[a-z-]*label(-add)?|[a-z-]*opt|mount(-add)?|token)(=.*)?|.*-opt=.*|<<<",
@@ -62,11 +65,7 @@ final class PlanCommand extends AdviceCommand {
       description = "Let this share of the new tasks exit just after their start, 0 to 1.")
   private double failing;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      description = "Runs with --failing, at most 100 (default: 10).")
-  private int runs = 10;
+  @Mixin private RunsOption runs;
 
   @Option(
       names = "--with-values",
@@ -83,15 +82,17 @@ final class PlanCommand extends AdviceCommand {
   @Override
   int advise() throws ScenarioException {
     require(failing >= 0 && failing <= 1, "--failing must be from 0 to 1, such as 0.3");
-    require(runs >= 1 && runs <= MAX_RUNS, "--runs must be from 1 to " + MAX_RUNS);
+    OptionalInt count = runs.count();
     List<String> typed = dockerWords();
     var inputs = new ArrayList<Path>();
     PlannedCommand command = new LocalWorkspace(context, inputs::add).command(typed);
     Rehearsal rehearsal = rehearse(swarm);
-    List<DeploymentPlan> plans =
+    Forecast forecast =
         failing > 0
-            ? Planner.planFailing(rehearsal, command, withValues, failing, runs)
-            : List.of(Planner.plan(rehearsal, command, withValues));
+            ? Forecast.of(
+                Planner.planFailing(
+                    rehearsal, command, withValues, failing, count.orElse(FAILING_RUNS)))
+            : Forecast.of(rehearsal, command, withValues, count);
     inputs.forEach(this::protect);
     String title =
         "Plan: docker " + (mayRepeatArguments() ? StepWords.join(typed) : command.name() + " ...");
@@ -99,11 +100,11 @@ final class PlanCommand extends AdviceCommand {
         BigDecimal.valueOf(failing).movePointRight(2).stripTrailingZeros().toPlainString();
     present(
         PlanAdvice.of(
-            failing > 0 ? title + ", if " + share + "% of new tasks fail" : title, plans));
-    if (plans.getFirst().isBlocked()) {
+            failing > 0 ? title + ", if " + share + "% of new tasks fail" : title, forecast));
+    if (forecast.isBlocked()) {
       return ExitCode.BLOCKED;
     }
-    return plans.getFirst().changes().isEmpty() ? ExitCode.HELD : ExitCode.CHANGES;
+    return forecast.changes().isEmpty() ? ExitCode.HELD : ExitCode.CHANGES;
   }
 
   private List<String> dockerWords() {

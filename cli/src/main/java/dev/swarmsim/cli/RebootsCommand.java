@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.maintenance.RebootOrder;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,6 +30,8 @@ final class RebootsCommand extends AdviceCommand {
       description = "How long a reboot takes (default: 2m).")
   private long downNanos;
 
+  @Mixin private RunsOption runs;
+
   RebootsCommand(Simulator simulator, CliContext context) {
     super(simulator, context);
   }
@@ -36,7 +39,7 @@ final class RebootsCommand extends AdviceCommand {
   @Override
   int advise() throws ScenarioException {
     requireDownTime(downNanos);
-    Advice advice = RebootOrder.of(rehearse(swarm), downNanos);
+    Advice advice = RebootOrder.of(rehearse(swarm), downNanos, runs.count());
     present(advice);
     return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.HELD;
   }

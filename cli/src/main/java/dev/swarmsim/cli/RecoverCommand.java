@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,13 +40,15 @@ final class RecoverCommand extends AdviceCommand {
       description = "Manager on which to force a new cluster (default: the first that is up).")
   private Optional<String> from = Optional.empty();
 
+  @Mixin private RunsOption runs;
+
   RecoverCommand(Simulator simulator, CliContext context) {
     super(simulator, context);
   }
 
   @Override
   int advise() throws ScenarioException {
-    Advice advice = QuorumRecovery.of(rehearse(swarm), down, from);
+    Advice advice = QuorumRecovery.of(rehearse(swarm), down, from, runs.count());
     present(advice);
     return switch (advice.tone()) {
       case GOOD, PLAIN -> ExitCode.HELD;

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,6 +45,8 @@ final class SafeCommand extends AdviceCommand {
       description = "How long a reboot takes (default: 2m).")
   private long downNanos;
 
+  @Mixin private RunsOption runs;
+
   SafeCommand(Simulator simulator, CliContext context) {
     super(simulator, context);
   }
@@ -51,7 +54,7 @@ final class SafeCommand extends AdviceCommand {
   @Override
   int advise() throws ScenarioException {
     requireDownTime(downNanos);
-    Advice advice = NodeSafety.of(rehearse(swarm), node, operations, downNanos);
+    Advice advice = NodeSafety.of(rehearse(swarm), node, operations, downNanos, runs.count());
     present(advice);
     return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.HELD;
   }

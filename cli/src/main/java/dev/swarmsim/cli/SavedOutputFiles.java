@@ -2,6 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.SwarmCapture;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.imported.source.SavedOutput;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the files, directories and standard input that {@code import} is given. */
@@ -19,7 +22,8 @@ final class SavedOutputFiles {
   private SavedOutputFiles() {}
 
   /** Returns the swarm in them, dated by the newest file. */
-  static SwarmCapture read(List<Path> named, CliContext context) {
+  static SwarmCapture read(
+      List<Path> named, CliContext context, Supplier<Optional<SwarmFile>> earlier) {
     var output = new SavedOutput();
     Instant saved = Instant.EPOCH;
     for (Path path : named) {
@@ -44,7 +48,7 @@ final class SavedOutputFiles {
                     : ""));
       }
     }
-    return output.capture(Duration.between(VirtualClock.EPOCH, saved).toNanos());
+    return output.capture(Duration.between(VirtualClock.EPOCH, saved).toNanos(), earlier);
   }
 
   private static List<Path> files(Path path) throws IOException {

@@ -16,6 +16,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.model.Store;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
@@ -101,6 +103,61 @@ class ImportSavedOutputTest {
 
   private static List<ServiceSpec> specs(SwarmFile file) {
     return file.objects().getServicesList().stream().map(Service::getSpec).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "$ docker service ps a_web\n"
+            + "ID NAME IMAGE NODE DESIRED STATE CURRENT STATE\n"
+            + "zobyq3lxem17 a_web.1 nginx\n",
+        "zobyq3lxem17  \\_ a_web.1  nginx  beta  Shutdown  Failed about a minute ago\n",
+        "NETWORK ID  NAME  DRIVER  SCOPE\n94pikez17kkm  ingress  overlay  swarm\n",
+        "[root@m1 ~]# sudo docker ps | grep web\n3126a86e0348  nginx  Up 3 hours\n"
+      })
+  void otherTablesAreSkippedWithANote(String table) {
+    SwarmFile file = imported(shell(home).typing(table + TICKET + table), "-");
+
+    assertEquals(List.of("a_agent", "a_web"), file.serviceNames());
+    assertContains("left out: the table of", file.notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"info", "info --format '{{json .}}'"})
+  void infoWithoutALeaderIsEnoughToRecover(String info) throws Exception {
+    WorldStage real = open(shop().withDown(List.of("manager-1", "manager-2")));
+    real.runFor(MINUTE_NANOS);
+    String saved = docker(real, info);
+    String alone = home.resolve("alone.swarm").toString();
+    shell(home).typing(saved).type("import", "-", "-o", alone);
+
+    String advice = shell(home).type("recover", alone, "--runs", "1").out();
+    SwarmFile completed = imported(shell(home).typing(saved), "-", "--earlier", SHOP.toString());
+
+    assertContains("only if docker info says locked", advice);
+    assertContains("The effect on other nodes is unknown", advice);
+    assertFalse(advice.contains("Nothing is lost"), advice);
+    assertEquals(List.of("manager-3"), completed.liveManagers());
+    assertEquals(shop().objects().getNodesCount(), completed.objects().getNodesCount());
+  }
+
+  @Test
+  void hostNetworkOfAServiceWithoutTasksIsRecognized() throws Exception {
+    WorldStage real = open(shop());
+    real.runFor(MINUTE_NANOS);
+    docker(real, "service create -d --name idle --replicas 0 --network host nginx");
+    String saved = docker(real, "node ls") + docker(real, "service inspect idle");
+
+    SwarmFile file = imported(shell(home).typing(saved), "-");
+
+    String target = specs(file).getFirst().getTask().getNetworks(0).getTarget();
+    assertEquals(
+        "host",
+        Store.restore(file.objects())
+            .get(ObjectKind.NETWORK, target)
+            .map(ObjectKind.NETWORK::name)
+            .orElseThrow());
+    assertContains("is host, not bridge", file.notes());
   }
 
   @Test

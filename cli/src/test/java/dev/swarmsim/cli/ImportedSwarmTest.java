@@ -175,6 +175,18 @@ class ImportedSwarmTest {
   }
 
   @Test
+  void waitForANodeIsNoStartTime() throws Exception {
+    WorldStage real = open(scenario("cluster: {managers: 1}"));
+    docker(real, "node update --availability drain m1");
+    docker(real, "service create -d --name web nginx");
+    real.runFor(MINUTE_NANOS);
+    docker(real, "node update --availability active m1");
+
+    assertEquals(1, runningLater(real).size());
+    assertFalse(real.capture().notes().toString().contains("time to start"));
+  }
+
+  @Test
   void fullSubnetStaysFull() throws Exception {
     WorldStage real = open(scenario("cluster: {managers: 1}"));
     docker(real, "network create -d overlay --subnet 10.9.0.0/29 tiny");

@@ -213,6 +213,10 @@ public final class Allocator implements ControlLoop {
   }
 
   private void allocate(AllocationBatch batch) {
+    if (nodeAddresses.anyLacking()) {
+      // SwarmKit retries a node on the event of its task, and waiting tasks only after that.
+      nodeAddresses.allocate(batch);
+    }
     networks.process(batch, id -> allocateNetwork(batch, id));
     services.process(batch, id -> allocateService(batch, id));
     tasks.process(batch, id -> allocateTask(batch, id));

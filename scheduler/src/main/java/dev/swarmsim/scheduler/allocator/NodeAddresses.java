@@ -21,8 +21,8 @@ import java.util.TreeSet;
  * Allocates each node's load-balancer addresses: always on ingress, and on any other overlay
  * network while the node has a task on it.
  *
- * <p>If a network is full, the node gets no address until a later event affects it. As in SwarmKit,
- * no error is reported.
+ * <p>If a network is full, the node gets no address until one of its tasks changes. As in SwarmKit,
+ * no error is reported here; the node rejects the tasks.
  */
 final class NodeAddresses {
   private final NetworkAllocator addresses;
@@ -31,6 +31,9 @@ final class NodeAddresses {
   private final Map<String, TreeMap<String, Integer>> inUse = new LinkedHashMap<>();
 
   private final TreeSet<String> changed = new TreeSet<>();
+
+  /** The nodes that found a network full. */
+  private final TreeSet<String> lacking = new TreeSet<>();
 
   NodeAddresses(NetworkAllocator addresses) {
     this.addresses = addresses;
@@ -41,6 +44,11 @@ final class NodeAddresses {
   /** Returns whether any node may need an address allocated or released. */
   boolean anyChanged() {
     return !changed.isEmpty();
+  }
+
+  /** Returns whether a node has found a network full. */
+  boolean anyLacking() {
+    return !lacking.isEmpty();
   }
 
   /** Restores the allocations of a stored node. */
@@ -87,6 +95,9 @@ final class NodeAddresses {
   void track(StoreEvent<Task> event) {
     event.before().filter(NodeAddresses::isAttached).ifPresent(task -> count(task, -1));
     event.after().filter(NodeAddresses::isAttached).ifPresent(task -> count(task, 1));
+    if (!lacking.isEmpty() && lacking.contains(event.object().getNodeId())) {
+      changed.add(event.object().getNodeId());
+    }
   }
 
   /** Counts a stored task at leader startup. */
@@ -129,6 +140,7 @@ final class NodeAddresses {
   /** Releases the addresses of a deleted node and returns whether it had any. */
   boolean release(Node node) {
     changed.remove(node.getId());
+    lacking.remove(node.getId());
     node.getAttachmentsList().forEach(this::release);
     return node.getAttachmentsCount() > 0;
   }
@@ -162,11 +174,13 @@ final class NodeAddresses {
         batch.released();
       }
     }
+    lacking.remove(node.getId());
     for (Network network : requested) {
       addresses
           .allocateAddress(network.getId())
           .map(address -> NetworkAttachment.newBuilder().setNetwork(network).addAddresses(address))
-          .ifPresent(attachment -> attachments.add(attachment.build()));
+          .ifPresentOrElse(
+              attachment -> attachments.add(attachment.build()), () -> lacking.add(node.getId()));
     }
     if (!attachments.equals(node.getAttachmentsList())) {
       batch.update(

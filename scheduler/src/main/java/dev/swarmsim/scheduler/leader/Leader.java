@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.leader;
 
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.leader.RaftMembership.Result;
 import dev.swarmsim.scheduler.leader.Transactor.Outcome;
 import dev.swarmsim.scheduler.model.ControlError;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -101,6 +103,11 @@ public final class Leader {
       loops.add(factory.make(queue, split(random)));
     }
     loops.add(new RootRotation(queue, split(random)));
+  }
+
+  /** Sets the source of the order that the loops use where SwarmKit's is random. */
+  public void breakTiesBy(Supplier<TieBreak> current) {
+    queue.breakTiesBy(current);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.leader;
 
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.leader.LeaderEffect.Propose;
 import dev.swarmsim.scheduler.model.StoreActions;
 import dev.swarmsim.scheduler.store.Store;
@@ -14,12 +15,14 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** FIFO queue of transactions, with one in flight at a time. */
 final class TransactionQueue implements Transactor {
   private final Store store;
   private final LongSupplier commitIndex;
   private final LongSupplier wallOffset;
+  private Supplier<TieBreak> tieBreak = () -> TieBreak.BY_ID;
   private final Queue<Pending> waiting = new ArrayDeque<>();
   private Optional<Pending> inFlight = Optional.empty();
   private long lastProposal;
@@ -31,6 +34,15 @@ final class TransactionQueue implements Transactor {
     this.store = store;
     this.commitIndex = commitIndex;
     this.wallOffset = wallOffset;
+  }
+
+  void breakTiesBy(Supplier<TieBreak> current) {
+    tieBreak = current;
+  }
+
+  @Override
+  public TieBreak tieBreak() {
+    return tieBreak.get();
   }
 
   @Override

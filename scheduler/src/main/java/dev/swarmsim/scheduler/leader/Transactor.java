@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.leader;
 
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.scheduler.store.Transaction;
 import java.util.function.Consumer;
@@ -15,6 +16,11 @@ public interface Transactor {
   /** Returns how far the leader's wall clock is ahead of its monotonic clock. */
   default long wallOffsetNanos() {
     return 0;
+  }
+
+  /** Returns the order to use where SwarmKit's is random. It can change during a term. */
+  default TieBreak tieBreak() {
+    return TieBreak.BY_ID;
   }
 
   /**

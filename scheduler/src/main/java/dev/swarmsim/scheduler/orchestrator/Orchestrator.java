@@ -78,6 +78,10 @@ final class Orchestrator implements ControlLoop {
     return new Orchestrator(context, new GlobalJobs(context));
   }
 
+  void resumeUpdates() {
+    updates.resumeAll();
+  }
+
   @Override
   public void start(long nowNanos) {
     TaskInit.resume(

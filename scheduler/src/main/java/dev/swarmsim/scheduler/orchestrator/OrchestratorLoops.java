@@ -34,6 +34,15 @@ public final class OrchestratorLoops {
         (transactor, random) -> new Allocator(transactor));
   }
 
+  /**
+   * Makes an orchestrator that has not started continue the updates in progress, as if the leader
+   * had not changed. A new leader does not wait for the replacements that its predecessor created:
+   * it stops their old tasks and takes the next slots.
+   */
+  public static void resumeUpdates(ControlLoop orchestrator) {
+    ((Orchestrator) orchestrator).resumeUpdates();
+  }
+
   /** Returns whether a loop creates and replaces the tasks of services. */
   public static boolean isOrchestrator(ControlLoop loop) {
     return loop instanceof Orchestrator;

@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,7 @@ final class RollingUpdate {
    * Creates an update.
    *
    * @param outdated the slots to replace, in order; at least one
+   * @param awaited the ids of the replacements that a resumed update was waiting for
    */
   RollingUpdate(
       Transactor transactor,
@@ -43,12 +45,14 @@ final class RollingUpdate {
       RestartSupervisor restarts,
       Service service,
       List<List<Task>> outdated,
+      Set<String> awaited,
       long nowNanos) {
     this.service = service;
     this.settings = RollingUpdateConfig.of(service);
     this.progress = new UpdateProgress(transactor, service.getId());
     this.slots = new ArrayDeque<>(outdated);
     this.slotCount = outdated.size();
+    awaited.stream().sorted().forEach(watch::created);
     this.nowNanos = nowNanos;
     long parallelism = settings.parallelism();
     long count = parallelism == 0 ? slotCount : Math.min(parallelism, slotCount);

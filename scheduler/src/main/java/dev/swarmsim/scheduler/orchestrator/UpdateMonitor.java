@@ -15,6 +15,11 @@ final class UpdateMonitor {
     startedNanos.put(taskId, NOT_YET);
   }
 
+  /** Returns whether the update has created this task and has not seen it run. */
+  boolean awaits(String taskId) {
+    return startedNanos.getOrDefault(taskId, 0L) == NOT_YET;
+  }
+
   void started(String taskId, long nowNanos) {
     startedNanos.put(taskId, nowNanos);
   }

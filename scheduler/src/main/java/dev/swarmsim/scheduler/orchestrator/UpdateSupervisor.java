@@ -3,13 +3,17 @@ package dev.swarmsim.scheduler.orchestrator;
 import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
-import dev.swarmsim.scheduler.store.StoreView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Runs at most one {@link RollingUpdate} per service. */
 final class UpdateSupervisor {
@@ -17,6 +21,7 @@ final class UpdateSupervisor {
   private final TaskFactory taskFactory;
   private final RestartSupervisor restarts;
   private final TreeMap<String, RollingUpdate> updates = new TreeMap<>();
+  private final Set<String> toResume = new TreeSet<>();
 
   UpdateSupervisor(Transactor transactor, TaskFactory taskFactory, RestartSupervisor restarts) {
     this.transactor = transactor;
@@ -31,6 +36,7 @@ final class UpdateSupervisor {
    * @param slots the tasks of each slot, in update order
    */
   void update(Service service, List<List<Task>> slots, long nowNanos) {
+    boolean resumed = toResume.remove(service.getId());
     RollingUpdate running = updates.get(service.getId());
     if (running != null && !running.isDone()) {
       if (running.targetsSpecOf(service)) {
@@ -43,16 +49,46 @@ final class UpdateSupervisor {
     if (state == UpdateStatus.State.PAUSED || state == UpdateStatus.State.ROLLBACK_PAUSED) {
       return;
     }
-    List<List<Task>> outdated = outdated(service, slots);
+    Set<String> awaited = resumed ? awaited(service) : Set.of();
+    List<List<Task>> outdated = outdated(service, slots, awaited);
     if (!outdated.isEmpty()) {
       RollingUpdate update =
-          new RollingUpdate(transactor, taskFactory, restarts, service, outdated, nowNanos);
+          new RollingUpdate(
+              transactor, taskFactory, restarts, service, outdated, awaited, nowNanos);
       updates.put(service.getId(), update);
       update.begin();
     } else if (state == UpdateStatus.State.UPDATING
         || state == UpdateStatus.State.ROLLBACK_STARTED) {
       new UpdateProgress(transactor, service.getId()).completed();
     }
+  }
+
+  /** See {@link OrchestratorLoops#resumeUpdates}. */
+  void resumeAll() {
+    for (Service service : transactor.view().all(ObjectKind.SERVICE)) {
+      UpdateStatus.State state = service.getUpdateStatus().getState();
+      if (state == UpdateStatus.State.UPDATING || state == UpdateStatus.State.ROLLBACK_STARTED) {
+        toResume.add(service.getId());
+      }
+    }
+  }
+
+  /** Returns the ids of the replacements that an update has created and that do not run yet. */
+  private Set<String> awaited(Service service) {
+    Map<Boolean, List<Task>> byOutdated =
+        transactor.view().tasksOfService(service.getId()).stream()
+            .collect(Collectors.partitioningBy(task -> isOutdated(service, task)));
+    Set<String> replaced =
+        byOutdated.get(true).stream().map(UpdateSupervisor::slotName).collect(Collectors.toSet());
+    return byOutdated.get(false).stream()
+        .filter(task -> Tasks.isDesired(task) && replaced.contains(slotName(task)))
+        .filter(task -> task.getStatus().getStateValue() < TaskState.RUNNING_VALUE)
+        .map(Task::getId)
+        .collect(Collectors.toSet());
+  }
+
+  private static String slotName(Task task) {
+    return task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot());
   }
 
   void committed(long nowNanos, List<StoreEvent<?>> events) {
@@ -103,14 +139,23 @@ final class UpdateSupervisor {
     return new ArrayList<>(updates.values());
   }
 
-  private List<List<Task>> outdated(Service service, List<List<Task>> slots) {
-    StoreView view = transactor.view();
-    return slots.stream()
-        .filter(
-            slot ->
-                slot.size() > 1
-                    || Outdated.isOutdated(
-                        service, slot.get(0), view.get(ObjectKind.NODE, slot.get(0).getNodeId())))
-        .toList();
+  /** Returns the slots to update: first those with an awaited task, then the outdated ones. */
+  private List<List<Task>> outdated(Service service, List<List<Task>> slots, Set<String> awaited) {
+    var begun = new ArrayList<List<Task>>();
+    var outdated = new ArrayList<List<Task>>();
+    for (List<Task> slot : slots) {
+      if (!awaited.isEmpty() && slot.stream().map(Task::getId).anyMatch(awaited::contains)) {
+        begun.add(slot);
+      } else if (slot.size() > 1 || isOutdated(service, slot.getFirst())) {
+        outdated.add(slot);
+      }
+    }
+    begun.addAll(transactor.tieBreak().sorted(outdated, slot -> slotName(slot.getFirst())));
+    return begun;
+  }
+
+  private boolean isOutdated(Service service, Task task) {
+    return Outdated.isOutdated(
+        service, task, transactor.view().get(ObjectKind.NODE, task.getNodeId()));
   }
 }

@@ -168,8 +168,13 @@ final class UpdateWorker {
   private void keep(Changes changes, Task fresh, List<Task> tasks) {
     List<Task> siblings =
         tasks.stream().filter(task -> !task.getId().equals(fresh.getId())).toList();
-    siblings.forEach(task -> changes.raiseDesiredState(task, TaskState.SHUTDOWN));
     taskId = fresh.getId();
+    if (watch.awaits(taskId)) {
+      slot = siblings;
+      afterWriting = Phase.AWAITING_RUNNING;
+      return;
+    }
+    siblings.forEach(task -> changes.raiseDesiredState(task, TaskState.SHUTDOWN));
     if (fresh.getDesiredState() == TaskState.RUNNING) {
       pauseAfterWriting(changes.nowNanos());
       return;

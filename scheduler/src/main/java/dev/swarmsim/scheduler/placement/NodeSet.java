@@ -1,11 +1,13 @@
 package dev.swarmsim.scheduler.placement;
 
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,8 @@ final class NodeSet {
   /** Cached list of the known nodes, ordered by id; cleared when one is added or removed. */
   private Optional<List<NodeUsage>> ordered = Optional.empty();
 
+  private TieBreak tieBreak = TieBreak.BY_ID;
+
   /** Builds the set from the nodes and tasks in a store. */
   static NodeSet of(StoreView view) {
     NodeSet nodeSet = new NodeSet();
@@ -44,7 +48,15 @@ final class NodeSet {
     return nodeSet;
   }
 
-  /** Returns the nodes ordered by id. Each node's position is its index in the list. */
+  /** Sets the order of {@link #nodes}, which decides between equal nodes. */
+  void breakTiesBy(TieBreak next) {
+    if (!next.equals(tieBreak)) {
+      tieBreak = next;
+      ordered = Optional.empty();
+    }
+  }
+
+  /** Returns the nodes, by default ordered by id. Each node's position is its index in the list. */
   List<NodeUsage> nodes() {
     if (ordered.isEmpty()) {
       List<NodeUsage> known = new ArrayList<>(byId.size());
@@ -53,7 +65,10 @@ final class NodeSet {
           known.add(info);
         }
       }
-      known.sort(NodeUsage.BY_ID);
+      known.sort(
+          tieBreak.number() == 0
+              ? NodeUsage.BY_ID
+              : Comparator.comparing(NodeUsage::id, tieBreak.order()));
       for (int i = 0; i < known.size(); i++) {
         known.get(i).setPosition(i);
       }

@@ -35,7 +35,9 @@ public record Rank(int failures, int serviceTasks, int totalTasks, String nodeId
     if (totalTasks != other.totalTasks) {
       return "fewer tasks in total (" + totalTasks + " vs. " + other.totalTasks + ")";
     }
-    return "the same load but a lower node ID";
+    return nodeId.compareTo(other.nodeId) < 0
+        ? "the same load but a lower node ID"
+        : "the same load, and it won the random tie";
   }
 
   /** Returns the failure count used for ranking: 0 below the threshold. */

@@ -199,8 +199,9 @@ public final class SchedulerLoop implements ControlLoop {
     passing = true;
     submit(
         transaction -> {
+          nodeSet.breakTiesBy(transactor.tieBreak());
           Scheduler scheduler = new Scheduler(nodeSet, failures, transaction.nowNanos());
-          var pass = new SchedulingPass(transaction, scheduler);
+          var pass = new SchedulingPass(transaction, scheduler, transactor.tieBreak());
           decisions = pass.decide(waiting.values());
           if (retryDue) {
             pass.outdatedUnplaced().forEach(task -> waiting.remove(task.getId()));

@@ -1,5 +1,6 @@
 package dev.swarmsim.scheduler.placement;
 
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -24,10 +25,12 @@ final class SchedulingPass {
 
   private final StoreView view;
   private final Scheduler scheduler;
+  private final TieBreak tieBreak;
   private final Deque<SchedulingDecision> decisions = new ArrayDeque<>();
   private final List<Task> outdatedUnplaced = new ArrayList<>();
 
-  SchedulingPass(StoreView view, Scheduler scheduler) {
+  SchedulingPass(StoreView view, Scheduler scheduler, TieBreak tieBreak) {
+    this.tieBreak = tieBreak;
     this.view = view;
     this.scheduler = scheduler;
   }
@@ -35,7 +38,7 @@ final class SchedulingPass {
   /** Returns the decisions in the order in which they must be written. */
   Deque<SchedulingDecision> decide(Collection<Task> waiting) {
     List<Task> single = new ArrayList<>();
-    TreeMap<String, TreeMap<Long, List<Task>>> unassigned = new TreeMap<>();
+    TreeMap<String, TreeMap<Long, List<Task>>> unassigned = new TreeMap<>(tieBreak.order());
     for (Task task : waiting) {
       if (isShutdownDesired(task) || !task.getNodeId().isEmpty()) {
         single.add(task);

@@ -1,9 +1,12 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.scheduler.TieBreak;
+import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.archive.ArchiveException;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
+import dev.swarmsim.simulator.docker.command.StackDefinition;
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
@@ -26,6 +29,7 @@ public final class DockerCli {
   private final Engine engine;
   private final VirtualClock clock;
   private final Workspace files;
+  private final TieBreak tieBreak;
 
   /** Creates a client for one Engine, without user files. */
   public DockerCli(Engine engine, VirtualClock clock) {
@@ -34,6 +38,12 @@ public final class DockerCli {
 
   /** Creates a client that can read the user's files. */
   public DockerCli(Engine engine, VirtualClock clock, Workspace files) {
+    this(engine, clock, files, TieBreak.BY_ID);
+  }
+
+  /** Creates a client that sends the services of a stack in the given order. */
+  public DockerCli(Engine engine, VirtualClock clock, Workspace files, TieBreak tieBreak) {
+    this.tieBreak = tieBreak;
     this.engine = engine;
     this.clock = clock;
     this.files = files;
@@ -66,7 +76,7 @@ public final class DockerCli {
     var line = Invocation.of(args);
     var context =
         new CommandContext(
-            engine, clock, files, new UserEnvironment(line.variables()), line.stdin());
+            engine, clock, files, new UserEnvironment(line.variables()), line.stdin(), tieBreak);
     var result = new CompletableFuture<DockerResult>();
     Futures.whenEnded(
         Futures.done().thenCompose(ignored -> run(line.words(), context)),
@@ -86,6 +96,25 @@ public final class DockerCli {
           }
         });
     return ended;
+  }
+
+  /**
+   * Returns the networks that the files of a {@code stack deploy} define; none for another command
+   * or one that is rejected.
+   */
+  public static List<NetworkSpec> stackNetworks(List<String> args, Workspace files) {
+    var line = Invocation.of(args);
+    try {
+      Commands.Parsed parsed = Commands.parse(line.words());
+      List<NetworkSpec> networks =
+          parsed.command() instanceof StackDefinition stack
+              ? stack.networks(files, new UserEnvironment(line.variables()), line.stdin())
+              : List.of();
+      parsed.release();
+      return networks;
+    } catch (DockerException rejected) {
+      return List.of();
+    }
   }
 
   /** A running command. */

@@ -98,6 +98,13 @@ final class ObservedBehaviours {
     return List.copyOf(notes);
   }
 
+  Optional<String> failure(Service service) {
+    return Optional.ofNullable(
+            endings.get(new Key(service.getId(), service.getSpec().getTask().getContainer())))
+        .map(ending -> ending.status().getErr())
+        .filter(error -> !error.isEmpty());
+  }
+
   private static Optional<Ending> ending(Service service, List<Task> tasks, long capturedNanos) {
     List<Task> ended = tasks.stream().filter(ObservedBehaviours::endedByItself).toList();
     if (ended.isEmpty()) {

@@ -29,11 +29,7 @@ public record SwarmCapture(
   public SwarmCapture withoutKey() {
     return hidden.canCompare()
         ? new SwarmCapture(objects, capturedNanos, HiddenValues.NONE, notes)
-            .with(
-                objects,
-                List.of(
-                    "left out: the hash key, so each hidden value that is deployed again counts as"
-                        + " changed"))
+            .with(objects, List.of(ImportGap.HASH_KEY.note()))
         : this;
   }
 

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
@@ -213,6 +214,16 @@ public final class SwarmFile implements ImportedCluster {
   /** Returns a behaviour, changed by what the task history shows about this task's container. */
   public Behaviour observed(Behaviour usual, Task task) {
     return behaviours.applyTo(timings.applyTo(usual, task), task);
+  }
+
+  /** Returns whether the time to start a task of this service, with its image, was measured. */
+  public boolean hasMeasuredStart(Service service) {
+    return timings.hasMeasuredStart(service);
+  }
+
+  /** Returns the error with which a task's container is assumed to keep failing, if it is. */
+  public Optional<String> observedFailure(Service service) {
+    return behaviours.failure(service);
   }
 
   /** Returns a request in which each value that equals a hidden one is its placeholder again. */

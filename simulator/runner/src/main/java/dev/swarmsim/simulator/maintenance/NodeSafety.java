@@ -8,18 +8,21 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.rehearsal.Unknowns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tries operations on one node, each in a rehearsal of its own. */
+/** Tries operations on one node, each in several runs of its own. */
 public final class NodeSafety {
   /** What an operator does to a node. */
   public enum Operation {
@@ -30,8 +33,6 @@ public final class NodeSafety {
     /** Demote, drain, shut down and {@code docker node rm}. */
     REMOVE
   }
-
-  private record Attempt(String operation, Assessment assessment, SwarmState after, Scenario run) {}
 
   private NodeSafety() {}
 
@@ -44,6 +45,20 @@ public final class NodeSafety {
    */
   public static Advice of(
       Rehearsal swarm, String nameOrId, List<Operation> operations, long downNanos) {
+    return of(swarm, nameOrId, operations, downNanos, OptionalInt.empty());
+  }
+
+  /**
+   * Like {@link #of(Rehearsal, String, List, long)}, with a number of runs for each operation.
+   *
+   * @param runs empty for {@link Runs#usualCount}
+   */
+  public static Advice of(
+      Rehearsal swarm,
+      String nameOrId,
+      List<Operation> operations,
+      long downNanos,
+      OptionalInt runs) {
     SwarmState before = swarm.state();
     Node node = before.node(nameOrId);
     Stream<Operation> chosen =
@@ -51,40 +66,54 @@ public final class NodeSafety {
             ? Arrays.stream(Operation.values())
                 .filter(one -> one != Operation.DEMOTE || SwarmState.isManager(node))
             : operations.stream().distinct();
-    List<Attempt> attempts =
-        chosen.map(operation -> attempt(swarm.fresh(), node, operation, downNanos)).toList();
-    Attempt worst =
-        Collections.max(attempts, Comparator.comparing(attempt -> attempt.assessment().tone()));
+    int count = runs.orElseGet(() -> Runs.usualCount(before, 2));
+    var attempts = new LinkedHashMap<String, Attempts>();
+    chosen.forEachOrdered(
+        operation ->
+            attempts.put(
+                Prose.word(operation),
+                new Attempts(
+                    Runs.of(
+                        swarm.fresh(), count, run -> attempt(run, node, operation, downNanos)))));
+    Attempts worst = Collections.max(attempts.values(), Comparator.comparing(Attempts::tone));
+
     var blocks = new ArrayList<Block>();
-    for (Attempt attempt : attempts) {
-      Assessment assessment = attempt.assessment();
-      blocks.add(new Block.Heading(attempt.operation() + ": " + assessment.rating()));
-      blocks.addAll(assessment.findings());
-      blocks.add(new Block.Paragraph(Tone.PLAIN, assessment.cost()));
-      blocks.add(new Block.Commands(assessment.commands()));
-      blocks.add(Pictures.chart(assessment.impacts()));
-      if (attempt.operation().equals(worst.operation())) {
-        blocks.add(Pictures.nodes(before, attempt.after()));
-      }
-    }
+    attempts.forEach(
+        (operation, tried) -> {
+          Attempt shown = tried.worst();
+          blocks.add(new Block.Heading(operation + ": " + tried.rating()));
+          blocks.addAll(tried.findings());
+          blocks.add(new Block.Paragraph(Tone.PLAIN, tried.cost()));
+          blocks.add(new Block.Commands(shown.assessment().commands()));
+          blocks.add(Pictures.chart(shown.assessment().impacts()));
+          if (tried.equals(worst)) {
+            blocks.add(Pictures.nodes(before, shown.after()));
+          }
+        });
+    blocks.add(worst.runs().basis());
     return new Advice(
         "Is it safe to touch " + before.name(node) + "?",
-        worst.assessment().tone(),
-        attempts.stream()
-            .map(attempt -> attempt.operation() + ": " + attempt.assessment().rating())
-            .collect(Collectors.joining(", ", "", ".")),
+        worst.tone(),
+        attempts.entrySet().stream()
+                .map(tried -> tried.getKey() + ": " + tried.getValue().rating())
+                .collect(Collectors.joining("; ", "", "."))
+            + Unknowns.of(swarm.scenario()).forVerdict(),
         blocks,
         new JsonObject()
             .put("node", before.name(node))
+            .put("runCount", count)
             .put(
                 "operations",
-                attempts.stream()
+                attempts.entrySet().stream()
                     .map(
-                        attempt ->
-                            attempt.assessment().json("operation", attempt.operation()).build())
+                        tried ->
+                            tried
+                                .getValue()
+                                .json("operation", tried.getKey(), tried.getValue().worst())
+                                .build())
                     .toList())
             .build(),
-        Optional.of(worst.run()));
+        Optional.of(worst.worst().run()));
   }
 
   private static Attempt attempt(
@@ -96,8 +125,7 @@ public final class NodeSafety {
       case REBOOT -> procedure.reboot(node, downNanos);
       case REMOVE -> remove(procedure, node);
     }
-    return new Attempt(
-        Prose.word(operation), procedure.finish(), procedure.state(), rehearsal.scenario());
+    return procedure.finish();
   }
 
   private static void remove(Procedure procedure, Node node) {

@@ -7,18 +7,22 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.rehearsal.Unknowns;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +34,16 @@ import java.util.concurrent.TimeUnit;
 final class Procedure {
   private final Rehearsal rehearsal;
   private final SwarmState before;
+  private final Unknowns unknowns;
   private final ImpactWatch watch;
   private final long startNanos;
   private final List<Block.Command> commands = new ArrayList<>();
-  private final Set<Block.Paragraph> findings = new LinkedHashSet<>();
+  private final Set<Finding> findings = new LinkedHashSet<>();
 
   /** Why each service was first short of tasks, by service id. */
   private final Map<String, String> shortfalls = new HashMap<>();
 
+  private final Set<String> turnedOff = new HashSet<>();
   private SwarmState state;
   private boolean rejected;
 
@@ -45,6 +51,7 @@ final class Procedure {
     this.rehearsal = rehearsal;
     this.before = rehearsal.state();
     this.state = before;
+    this.unknowns = Unknowns.of(rehearsal.scenario());
     this.watch = rehearsal.watch();
     this.startNanos = rehearsal.nowNanos();
   }
@@ -81,6 +88,7 @@ final class Procedure {
     if (!rejected) {
       commands.add(
           new Block.Command("", "shut down " + before.name(node) + "; wait until it is Down"));
+      turnedOff.add(node.getId());
       rehearsal.shutDown(before.name(node));
       settle();
     }
@@ -95,7 +103,15 @@ final class Procedure {
     boolean manager = SwarmState.isManager(node);
     commands.add(
         new Block.Command(
-            "", "reboot " + name + "; wait until it is Ready" + (manager ? " and Reachable" : "")));
+            "",
+            "reboot "
+                + name
+                + "; wait until it is Ready"
+                + (manager ? " and Reachable" : "")
+                + (manager && unknowns.mayAutolock()
+                    ? "; if docker info says locked, run docker swarm unlock"
+                    : "")));
+    turnedOff.add(node.getId());
     rehearsal.shutDown(name);
     rehearsal.pass(downNanos);
     observe();
@@ -125,7 +141,11 @@ final class Procedure {
   }
 
   void find(Tone tone, String text) {
-    findings.add(new Block.Paragraph(tone, text));
+    findings.add(Finding.of(tone, text));
+  }
+
+  private void find(Service service, long weight, String kind, Tone tone, String text) {
+    findings.add(new Finding(kind + " " + service.getId(), tone, text, weight));
   }
 
   private void settle() {
@@ -165,7 +185,7 @@ final class Procedure {
   }
 
   /** Ends the procedure and judges it. */
-  Assessment finish() {
+  Attempt finish() {
     watch.close();
     if (!state.hasQuorum()) {
       find(Tone.BAD, before.hasQuorum() ? "the swarm loses its quorum" : "the swarm has no quorum");
@@ -180,11 +200,36 @@ final class Procedure {
     List<Impact> impacts =
         watch.impacts().stream().filter(impact -> before.isSteady(impact.service())).toList();
     impacts.forEach(this::judge);
-    return new Assessment(
-        List.copyOf(commands),
-        findings.stream().sorted(Comparator.comparing(Block.Paragraph::tone).reversed()).toList(),
-        impacts,
-        rehearsal.nowNanos() - startNanos);
+    noteLateNodes();
+    var assessment =
+        new Assessment(
+            List.copyOf(commands),
+            findings.stream()
+                .map(finding -> new Block.Paragraph(finding.tone(), finding.text()))
+                .sorted(Comparator.comparing(Block.Paragraph::tone).reversed())
+                .toList(),
+            impacts,
+            rehearsal.nowNanos() - startNanos);
+    return new Attempt(assessment, List.copyOf(findings), state, rehearsal.scenario());
+  }
+
+  /** Names the cause of harm on nodes that no step has touched. */
+  private void noteLateNodes() {
+    List<String> late =
+        watch.markedDown().keySet().stream()
+            .filter(id -> !turnedOff.contains(id))
+            .map(before::name)
+            .sorted(NaturalOrder.INSTANCE)
+            .toList();
+    if (!late.isEmpty()) {
+      findings.add(
+          new Finding(
+              "late nodes",
+              Tone.WARNING,
+              "nodes find the new leader too late, are marked down and lose their tasks: "
+                  + Prose.list(late),
+              late.size()));
+    }
   }
 
   private void judge(Impact impact) {
@@ -193,6 +238,9 @@ final class Procedure {
     if (impact.after() < impact.before()
         && (service.getSpec().hasReplicated() || impact.after() == 0)) {
       find(
+          service,
+          -impact.after(),
+          "short",
           Tone.BAD,
           "%s stays at %s/%s: %s"
               .formatted(
@@ -202,16 +250,27 @@ final class Procedure {
                   reason.orElseGet(() -> whyShort(service))));
     } else if (impact.hasGap()) {
       find(
+          service,
+          impact.gapNanos(),
+          "gap",
           Tone.BAD,
-          impact.name() + ": " + impact.lowPoint() + reason.map(text -> "; " + text).orElse(""));
+          impact.name()
+              + ": "
+              + impact.lowPoint()
+              + " "
+              + unknowns.startTime(service)
+              + reason.map(text -> "; " + text).orElse(""));
     } else {
       reason.ifPresent(
           text ->
               find(
+                  service,
+                  -impact.fewest(),
+                  "drop",
                   Tone.WARNING,
                   "%s drops to %s/%s meanwhile: %s"
                       .formatted(impact.name(), impact.fewest(), impact.before(), text)));
     }
-    impact.dataLeftBehind(before).ifPresent(text -> find(Tone.BAD, text));
+    impact.dataLeftBehind(before).ifPresent(text -> find(service, 0, "volume", Tone.BAD, text));
   }
 }

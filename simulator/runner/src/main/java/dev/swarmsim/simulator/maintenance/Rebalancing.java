@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
@@ -37,7 +38,11 @@ public final class Rebalancing {
   private final Map<String, Update> updates = new LinkedHashMap<>();
 
   /** A forced update, with the tasks that each node gains by it. */
-  private record Update(Assessment assessment, Impact impact, SortedMap<String, Integer> gained) {
+  private record Update(Attempt attempt, Impact impact, SortedMap<String, Integer> gained) {
+    Assessment assessment() {
+      return attempt.assessment();
+    }
+
     int moved() {
       return gained.values().stream().mapToInt(Integer::intValue).sum();
     }
@@ -125,9 +130,9 @@ public final class Rebalancing {
     SwarmState before = procedure.state();
     String name = ObjectKind.SERVICE.name(service);
     procedure.docker("", "service", "update", "--force", name);
-    Assessment assessment = procedure.finish();
+    Attempt attempt = procedure.finish();
     Optional<Impact> completed =
-        assessment.impacts().stream()
+        attempt.assessment().impacts().stream()
             .filter(
                 impact ->
                     impact.name().equals(name)
@@ -152,7 +157,7 @@ public final class Rebalancing {
         .stopped()
         .forEach(task -> gained.merge(before.name(task.getNodeId()), -1, Integer::sum));
     gained.values().removeIf(count -> count <= 0);
-    updates.put(name, new Update(assessment, completed.get(), gained));
+    updates.put(name, new Update(attempt, completed.get(), gained));
     return Optional.empty();
   }
 
@@ -182,9 +187,8 @@ public final class Rebalancing {
                 updates.values().stream()
                     .map(
                         update ->
-                            update
-                                .assessment()
-                                .json("service", update.impact().name())
+                            new Attempts(Runs.of(List.of(update.attempt())))
+                                .json("service", update.impact().name(), update.attempt())
                                 .put("gained", update.gained())
                                 .build())
                     .toList())

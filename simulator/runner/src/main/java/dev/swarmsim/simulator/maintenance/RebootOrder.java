@@ -18,8 +18,10 @@ import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.rehearsal.Unknowns;
 import dev.swarmsim.simulator.survive.LossModel;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +29,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +44,8 @@ public final class RebootOrder {
   /** Every node sends heartbeats during every reboot, so the cost is quadratic. */
   private static final int MAX_NODES = 200;
 
+  private record Turn(Node node, Attempt attempt) {}
+
   private RebootOrder() {}
 
   /**
@@ -49,24 +55,39 @@ public final class RebootOrder {
    * @throws RehearsalException if the swarm is too large
    */
   public static Advice of(Rehearsal rehearsal, long downNanos) {
+    return of(rehearsal, downNanos, OptionalInt.empty());
+  }
+
+  /**
+   * Finds an order in one run, and tries it in further ones. The steps for a node depend on the
+   * tasks that earlier drains have moved to it, so each run chooses its own.
+   *
+   * @param runs empty for {@link Runs#usualCount}
+   */
+  public static Advice of(Rehearsal rehearsal, long downNanos, OptionalInt runs) {
     SwarmState before = rehearsal.state();
-    var waiting = new ArrayList<>(before.nodes().stream().filter(before::isUp).toList());
+    List<Node> waiting = before.nodes().stream().filter(before::isUp).toList();
     if (waiting.size() > MAX_NODES) {
       throw new RehearsalException(
           "the swarm has %s, and a reboot order is limited to %s; check single nodes with the command safe"
               .formatted(Prose.count(waiting.size(), "live node"), MAX_NODES));
     }
     ImpactWatch watch = rehearsal.watch();
-    var turns = new LinkedHashMap<String, Assessment>();
-    SwarmState state = before;
-    while (!waiting.isEmpty() && state.hasQuorum()) {
-      Node node = next(state, waiting);
-      waiting.remove(node);
-      var procedure = new Procedure(rehearsal);
-      reboot(procedure, node, downNanos);
-      turns.put(before.name(node), procedure.finish());
-      state = procedure.state();
+    List<Turn> first = rebootAll(rehearsal, waiting, RebootOrder::next, downNanos);
+    List<Node> order = first.stream().map(Turn::node).toList();
+    Runs<List<Turn>> all =
+        Runs.after(
+            first,
+            rehearsal,
+            first.isEmpty() ? 1 : runs.orElseGet(() -> Runs.usualCount(before, waiting.size())),
+            run -> rebootAll(run, order, (unused, rest) -> rest.getFirst(), downNanos));
+    var turns = new LinkedHashMap<String, Attempts>();
+    for (Runs<Turn> same : all.grouped(run -> run, turn -> turn.node().getId())) {
+      turns.put(
+          before.name(same.results().getFirst().node()), new Attempts(same.map(Turn::attempt)));
     }
+    SwarmState state = rehearsal.state();
+
     List<Block> blocks = blocks(turns);
     List<String> skipped =
         before.nodes().stream().map(before::name).filter(name -> !turns.containsKey(name)).toList();
@@ -76,15 +97,16 @@ public final class RebootOrder {
               Tone.WARNING,
               (state.hasQuorum() ? "Down, so left out: " : "Left out: ") + Prose.list(skipped)));
     }
+    blocks.add(all.basis());
     blocks.add(Pictures.chart(watch.impacts()));
     blocks.add(Pictures.nodes(before, state));
     return new Advice(
         "In which order can the nodes be rebooted?",
         turns.values().stream()
-            .map(Assessment::tone)
+            .map(Attempts::tone)
             .reduce(state.hasQuorum() ? Tone.GOOD : Tone.BAD, Tone::or),
         state.hasQuorum()
-            ? verdict(turns)
+            ? verdict(turns, all) + Unknowns.of(rehearsal.scenario()).forVerdict()
             : "Without a quorum no node can be drained, and stopped tasks are not replaced. Recover"
                 + " it first.",
         blocks,
@@ -92,11 +114,41 @@ public final class RebootOrder {
             .put(
                 "order",
                 turns.entrySet().stream()
-                    .map(turn -> turn.getValue().json("node", turn.getKey()).build())
+                    .map(
+                        turn ->
+                            turn.getValue()
+                                .json("node", turn.getKey(), shown(turn.getValue()))
+                                .build())
                     .toList())
             .put("skipped", skipped)
+            .put("runCount", all.total())
             .build(),
         Optional.of(rehearsal.scenario()));
+  }
+
+  /** Reboots nodes until none is left or the quorum is lost. */
+  private static List<Turn> rebootAll(
+      Rehearsal rehearsal,
+      List<Node> nodes,
+      BiFunction<SwarmState, List<Node>, Node> choice,
+      long downNanos) {
+    var waiting = new ArrayList<>(nodes);
+    var turns = new ArrayList<Turn>();
+    SwarmState state = rehearsal.state();
+    while (!waiting.isEmpty() && state.hasQuorum()) {
+      Node node = choice.apply(state, waiting);
+      waiting.remove(node);
+      var procedure = new Procedure(rehearsal);
+      reboot(procedure, node, downNanos);
+      turns.add(new Turn(node, procedure.finish()));
+      state = procedure.state();
+    }
+    return turns;
+  }
+
+  /** Returns the run whose steps are printed: the first, in which the order was found. */
+  private static Attempt shown(Attempts turn) {
+    return turn.runs().results().getFirst();
   }
 
   private static Node next(SwarmState state, List<Node> waiting) {
@@ -126,10 +178,11 @@ public final class RebootOrder {
     if (!bridged.isEmpty()) {
       procedure.availability(node, "pause", "");
       scale(procedure, bridged, 1, "all tasks are on this node: start one elsewhere");
-      procedure.find(
-          Tone.WARNING,
-          "needs an extra task for a short time: "
-              + Prose.list(bridged.stream().map(ObjectKind.SERVICE::name).toList()));
+      bridged.forEach(
+          service ->
+              procedure.find(
+                  Tone.WARNING,
+                  "needs an extra task for a short time: " + ObjectKind.SERVICE.name(service)));
     }
     List<Service> pinned =
         state.services().stream().filter(service -> needsPin(state, service, node)).toList();
@@ -210,7 +263,7 @@ public final class RebootOrder {
         comment, Stream.concat(Stream.of("service", "scale"), sizes).toArray(String[]::new));
   }
 
-  private static List<Block> blocks(Map<String, Assessment> turns) {
+  private static List<Block> blocks(Map<String, Attempts> turns) {
     var blocks = new ArrayList<Block>();
     if (turns.isEmpty()) {
       return blocks;
@@ -224,7 +277,9 @@ public final class RebootOrder {
                     List.of(
                         (rows.size() + 1) + ". " + name,
                         turn.rating(),
-                        Prose.duration(turn.durationNanos()),
+                        turn.runs()
+                            .duration(attempt -> attempt.assessment().durationNanos())
+                            .replace("about ", ""),
                         turn.cost()))));
     blocks.add(new Block.Table(List.of("node", "rating", "takes", "tasks"), rows));
     turns.forEach(
@@ -235,17 +290,56 @@ public final class RebootOrder {
                         blocks.add(
                             new Block.Paragraph(finding.tone(), name + ": " + finding.text()))));
     blocks.add(new Block.Heading("Steps, one at a time"));
-    turns.values().forEach(turn -> blocks.add(new Block.Commands(turn.commands())));
+    List<String> varying =
+        turns.keySet().stream()
+            .filter(
+                name ->
+                    turns
+                            .get(name)
+                            .runs()
+                            .grouped(
+                                attempt -> List.of(attempt.assessment().commands()), steps -> steps)
+                            .size()
+                        > 1)
+            .toList();
+    if (!varying.isEmpty()) {
+      blocks.add(
+          new Block.Paragraph(
+              Tone.WARNING,
+              "The steps depend on where earlier drains have moved tasks, which Docker decides at"
+                  + " random. Import and ask again before: "
+                  + Prose.list(varying)
+                  + "."));
+    }
+    turns
+        .values()
+        .forEach(turn -> blocks.add(new Block.Commands(shown(turn).assessment().commands())));
     return blocks;
   }
 
-  private static String verdict(Map<String, Assessment> turns) {
+  private static String verdict(Map<String, Attempts> turns, Runs<List<Turn>> all) {
     List<String> unsafe =
-        turns.keySet().stream().filter(name -> turns.get(name).tone() == Tone.BAD).toList();
-    return "Rebooting %s takes about %s. %s"
+        turns.keySet().stream()
+            .flatMap(
+                name ->
+                    turns
+                        .get(name)
+                        .runs()
+                        .having(
+                            attempt ->
+                                Optional.of(attempt)
+                                    .filter(one -> one.assessment().tone() == Tone.BAD))
+                        .map(bad -> bad.isAll() ? name : name + " (" + bad.share() + ")")
+                        .stream())
+            .toList();
+    return "Rebooting %s takes %s (start times assumed). %s"
         .formatted(
             Prose.count(turns.size(), "node"),
-            Prose.duration(turns.values().stream().mapToLong(Assessment::durationNanos).sum()),
+            all.duration(
+                run ->
+                    run.stream()
+                        .mapToLong(turn -> turn.attempt().assessment().durationNanos())
+                        .sum()),
             unsafe.isEmpty()
                 ? "No service has a gap, and the quorum holds."
                 : "Plan a maintenance window for " + Prose.list(unsafe) + ".");

@@ -1,57 +1,63 @@
 package dev.swarmsim.simulator.plan;
 
-import dev.swarmsim.scheduler.Defaults;
-import dev.swarmsim.scheduler.model.Service;
-import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.Pictures;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.rehearsal.Unknowns;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words a {@link DeploymentPlan}. */
+/** Words a {@link Forecast}. */
 public final class PlanAdvice {
-  private static final Pattern DIGEST = Pattern.compile("(@sha256:\\p{XDigit}{12})\\p{XDigit}{52}");
-
   private PlanAdvice() {}
 
   /**
-   * Returns the advice for the first plan.
+   * Returns the advice for some runs of one command.
    *
    * @param plans one plan, or the runs of {@link Planner#planFailing}
    */
   public static Advice of(String title, List<DeploymentPlan> plans) {
-    DeploymentPlan plan = plans.getFirst();
+    return of(title, Forecast.of(plans));
+  }
+
+  /** Returns the advice; its pictures and the run behind it are those of the worst plan. */
+  public static Advice of(String title, Forecast forecast) {
+    DeploymentPlan plan = forecast.worst();
     var blocks = new ArrayList<Block>();
-    if (plans.size() > 1 && !plan.rollouts().isEmpty()) {
-      blocks.add(endings(plans));
-      blocks.add(new Block.Heading("The worst of " + plans.size() + " runs"));
-    }
-    if (!plan.changes().isEmpty()) {
+    if (!forecast.changes().isEmpty()) {
       blocks.add(
-          new Block.Diff(plan.changes().stream().map(change -> entry(change, plan)).toList()));
+          new Block.Diff(
+              forecast.changes().stream()
+                  .map(change -> ChangeText.entry(change, forecast))
+                  .toList()));
     }
-    if (!plan.unchanged().isEmpty()) {
+    if (!forecast.unchanged().isEmpty()) {
       blocks.add(
           new Block.Paragraph(
-              Tone.PLAIN, "Unchanged, no task restarts: " + Prose.list(plan.unchanged())));
+              Tone.PLAIN, "Unchanged, no task restarts: " + Prose.list(forecast.unchanged())));
+      Assumptions.ofUnchanged(plan, forecast.unchanged())
+          .forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, "assumed: " + text)));
     }
+    forecast
+        .keptNetworks()
+        .forEach(
+            (name, settings) ->
+                blocks.add(
+                    new Block.Paragraph(
+                        Tone.WARNING,
+                        "Network %s exists, so the file's %s would have no effect; give it a new name, or remove the stack first."
+                            .formatted(name, String.join(", ", settings)))));
     if (!plan.orphans().isEmpty()) {
       blocks.add(
           new Block.Paragraph(
@@ -66,17 +72,29 @@ public final class PlanAdvice {
     }
     plan.warnings()
         .forEach(text -> blocks.add(new Block.Paragraph(Tone.WARNING, "docker warns: " + text)));
-    plan.error()
-        .ifPresent(
-            text ->
-                text.lines()
-                    .forEach(line -> blocks.add(new Block.Paragraph(Tone.BAD, "docker: " + line))));
+    for (Runs<String> same : forecast.errors()) {
+      same.results()
+          .getFirst()
+          .lines()
+          .forEach(
+              line -> blocks.add(new Block.Paragraph(Tone.BAD, same.qualify("docker: " + line))));
+    }
+    if (!Forecast.isInert(plan)) {
+      blocks.add(forecast.runs().basis());
+    }
     blocks.add(Pictures.chart(plan.rollouts().stream().map(Rollout::impact).toList()));
     blocks.add(Pictures.nodes(plan.before(), plan.after()));
-    Tone tone =
-        plan.isBlocked() ? Tone.BAD : interrupted(plan).isEmpty() ? Tone.GOOD : Tone.WARNING;
+    List<String> caveats = caveats(forecast);
+    Tone tone = forecast.isBlocked() ? Tone.BAD : caveats.isEmpty() ? Tone.GOOD : Tone.WARNING;
     return new Advice(
-        title, tone, verdict(plan), blocks, PlanJson.of(plans), Optional.of(plan.run()));
+        title,
+        tone,
+        Stream.concat(Stream.of(summary(forecast)), caveats.stream())
+                .collect(Collectors.joining(" "))
+            + Unknowns.of(plan.run()).forVerdict(),
+        blocks,
+        PlanJson.of(forecast),
+        Optional.of(plan.run()));
   }
 
   private static List<String> stillShort(DeploymentPlan plan) {
@@ -95,203 +113,115 @@ public final class PlanAdvice {
         .toList();
   }
 
-  private static Block endings(List<DeploymentPlan> plans) {
-    var byService = new TreeMap<String, Map<Rollout.Ending, List<Impact>>>(NaturalOrder.INSTANCE);
-    plans.stream()
-        .flatMap(plan -> plan.rollouts().stream())
-        .forEach(
-            rollout ->
-                byService
-                    .computeIfAbsent(
-                        rollout.impact().name(), name -> new TreeMap<>(Comparator.reverseOrder()))
-                    .computeIfAbsent(rollout.ending(), ending -> new ArrayList<>())
-                    .add(rollout.impact()));
-    var rows = new ArrayList<Block.Row>();
-    byService.forEach(
-        (name, endings) ->
-            endings.forEach(
-                (ending, impacts) ->
-                    rows.add(
-                        new Block.Row(
-                            ending == Rollout.Ending.CONVERGED ? Tone.GOOD : Tone.BAD,
-                            List.of(
-                                name,
-                                Prose.word(ending),
-                                impacts.size() + " of " + plans.size(),
-                                Integer.toString(
-                                    impacts.stream()
-                                        .mapToInt(Impact::fewest)
-                                        .min()
-                                        .orElseThrow()))))));
-    return new Block.Table(List.of("service", "ends", "runs", "fewest running"), rows);
-  }
-
-  private static Block.Entry entry(ObjectChange change, DeploymentPlan plan) {
-    String sign =
-        switch (change.operation()) {
-          case ADD -> "+";
-          case REMOVE -> "-";
-          case CHANGE -> "~";
-          case RESCHEDULE -> ">";
-        };
-    List<String> settings =
-        change.operation() == ObjectChange.Operation.CHANGE && change.settings().isEmpty()
-            ? List.of(
-                "only the order of a list or an explicit default differs, which Swarm counts as a"
-                    + " change")
-            : change.settings().stream().map(PlanAdvice::setting).toList();
-    return new Block.Entry(
-        sign,
-        change.kind() + " " + change.name(),
-        settings,
-        change
-            .rollout()
-            .map(rollout -> effects(rollout, change.operation(), plan))
-            .orElse(List.of()));
-  }
-
-  private static String setting(ObjectChange.Setting setting) {
-    String sign = setting.before().isEmpty() ? "+ " : setting.after().isEmpty() ? "- " : "~ ";
-    return Stream.concat(setting.before().stream(), setting.after().stream())
-        .map(value -> value.isEmpty() ? "\"\"" : DIGEST.matcher(value).replaceAll("$1..."))
-        .collect(Collectors.joining(" -> ", sign + setting.name() + ": ", ""));
-  }
-
-  private static List<Block.Paragraph> effects(
-      Rollout rollout, ObjectChange.Operation operation, DeploymentPlan plan) {
-    var effects = new ArrayList<Block.Paragraph>();
-    effects.add(
-        new Block.Paragraph(
-            isInterrupted(rollout) ? Tone.WARNING : Tone.PLAIN, tasks(rollout, operation)));
-    rollout
-        .impact()
-        .dataLeftBehind(plan.before())
-        .ifPresent(text -> effects.add(new Block.Paragraph(Tone.WARNING, text)));
-    if (rollout.ending() != Rollout.Ending.CONVERGED) {
-      effects.add(new Block.Paragraph(Tone.BAD, ending(rollout) + ": " + rollout.reason()));
+  private static String summary(Forecast forecast) {
+    Optional<Runs<String>> rejected = forecast.runs().having(DeploymentPlan::error);
+    if (rejected.filter(Runs::isAll).isPresent()) {
+      return rejection(forecast);
     }
-    if (rollout.reason().contains("non-zero exit") && hasScript(rollout.impact().service())) {
-      effects.add(
-          new Block.Paragraph(
-              Tone.PLAIN,
-              "commands and health checks run in a simulated shell without the image's files; if"
-                  + " that is the cause, see docs/your-swarm.md"));
-    }
-    return effects;
-  }
-
-  private static boolean hasScript(Service service) {
-    return Stream.of(service.getSpec(), service.getPreviousSpec())
-        .map(spec -> spec.getTask().getContainer())
-        .flatMap(
-            container ->
-                Stream.of(
-                    container.getCommandList(),
-                    container.getArgsList(),
-                    container.getHealthCheck().getTestList()))
-        .anyMatch(words -> !words.isEmpty() && words.stream().noneMatch(HiddenValues::isHidden));
-  }
-
-  private static String tasks(Rollout rollout, ObjectChange.Operation operation) {
-    Impact impact = rollout.impact();
-    if (impact.service().hasJobStatus() && operation != ObjectChange.Operation.REMOVE) {
-      return operation == ObjectChange.Operation.ADD ? "the job runs" : "the job runs again";
-    }
-    var parts = new ArrayList<String>();
-    addCount(parts, rollout.replaced(), "replaced");
-    if (rollout.replaced() > 1
-        && operation == ObjectChange.Operation.CHANGE
-        && rollout.ending() == Rollout.Ending.CONVERGED
-        && impact.service().getUpdateStatus().getState() == UpdateStatus.State.COMPLETED) {
-      long parallelism = Defaults.update(impact.service().getSpec()).getParallelism();
-      parts.add(parallelism == 0 ? "all together" : parallelism + " at a time");
-    }
-    addCount(parts, impact.started().size() - rollout.replaced(), "started");
-    addCount(parts, impact.stopped().size() - rollout.replaced(), "stopped");
-    addCount(parts, impact.failed(), "failed");
-    if (parts.isEmpty()) {
-      return impact.before() == 0 ? "no task runs" : "no task restarts";
-    }
-    addCount(parts, impact.before() - impact.stopped().size(), "untouched");
-    parts.add("about " + Prose.duration(impact.durationNanos()));
-    if (!impact.stopped().isEmpty() && rollout.desired() > 0) {
-      parts.add(impact.lowPoint());
-    }
-    return String.join(", ", parts);
-  }
-
-  private static void addCount(List<String> parts, int tasks, String what) {
-    if (tasks > 0) {
-      parts.add(
-          (parts.isEmpty() ? Prose.count(tasks, "task") : Integer.toString(tasks)) + " " + what);
-    }
-  }
-
-  private static String ending(Rollout rollout) {
-    return switch (rollout.ending()) {
-      case CONVERGED -> "it would converge";
-      case ROLLED_BACK -> "the update would be rolled back";
-      case PAUSED -> "the update would pause";
-      case UNFINISHED ->
-          "the update would be stuck or take more than "
-              + Prose.duration(Rehearsal.MAX_SETTLE_NANOS);
-      case PENDING -> Prose.count(rollout.pending(), "task") + " would stay pending";
-      case FAILING -> "tasks would keep failing";
-    };
-  }
-
-  private static boolean isInterrupted(Rollout rollout) {
-    return rollout.impact().hasGap() && rollout.desired() > 0;
-  }
-
-  private static List<String> interrupted(DeploymentPlan plan) {
-    return plan.rollouts().stream()
-        .filter(PlanAdvice::isInterrupted)
-        .map(rollout -> rollout.impact().name())
-        .toList();
-  }
-
-  private static String verdict(DeploymentPlan plan) {
-    if (plan.error().isPresent()) {
-      return plan.changes().isEmpty()
-          ? "Docker would reject the command; nothing changes."
-          : "Docker would fail half way, after changing "
-              + Prose.count(plan.changes().size(), "object")
-              + ".";
-    }
-    var sentences = new ArrayList<String>();
-    sentences.add(
-        plan.changes().isEmpty()
+    long rescheduled = count(forecast, ObjectChange.Operation.RESCHEDULE);
+    return (forecast.changes().isEmpty()
             ? "No changes."
-            : count(plan, ObjectChange.Operation.ADD)
-                + " to add, "
-                + count(plan, ObjectChange.Operation.CHANGE)
-                + " to change, "
-                + count(plan, ObjectChange.Operation.REMOVE)
-                + " to remove.");
-    long rescheduled = count(plan, ObjectChange.Operation.RESCHEDULE);
-    if (rescheduled > 0) {
-      sentences.add(
-          "Tasks of " + Prose.count(rescheduled, "unchanged service") + " stop or start.");
-    }
-    if (!plan.after().hasQuorum()) {
-      sentences.add("The swarm would have no quorum.");
-    }
-    if (!interrupted(plan).isEmpty()) {
-      sentences.add("Interrupted: " + Prose.list(interrupted(plan)) + ".");
-    }
-    List<String> problems =
-        plan.rollouts().stream()
-            .filter(rollout -> rollout.ending() != Rollout.Ending.CONVERGED)
-            .map(rollout -> rollout.impact().name() + ": " + ending(rollout))
-            .toList();
-    if (!problems.isEmpty()) {
-      sentences.add(Prose.list(problems) + ".");
-    }
-    return String.join(" ", sentences);
+            : "%s to add, %s to change, %s to remove."
+                .formatted(
+                    count(forecast, ObjectChange.Operation.ADD),
+                    count(forecast, ObjectChange.Operation.CHANGE),
+                    count(forecast, ObjectChange.Operation.REMOVE)))
+        + (rescheduled == 0
+            ? ""
+            : " Tasks of " + Prose.count(rescheduled, "unchanged service") + " stop or start.")
+        + rejected
+            .map(some -> " Docker deploys in random order, and would fail " + some.share() + ".")
+            .orElse("");
   }
 
-  private static long count(DeploymentPlan plan, ObjectChange.Operation operation) {
-    return plan.changes().stream().filter(change -> change.operation() == operation).count();
+  private static String rejection(Forecast forecast) {
+    if (forecast.changes().isEmpty()) {
+      return "Docker would reject the command; nothing changes.";
+    }
+    List<String> uncertain =
+        forecast.changes().stream()
+            .filter(change -> !change.isAll())
+            .map(change -> change.results().getFirst().name())
+            .toList();
+    int certain = forecast.changes().size() - uncertain.size();
+    return "Docker would fail half way"
+        + (certain == 0 ? "." : ", after changing " + Prose.count(certain, "object") + ".")
+        + (uncertain.isEmpty()
+            ? ""
+            : " It deploys in random order, so any of these may have changed by then: "
+                + Prose.list(uncertain)
+                + ".");
+  }
+
+  /** Returns the sentences of the verdict on harm, and on what the plan cannot promise. */
+  private static List<String> caveats(Forecast forecast) {
+    var sentences = new ArrayList<String>();
+    forecast
+        .runs()
+        .having(
+            plan ->
+                Optional.of(plan).filter(one -> one.error().isEmpty() && !one.after().hasQuorum()))
+        .ifPresent(lost -> sentences.add(withShare("The swarm would have no quorum", lost) + "."));
+    var interrupted = new ArrayList<String>();
+    var problems = new ArrayList<String>();
+    var untried = new TreeSet<String>();
+    var ineffective = new ArrayList<String>();
+    SwarmState before = forecast.worst().before();
+    for (Runs<ObjectChange> change : forecast.changes()) {
+      ObjectChange shown = Forecast.shown(change);
+      change
+          .having(one -> one.rollout().filter(ChangeText::isInterrupted))
+          .ifPresent(gaps -> interrupted.add(withShare(shown.name(), gaps)));
+      change
+          .grouped(
+              one ->
+                  one
+                      .rollout()
+                      .filter(rollout -> rollout.ending() != Rollout.Ending.CONVERGED)
+                      .stream()
+                      .toList(),
+              Rollout::ending)
+          .forEach(
+              same ->
+                  problems.add(
+                      withShare(
+                          shown.name() + ": " + ChangeText.ending(same.worst(Rollout.BY_HARM)),
+                          same)));
+      shown
+          .rollout()
+          .map(Rollout::impact)
+          .ifPresent(
+              impact -> {
+                if (!impact.started().isEmpty()) {
+                  Assumptions.untriedImage(before, impact.service())
+                      .ifPresent(image -> untried.add(image.replaceFirst("@.*", "")));
+                }
+                if (!KeptVolumes.of(before, impact.service()).isEmpty()) {
+                  ineffective.add(shown.name());
+                }
+              });
+    }
+    addList(sentences, "Interrupted: ", interrupted);
+    addList(sentences, "", problems);
+    addList(sentences, "A change of a volume has no effect: ", ineffective);
+    addList(sentences, "A change of a network has no effect: ", forecast.keptNetworks().keySet());
+    addList(sentences, "Assumed to exist and start: ", untried);
+    return sentences;
+  }
+
+  private static String withShare(String text, Runs<?> runs) {
+    return runs.isAll() ? text : text + " (" + runs.share() + ")";
+  }
+
+  private static void addList(List<String> sentences, String start, Collection<String> items) {
+    if (!items.isEmpty()) {
+      sentences.add(start + Prose.list(items) + ".");
+    }
+  }
+
+  private static long count(Forecast forecast, ObjectChange.Operation operation) {
+    return forecast.changes().stream()
+        .filter(change -> Forecast.shown(change).operation() == operation)
+        .count();
   }
 }

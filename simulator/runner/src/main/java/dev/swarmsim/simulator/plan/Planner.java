@@ -95,7 +95,7 @@ public final class Planner {
     var streams = new RandomStreams(swarm.scenario().seed());
     var plans = new ArrayList<DeploymentPlan>();
     for (int run = 0; run < runs; run++) {
-      Rehearsal rehearsal = swarm.fresh();
+      Rehearsal rehearsal = swarm.fresh().shuffle(run);
       RandomGenerator random = streams.stream("failing-tasks", Integer.toString(run));
       plans.add(
           new Planner(
@@ -105,17 +105,7 @@ public final class Planner {
                   before -> new FailingTasks(rehearsal, before, probability, random))
               .result(command));
     }
-    plans.sort(
-        Comparator.comparing(
-                (DeploymentPlan plan) ->
-                    plan.rollouts().stream()
-                        .map(Rollout::ending)
-                        .max(Comparator.naturalOrder())
-                        .orElse(Rollout.Ending.CONVERGED))
-            .reversed()
-            .thenComparingInt(
-                plan ->
-                    plan.rollouts().stream().mapToInt(rollout -> rollout.impact().fewest()).sum()));
+    plans.sort(Forecast.BY_HARM.reversed());
     return plans;
   }
 

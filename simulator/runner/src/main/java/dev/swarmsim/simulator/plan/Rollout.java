@@ -5,6 +5,8 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * What the swarm does with a service's tasks after a command.
@@ -16,6 +18,10 @@ import dev.swarmsim.simulator.rehearsal.SwarmState;
  * @param reason why it does not converge; empty if it does
  */
 public record Rollout(Impact impact, int desired, int pending, Ending ending, String reason) {
+  /** Orders the rollouts of one service from the least harmful to the most. */
+  static final Comparator<Rollout> BY_HARM =
+      Comparator.comparing(Rollout::ending).thenComparing(Rollout::impact, Impact.BY_HARM);
+
   /** How a rollout ends, from best to worst. */
   public enum Ending {
     CONVERGED,
@@ -33,7 +39,7 @@ public record Rollout(Impact impact, int desired, int pending, Ending ending, St
       return new Rollout(impact, 0, 0, Ending.CONVERGED, "");
     }
     int pending = Shortfalls.pending(after, service).size();
-    Ending ending = pending > 0 ? Ending.PENDING : ending(impact, after);
+    Ending ending = pending > 0 ? Ending.PENDING : judge(impact, after);
     String reason =
         switch (ending) {
           case CONVERGED -> "";
@@ -44,7 +50,7 @@ public record Rollout(Impact impact, int desired, int pending, Ending ending, St
     return new Rollout(impact, after.desired(service), pending, ending, reason);
   }
 
-  private static Ending ending(Impact impact, SwarmState after) {
+  private static Ending judge(Impact impact, SwarmState after) {
     Service service = impact.service();
     boolean failing =
         impact.failed() > 0
@@ -56,6 +62,20 @@ public record Rollout(Impact impact, int desired, int pending, Ending ending, St
       case ROLLBACK_COMPLETED -> impact.failed() > 0 ? Ending.ROLLED_BACK : Ending.CONVERGED;
       case UNKNOWN, COMPLETED, UNRECOGNIZED -> failing ? Ending.FAILING : Ending.CONVERGED;
     };
+  }
+
+  /** Returns what must be equal in two runs for their rollouts to be reported as one. */
+  List<Object> outcome() {
+    // When tasks fail, each run has other numbers; the worst run stands for them.
+    return List.of(
+        ending,
+        impact.hasGap(),
+        ending == Ending.CONVERGED && impact.failed() == 0 ? counts() : List.of());
+  }
+
+  /** Returns the numbers of tasks that stop, start and stay pending. */
+  List<Integer> counts() {
+    return List.of(impact.stopped().size(), impact.started().size(), pending);
   }
 
   /** Returns how many running tasks are replaced by new ones. */

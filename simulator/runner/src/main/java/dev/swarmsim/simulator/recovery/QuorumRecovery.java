@@ -8,12 +8,16 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.rehearsal.Unknowns;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 
 /** Tries the ways to restore a lost quorum, each on its own copy of the swarm. */
 public final class QuorumRecovery {
@@ -29,6 +33,16 @@ public final class QuorumRecovery {
    * @param survivor the manager on which to force a new cluster; empty for the first
    */
   public static Advice of(Rehearsal rehearsal, List<String> lost, Optional<String> survivor) {
+    return of(rehearsal, lost, survivor, OptionalInt.empty());
+  }
+
+  /**
+   * Like {@link #of(Rehearsal, List, Optional)}, with a number of runs for each way.
+   *
+   * @param runs empty for {@link Runs#usualCount}
+   */
+  public static Advice of(
+      Rehearsal rehearsal, List<String> lost, Optional<String> survivor, OptionalInt runs) {
     SwarmState state = crash(rehearsal, lost).state();
     List<Node> up = state.managers().stream().filter(state::isUp).toList();
     List<String> down =
@@ -64,10 +78,19 @@ public final class QuorumRecovery {
           Optional.of(rehearsal.scenario()));
     }
     Node base = survivor(state, up.isEmpty() ? state.managers() : up, survivor);
-    var ways =
-        new ArrayList<>(List.of(RecoveryRoutes.restart(new RecoveryAttempt(rehearsal), down)));
+    int runCount = runs.orElseGet(() -> Runs.usualCount(state, 2));
+    Function<Rehearsal, RecoveryAttempt.Result> restart =
+        run -> RecoveryRoutes.restart(new RecoveryAttempt(crash(run, lost)), down);
+    var ways = new ArrayList<RecoveryWay>();
+    ways.add(
+        new RecoveryWay(
+            "restart", "If managers can be started again", Runs.of(rehearsal, runCount, restart)));
     if (state.managers().size() > 1) {
-      ways.add(force(crash(rehearsal.fresh(), lost), base));
+      ways.add(
+          new RecoveryWay(
+              "force-new-cluster",
+              "If they are gone for good",
+              Runs.of(rehearsal.fresh(), runCount, run -> force(crash(run, lost), base))));
     }
     var blocks = new ArrayList<Block>();
     blocks.add(
@@ -82,16 +105,19 @@ public final class QuorumRecovery {
               "Without a manager's disk or a backup of /var/lib/docker/swarm, all services, secrets"
                   + " and configs are lost: create a new swarm and deploy again."));
     }
-    ways.forEach(way -> blocks.addAll(way.blocks()));
-    data.put("ways", ways.stream().map(RecoveryAttempt.Result::json).toList());
-    boolean works = ways.stream().anyMatch(RecoveryAttempt.Result::works);
+    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
+    ways.forEach(way -> blocks.addAll(way.blocks(unknowns)));
+    blocks.add(ways.getFirst().runs().basis());
+    data.put("ways", ways.stream().map(way -> way.json(unknowns)).toList())
+        .put("runCount", runCount);
+    boolean works = ways.stream().anyMatch(RecoveryWay::works);
     return new Advice(
         TITLE,
         works ? Tone.WARNING : Tone.BAD,
         works ? verdict(state, down, base, ways) : "No way restores the quorum in the simulation.",
         blocks,
         data.build(),
-        Optional.of(ways.getLast().run()));
+        Optional.of(ways.getLast().worst().run()));
   }
 
   private static Rehearsal crash(Rehearsal rehearsal, List<String> lost) {
@@ -129,7 +155,7 @@ public final class QuorumRecovery {
   }
 
   private static String verdict(
-      SwarmState state, List<String> down, Node base, List<RecoveryAttempt.Result> ways) {
+      SwarmState state, List<String> down, Node base, List<RecoveryWay> ways) {
     if (!ways.getFirst().works()) {
       return "Force a new cluster on " + state.name(base) + ".";
     }

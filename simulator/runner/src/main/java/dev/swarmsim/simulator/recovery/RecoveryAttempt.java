@@ -6,21 +6,21 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.imported.ImportGap;
+import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
-import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.rehearsal.Unknowns;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -33,14 +33,21 @@ final class RecoveryAttempt {
   private final SwarmState before;
   private final ImpactWatch watch;
   private final List<Block.Command> commands = new ArrayList<>();
-  private final List<Block.Paragraph> losses = new ArrayList<>();
+  private final List<Finding> losses = new ArrayList<>();
   private boolean rejected;
 
   /**
    * What an attempt has shown. It works if docker accepts every step and the swarm has a quorum
    * afterwards.
    */
-  record Result(boolean works, List<Block> blocks, Map<String, Object> json, Scenario run) {}
+  record Result(
+      boolean works,
+      List<Block.Command> commands,
+      List<Finding> losses,
+      List<Impact> impacts,
+      SwarmState before,
+      SwarmState after,
+      Scenario run) {}
 
   RecoveryAttempt(Rehearsal rehearsal) {
     this.rehearsal = rehearsal;
@@ -62,7 +69,12 @@ final class RecoveryAttempt {
   }
 
   void lose(Tone tone, String text) {
-    losses.add(new Block.Paragraph(tone, text));
+    losses.add(Finding.of(tone, text));
+  }
+
+  /** Adds a loss whose text differs between runs; see {@link Finding}. */
+  void lose(String key, long weight, Tone tone, String text) {
+    losses.add(new Finding(key, tone, text, weight));
   }
 
   /** Starts a manager's machine and unlocks it if necessary. */
@@ -76,6 +88,14 @@ final class RecoveryAttempt {
           machine,
           "needs the unlock key",
           List.of("swarm", "unlock", "<<<", key));
+    } else if (Unknowns.of(rehearsal.scenario()).mayAutolock()) {
+      commands.add(
+          new Block.Command(
+              "docker swarm unlock",
+              "on "
+                  + machine
+                  + ": only if docker info says locked; the import does not show whether autolock"
+                  + " is on"));
     }
   }
 
@@ -105,7 +125,7 @@ final class RecoveryAttempt {
     } while (!rejected && !state().hasQuorum() && rehearsal.nowNanos() < deadline);
   }
 
-  Result finish(String name, String heading) {
+  Result finish() {
     watch.close();
     SwarmState after = state();
     List<String> late =
@@ -122,11 +142,11 @@ final class RecoveryAttempt {
             .toList();
     if (!late.isEmpty()) {
       lose(
+          "late nodes",
+          late.size(),
           Tone.WARNING,
-          "Nodes that try lost managers first can reconnect too late, and their tasks are replaced."
-              + " In this run: "
-              + Prose.list(late)
-              + ".");
+          "nodes that try lost managers first reconnect too late, and their tasks are replaced: "
+              + Prose.list(late));
     }
     List<Impact> impacts =
         watch.impacts().stream().filter(impact -> before.isSteady(impact.service())).toList();
@@ -135,55 +155,32 @@ final class RecoveryAttempt {
         .forEach(
             impact ->
                 lose(
+                    (impact.hasGap() ? "gap " : "stop ") + impact.name(),
+                    impact.hasGap() ? impact.gapNanos() : impact.stopped().size(),
                     impact.hasGap() ? Tone.BAD : Tone.WARNING,
                     "%s: %s stopped, %s"
                         .formatted(
                             impact.name(),
                             Prose.count(impact.stopped().size(), "running task"),
-                            impact.lowPoint())));
+                            lowPoint(impact))));
     after.services().stream().filter(after::isSteady).forEach(service -> judge(service, after));
-    boolean works = after.hasQuorum() && !rejected;
-    var blocks =
-        new ArrayList<Block>(
-            List.of(new Block.Heading(heading), new Block.Commands(List.copyOf(commands))));
-    blocks.add(
-        works
-            ? new Block.Paragraph(
-                Tone.GOOD,
-                "The quorum is back: %s of %s up; %s."
-                    .formatted(
-                        after.managers().stream().filter(after::isUp).count(),
-                        Prose.count(after.managers().size(), "manager"),
-                        after.spareManagers() == 0
-                            ? "the next failure of a manager ends it again"
-                            : after.spareManagers() + " may fail"))
-            : new Block.Paragraph(Tone.BAD, "This does not work in the simulation."));
-    blocks.addAll(
-        losses.isEmpty() && works
-            ? List.of(new Block.Paragraph(Tone.GOOD, "Nothing is lost, and no running task stops."))
-            : losses);
-    blocks.addAll(List.of(Pictures.chart(impacts), Pictures.nodes(before, after)));
     return new Result(
-        works,
-        blocks,
-        new JsonObject()
-            .put("name", name)
-            .put("works", works)
-            .put(
-                "steps",
-                commands.stream()
-                    .map(
-                        step ->
-                            new JsonObject()
-                                .put("command", step.line())
-                                .put("comment", step.comment())
-                                .build())
-                    .toList())
-            .put("losses", losses.stream().map(Block.Paragraph::text).toList())
-            .put("managersAfter", after.managers().stream().map(after::name).toList())
-            .put("services", impacts.stream().map(Impact::json).toList())
-            .build(),
+        after.hasQuorum() && !rejected,
+        List.copyOf(commands),
+        List.copyOf(losses),
+        impacts,
+        before,
+        after,
         rehearsal.scenario());
+  }
+
+  private String lowPoint(Impact impact) {
+    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
+    if (unknowns.has(ImportGap.OTHER_NODES)) {
+      return "and whether it has others is unknown";
+    }
+    return impact.lowPoint()
+        + (impact.hasGap() && impact.after() > 0 ? " " + unknowns.startTime(impact.service()) : "");
   }
 
   private void judge(Service service, SwarmState after) {
@@ -193,6 +190,8 @@ final class RecoveryAttempt {
       List<String> down =
           before.nodes().stream().filter(node -> !after.isUp(node)).map(before::name).toList();
       lose(
+          "short " + name,
+          -running.size(),
           Tone.BAD,
           "%s stays at %s/%s: %s"
               .formatted(
@@ -214,6 +213,8 @@ final class RecoveryAttempt {
         && !running.isEmpty()
         && service.getSpec().hasReplicated()) {
       lose(
+          "volume " + name,
+          left.size(),
           Tone.BAD,
           "%s runs without the data of its local volume %s, which stays on %s"
               .formatted(name, Prose.list(volumes), Prose.list(left)));

@@ -32,7 +32,7 @@ final class RecoveryRoutes {
                     : ""));
     started.forEach(attempt::start);
     attempt.settle();
-    return attempt.finish("restart", "If managers can be started again");
+    return attempt.finish();
   }
 
   /** Makes the survivor the only manager, then restores the number of managers. */
@@ -69,7 +69,7 @@ final class RecoveryRoutes {
     }
     former.stream().filter(before::isUp).forEach(node -> rejoin(attempt, node, name));
     promote(attempt, name);
-    return attempt.finish("force-new-cluster", "If they are gone for good");
+    return attempt.finish();
   }
 
   private static void rejoin(RecoveryAttempt attempt, Node node, String survivor) {
@@ -118,6 +118,8 @@ final class RecoveryRoutes {
       long evicted = boundTasks(state, next);
       if (evicted > 0) {
         attempt.lose(
+            "promotion " + managers.size(),
+            evicted,
             Tone.WARNING,
             "Promoting %s evicts %s with a constraint on node.role."
                 .formatted(state.name(next), Prose.count(evicted, "task")));

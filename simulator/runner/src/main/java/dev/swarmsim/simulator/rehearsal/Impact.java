@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,13 @@ public record Impact(
     int failed,
     long gapNanos,
     long durationNanos) {
+  /** Orders the impacts on one service from the least harmful to the most. */
+  public static final Comparator<Impact> BY_HARM =
+      Comparator.comparingInt((Impact impact) -> -impact.after())
+          .thenComparingInt(impact -> -impact.fewest())
+          .thenComparingLong(Impact::gapNanos)
+          .thenComparingInt(impact -> impact.stopped().size());
+
   /** Returns the service's name. */
   public String name() {
     return ObjectKind.SERVICE.name(service);
@@ -79,6 +87,31 @@ public record Impact(
         : Optional.of(
             "%s moves, but its local volume %s stays on %s"
                 .formatted(name(), Prose.list(volumes), Prose.list(from)));
+  }
+
+  /** Returns the JSON fields that give the lowest and highest values of some runs. */
+  public static JsonObject ranges(Runs<Impact> runs) {
+    return new JsonObject()
+        .put("fewestRunning", runs.range(Impact::fewest))
+        .put("runningAfter", runs.range(Impact::after))
+        .put("stopped", runs.range(impact -> impact.stopped().size()))
+        .put("started", runs.range(impact -> impact.started().size()))
+        .put("gapSeconds", runs.range(impact -> Prose.seconds(impact.gapNanos())))
+        .put("seconds", runs.range(impact -> Prose.seconds(impact.durationNanos())));
+  }
+
+  /** Returns the JSON of each service that any run affects: its worst run, and the ranges. */
+  public static List<Map<String, Object>> json(Runs<List<Impact>> runs) {
+    return runs.grouped(impacts -> impacts, Impact::name).stream()
+        .map(
+            same -> {
+              var json = new JsonObject();
+              same.worst(BY_HARM).json().forEach(json::put);
+              return json.put("inRuns", same.results().size())
+                  .put("range", ranges(same).build())
+                  .build();
+            })
+        .toList();
   }
 
   /** Returns the fields of the JSON output. */

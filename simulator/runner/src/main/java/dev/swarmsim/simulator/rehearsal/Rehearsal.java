@@ -11,6 +11,8 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
@@ -26,6 +28,7 @@ import dev.swarmsim.simulator.world.node.MachineState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +118,40 @@ public final class Rehearsal {
   /** Opens another rehearsal of the same swarm, without the steps added to this one. */
   public Rehearsal fresh() {
     return open(base, cancelled);
+  }
+
+  /** Like {@link #fresh}, in a world in which these images cannot be pulled. */
+  public Rehearsal freshWithout(Collection<String> images) {
+    Behaviour usual = Behaviour.standard();
+    var missing =
+        new Behaviour(
+            new Behaviour.Image(true, usual.image().pull(), usual.image().pulling()),
+            usual.creation(),
+            usual.start(),
+            usual.starting(),
+            usual.stop(),
+            usual.exits(),
+            usual.memory(),
+            usual.health(),
+            usual.logs());
+    var byImage = new TreeMap<>(base.containers().images());
+    images.forEach(image -> byImage.put(image, missing));
+    return open(
+        base.but().containers(new Behaviours(byImage, base.containers().services())).build(),
+        cancelled);
+  }
+
+  /**
+   * Continues with other random timings, and with another order where Docker's is random.
+   *
+   * @param number selects the continuation; 0 changes nothing
+   * @return this rehearsal
+   */
+  public Rehearsal shuffle(int number) {
+    if (number != 0) {
+      add(new Action.Shuffle(number), Workspace.EMPTY);
+    }
+    return this;
   }
 
   /** Returns a copy of the swarm as it is now. */

@@ -4,7 +4,9 @@
  * <p>Start at {@code Rehearsal}, a run that is extended step by step. {@code Quiescence} decides
  * when a step has had its full effect. {@code SwarmState} is the swarm at one time; {@code
  * ImpactWatch} measures an {@code Impact} per service between two. {@code Shortfalls} explains
- * missing tasks, and {@code Pictures} turns states and impacts into pictures. The packages {@code
- * plan}, {@code survive} and {@code maintenance} choose the steps and judge the results.
+ * missing tasks, and {@code Pictures} turns states and impacts into pictures. {@code Runs} asks one
+ * question in several runs and merges their {@code Finding}s; {@code Unknowns} words what an import
+ * could not know. The packages {@code plan}, {@code survive} and {@code maintenance} choose the
+ * steps and judge the results.
  */
 package dev.swarmsim.simulator.rehearsal;

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.world.WorldCapture;
@@ -28,9 +30,9 @@ public final class AssumedTasks {
     stage.runTo(begins + RUN_NANOS);
     var placed =
         new SwarmCapture(file.objects(), stage.nowNanos(), file.hidden(), file.capture().notes());
-    return SwarmFile.of(
-        placed.with(
-            WorldCapture.of(stage.world()).objects(),
-            List.of("assumed: tasks run where the scheduler would place them now")));
+    StoreSnapshot objects = WorldCapture.of(stage.world()).objects();
+    return objects.getTasksCount() == 0
+        ? file
+        : SwarmFile.of(placed.with(objects, List.of(ImportGap.PLACEMENT.note())));
   }
 }

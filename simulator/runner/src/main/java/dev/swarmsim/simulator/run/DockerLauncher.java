@@ -43,7 +43,8 @@ final class DockerLauncher {
       return new Started(
           CompletableFuture.completedFuture(printed(DockerSteps.noDaemon(node))), () -> {});
     }
-    DockerCli.Running running = new DockerCli(engine.get(), world, files).start(args);
+    DockerCli.Running running =
+        new DockerCli(engine.get(), world, files, world.tieBreak()).start(args);
     return new Started(running.result().thenApply(DockerLauncher::printed), running::interrupt);
   }
 

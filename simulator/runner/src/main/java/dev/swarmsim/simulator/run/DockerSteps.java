@@ -59,7 +59,7 @@ final class DockerSteps {
       return;
     }
     CompletableFuture<?> unused =
-        new DockerCli(engine.get(), world, files)
+        new DockerCli(engine.get(), world, files, world.tieBreak())
             .run(DockerCommandLine.parse(line))
             .whenComplete(
                 (result, failure) -> {

@@ -125,6 +125,10 @@ final class StepRunner {
       case Fault done ->
           run(done, fault, step.forNanos())
               .ifPresentOrElse(verdict::failed, () -> verdict.checked(Optional.empty()));
+      case Action.Shuffle(var continuation) -> {
+        world.shuffle(continuation);
+        verdict.checked(Optional.empty());
+      }
     }
   }
 

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,21 @@ class MaintenanceTest {
     Advice advice = NodeSafety.of(swarm, "m1", List.of(operation), DOWN_NANOS);
 
     assertEquals(tone, advice.tone(), advice.data().toString());
+  }
+
+  @Test
+  void rareHarmOfALeadersRebootIsCounted() {
+    Rehearsal swarm =
+        TestSwarms.after("managers: 3, workers: 9", CREATE + "agent --mode global nginx");
+
+    Advice advice =
+        NodeSafety.of(
+            swarm, "m1", List.of(NodeSafety.Operation.REBOOT), DOWN_NANOS, OptionalInt.of(20));
+
+    assertTrue(
+        advice.verdict().matches("reboot: caution in \\d+ of 20 runs, safe in \\d+\\."),
+        advice.verdict());
+    assertTrue(advice.data().toString().contains("find the new leader too late"));
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * and in stored failure signatures, so it must not change.
  */
 public sealed interface Action
-    permits Action.Docker, Action.Explain, Action.Request, Action.Resolve, Fault {
+    permits Action.Docker, Action.Explain, Action.Request, Action.Resolve, Action.Shuffle, Fault {
 
   /** Returns whether this is a fault that accepts {@code for:}. */
   default boolean endsByItself() {
@@ -139,6 +139,18 @@ public sealed interface Action
     @Override
     public String toString() {
       return "resolve %s from %s on %s".formatted(name, from, on);
+    }
+  }
+
+  /**
+   * Continues the run with other random draws, and with another order where Docker's is random.
+   *
+   * @param number selects the continuation; 0 for that of the seed
+   */
+  record Shuffle(int number) implements Action {
+    @Override
+    public String toString() {
+      return "shuffle " + number;
     }
   }
 

@@ -53,6 +53,7 @@ public final class ActionTargets {
                           step.exit(),
                           step.as()));
       case Action.Explain step -> Optional.of(step);
+      case Action.Shuffle step -> Optional.of(step);
       case Action.Request step ->
           change
               .apply(step.on())

@@ -30,7 +30,12 @@ public final class ScenarioCatalogue {
               "resolve",
               "resolves a name inside a running container",
               "{at: 60s, on: w1, resolve: tasks.web, from: api, shows: 10.0.1.3}",
-              List.of("on", "from", "shows", "lacks")));
+              List.of("on", "from", "shows", "lacks")),
+          new ActionEntry(
+              "shuffle",
+              "continues with other random timings, and another order where Docker's is random",
+              "{at: 30s, shuffle: 2}",
+              List.of()));
 
   private static final List<ActionEntry> ACTIONS =
       Stream.concat(

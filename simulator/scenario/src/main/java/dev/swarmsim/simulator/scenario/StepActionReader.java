@@ -51,6 +51,7 @@ final class StepActionReader {
               .map(subject -> new Action.Explain(subject, texts(step, "shows")));
       case "request" -> request(step, value);
       case "resolve" -> resolve(step, value);
+      case "shuffle" -> scalars.integer(value, name, 0, 1_000_000).map(Action.Shuffle::new);
       default -> faults.fault(step, FaultCatalogue.named(name).orElseThrow());
     };
   }

@@ -20,6 +20,7 @@ final class StepActionWriter {
               .text("from", from)
               .texts("shows", shows)
               .texts("lacks", lacks);
+      case Action.Shuffle(var number) -> step.put("shuffle", Integer.toString(number));
       case Fault fault -> FaultCatalogue.kindOf(fault).write(fault, step);
     }
   }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.scheduler.leader.ControlLoop;
 import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.scheduler.leader.Transactor;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
@@ -14,14 +15,17 @@ import java.util.stream.Stream;
 /**
  * An orchestrator that ignores the first registration of imported nodes, which does not happen in
  * the real swarm. As in SwarmKit, any node event replaces the node's outdated global tasks, so an
- * update that is paused or half done would otherwise complete at the start.
+ * update that is paused or half done would otherwise complete at the start. The first leader also
+ * resumes the updates in progress, since the real leader has not changed.
  */
-record ImportedOrchestrator(ControlLoop loop) implements ControlLoop {
+record ImportedOrchestrator(ControlLoop loop, Transactor transactor) implements ControlLoop {
   /** Wraps the factory's loops if they are orchestrators. */
   static LoopFactory wrapping(LoopFactory factory) {
     return (transactor, random) -> {
       ControlLoop loop = factory.make(transactor, random);
-      return OrchestratorLoops.isOrchestrator(loop) ? new ImportedOrchestrator(loop) : loop;
+      return OrchestratorLoops.isOrchestrator(loop)
+          ? new ImportedOrchestrator(loop, transactor)
+          : loop;
     };
   }
 
@@ -55,6 +59,10 @@ record ImportedOrchestrator(ControlLoop loop) implements ControlLoop {
 
   @Override
   public void start(long nowNanos) {
+    if (transactor.view().all(ObjectKind.NODE).stream()
+        .allMatch(node -> node.getDescription().getRootDigest().isEmpty())) {
+      OrchestratorLoops.resumeUpdates(loop);
+    }
     loop.start(nowNanos);
   }
 

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
@@ -66,6 +67,7 @@ public class SimWorld implements Connectivity, Environment {
   private final Mesh mesh;
   private final List<String> names;
   private ControlQuota quota = ControlQuota.NONE;
+  private TieBreak tieBreak = TieBreak.BY_ID;
   private Throwable failure;
   private Optional<SwarmFile> imported = Optional.empty();
 
@@ -170,6 +172,21 @@ public class SimWorld implements Connectivity, Environment {
   @Override
   public List<LoopFactory> loops() {
     return loops;
+  }
+
+  @Override
+  public TieBreak tieBreak() {
+    return tieBreak;
+  }
+
+  /**
+   * Continues with other random draws, and with another order where Docker's is random.
+   *
+   * @param number selects the continuation; 0 for that of the seed
+   */
+  public void shuffle(int number) {
+    streams.reroll(number);
+    tieBreak = new TieBreak(streams.seed(), number);
   }
 
   @Override

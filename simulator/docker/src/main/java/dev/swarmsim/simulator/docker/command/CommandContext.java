@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;
@@ -18,6 +19,7 @@ public final class CommandContext {
   private final StringBuilder out = new StringBuilder();
   private final StringBuilder err = new StringBuilder();
   private final Optional<String> stdin;
+  private final TieBreak tieBreak;
   private boolean interrupted;
   private Runnable onInterrupt = () -> {};
   private boolean waitsForConvergence;
@@ -32,7 +34,9 @@ public final class CommandContext {
       VirtualClock clock,
       UserFiles files,
       UserEnvironment environment,
-      Optional<String> stdin) {
+      Optional<String> stdin,
+      TieBreak tieBreak) {
+    this.tieBreak = tieBreak;
     this.environment = environment;
     this.stdin = stdin;
     this.engine = engine;
@@ -47,6 +51,11 @@ public final class CommandContext {
 
   public UserEnvironment environment() {
     return environment;
+  }
+
+  /** Returns the order to use where docker's is random. */
+  public TieBreak tieBreak() {
+    return tieBreak;
   }
 
   public Dockerd daemon() {

@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.docker.stack;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.command.UserEnvironment;
+import dev.swarmsim.simulator.docker.command.UserFiles;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.stack.Compose;
@@ -10,6 +12,7 @@ import dev.swarmsim.simulator.stack.ComposeLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The compose files of a command. */
@@ -34,20 +37,28 @@ final class ComposeOptions {
    * @throws DockerException with docker's message
    */
   Compose load(CommandContext context, boolean interpolate) {
+    return load(
+        context.files(),
+        context.environment(),
+        context.stdin(),
+        warning -> log(context, warning),
+        interpolate);
+  }
+
+  /** Like {@link #load(CommandContext, boolean)}, outside a running command. */
+  Compose load(
+      UserFiles user,
+      UserEnvironment environment,
+      Optional<String> stdin,
+      Consumer<String> log,
+      boolean interpolate) {
     try {
       return new ComposeLoader(
-              path -> open(context, path),
-              context.environment()::lookup,
-              warning -> log(context, warning))
+              path -> path.equals("-") ? stdin : user.read(path), environment::lookup, log)
           .load(files, interpolate);
     } catch (ComposeException rejected) {
       throw DockerException.refusal(rejected.getMessage());
     }
-  }
-
-  /** A file; {@code -} is the standard input. */
-  private static Optional<String> open(CommandContext context, String path) {
-    return path.equals("-") ? context.stdin() : context.files().read(path);
   }
 
   /** Prints a warning in the format of docker's logger without a terminal. */

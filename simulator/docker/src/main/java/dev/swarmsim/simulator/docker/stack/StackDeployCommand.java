@@ -1,16 +1,23 @@
 package dev.swarmsim.simulator.docker.stack;
 
+import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.ServiceImages;
+import dev.swarmsim.simulator.docker.command.StackDefinition;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.command.UserEnvironment;
+import dev.swarmsim.simulator.docker.command.UserFiles;
 import dev.swarmsim.simulator.docker.progress.Convergence;
 import dev.swarmsim.simulator.stack.Compose;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
+import dev.swarmsim.simulator.stack.Namespace;
+import dev.swarmsim.simulator.stack.StackConverter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +28,7 @@ import picocli.CommandLine.Option;
     name = "docker stack deploy",
     customSynopsis = "docker stack deploy [OPTIONS] STACK",
     description = "Deploy a new stack or update an existing stack")
-final class StackDeployCommand extends Subcommand {
+final class StackDeployCommand extends Subcommand implements StackDefinition {
   private static final List<String> RESOLUTIONS = List.of("always", "changed", "never");
 
   @Mixin private ComposeOptions compose;
@@ -99,6 +106,14 @@ final class StackDeployCommand extends Subcommand {
                     context, spec, previous, registryAuth, !resolveImage.equals("never")))
         .deploy(prune)
         .thenCompose(ids -> detach ? Futures.done() : converge(context, ids));
+  }
+
+  @Override
+  public List<NetworkSpec> networks(
+      UserFiles files, UserEnvironment environment, Optional<String> stdin) {
+    Compose loaded = compose.load(files, environment, stdin, warning -> {}, true);
+    return new StackConverter(loaded, new Namespace(arguments().getFirst()), files::read)
+        .networks();
   }
 
   private CompletableFuture<Void> converge(CommandContext context, List<String> ids) {

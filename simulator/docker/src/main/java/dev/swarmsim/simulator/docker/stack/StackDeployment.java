@@ -99,10 +99,11 @@ final class StackDeployment {
             networks -> {
               SortedMap<String, NetworkInfo> there = byName(networks, NetworkInfo::name);
               return inTurn(
-                  converter.networks().stream()
-                      .filter(spec -> !there.containsKey(spec.getAnnotations().getName()))
-                      .toList(),
-                  this::createNetwork);
+                  context
+                      .tieBreak()
+                      .sorted(converter.networks(), spec -> spec.getAnnotations().getName()),
+                  spec ->
+                      put(spec, Optional.ofNullable(there.get(spec.getAnnotations().getName()))));
             });
   }
 
@@ -124,11 +125,21 @@ final class StackDeployment {
     }
   }
 
-  private CompletableFuture<Void> createNetwork(NetworkSpec spec) {
+  /** Docker looks only among the networks of the stack, and never changes one. */
+  private CompletableFuture<Void> put(NetworkSpec spec, Optional<NetworkInfo> known) {
+    if (known
+        .map(info -> Namespace.of(info.network().getSpec().getAnnotations()))
+        .equals(Optional.of(namespace.name()))) {
+      return Futures.done();
+    }
     String name = spec.getAnnotations().getName();
     context.print("Creating network " + name);
     return withErrorPrefix(
-        "failed to create network " + name, done(daemon.networks().createMissing(spec)));
+        "failed to create network " + name,
+        done(
+            known.isPresent()
+                ? context.engine().networks().create(spec, true)
+                : daemon.networks().createMissing(spec)));
   }
 
   private CompletableFuture<Void> createSecrets() {
@@ -142,7 +153,9 @@ final class StackDeployment {
                 secrets -> {
                   SortedMap<String, Secret> there =
                       byName(secrets, known -> known.getSpec().getAnnotations().getName());
-                  return inTurn(specs, spec -> put(spec, there));
+                  return inTurn(
+                      context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
+                      spec -> put(spec, there));
                 });
   }
 
@@ -171,7 +184,9 @@ final class StackDeployment {
                 configs -> {
                   SortedMap<String, Config> there =
                       byName(configs, known -> known.getSpec().getAnnotations().getName());
-                  return inTurn(specs, spec -> put(spec, there));
+                  return inTurn(
+                      context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
+                      spec -> put(spec, there));
                 });
   }
 
@@ -222,7 +237,9 @@ final class StackDeployment {
         .thenCompose(
             services -> {
               Map<String, Service> there = byName(services, StackDeployment::name);
-              return inTurn(specs, spec -> put(spec, there, ids));
+              return inTurn(
+                  context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
+                  spec -> put(spec, there, ids));
             })
         .thenApply(ignored -> ids);
   }

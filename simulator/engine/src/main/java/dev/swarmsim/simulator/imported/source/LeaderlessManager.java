@@ -11,6 +11,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
@@ -39,6 +40,57 @@ record LeaderlessManager(JsonTree info, long nowNanos) {
   private static final String ASSUMED = "assumed: the other managers are down";
   private static final Pattern SLOT = Pattern.compile(".*\\.(\\d{1,9})\\.\\w+");
 
+  private static final Pattern NO_LEADER_ERROR =
+      Pattern.compile("does not have a leader|no elected cluster leader|(?i:deadline ?exceeded)");
+
+  static boolean meansNoLeader(String error) {
+    return NO_LEADER_ERROR.matcher(error).find();
+  }
+
+  /** Returns what stands for a node's id in commands if only its address is known. */
+  static String unknownId(String host) {
+    return "ID-OF-" + host;
+  }
+
+  /**
+   * Checks the role in the result of {@code GET /info}.
+   *
+   * @throws ImportException if the node is not a usable manager
+   */
+  static void requireManager(JsonTree info) {
+    JsonTree swarm = info.at("Swarm");
+    String name = info.text("Name");
+    switch (swarm.text("LocalNodeState")) {
+      case "", "inactive" ->
+          throw new ImportException(
+              name + " is not part of a swarm; choose a manager with -H or --context");
+      case "locked" ->
+          throw new ImportException(
+              name + " is locked; run docker swarm unlock there, or choose another manager");
+      case "error" ->
+          throw new ImportException(
+              "the swarm component on %s has failed (%s); choose another manager"
+                  .formatted(name, swarm.text("Error")));
+      default -> {
+        // A manager that restarted without quorum has no control API yet.
+        boolean listed =
+            swarm.items("RemoteManagers").stream()
+                .anyMatch(peer -> peer.text("NodeID").equals(swarm.text("NodeID")));
+        if (!swarm.flag("ControlAvailable") && !listed) {
+          throw new ImportException(
+              "%s is a worker, and only managers know the swarm; its managers are %s"
+                  .formatted(
+                      name,
+                      ImportSummary.names(
+                          swarm.items("RemoteManagers").stream()
+                              .map(LeaderlessManager::host)
+                              .sorted()
+                              .toList())));
+        }
+      }
+    }
+  }
+
   static String host(JsonTree peer) {
     return peer.text("Addr").replaceFirst(":\\d+$", "");
   }
@@ -66,8 +118,15 @@ record LeaderlessManager(JsonTree info, long nowNanos) {
               .build());
     }
     for (Node manager : managers()) {
+      // The text of docker info has only the addresses of the other managers.
+      String id =
+          old.objects().getNodesList().stream()
+              .filter(node -> manager.getId().equals(unknownId(address(node))))
+              .min(Comparator.comparing(node -> !node.hasManagerStatus()))
+              .orElse(manager)
+              .getId();
       nodes.merge(
-          manager.getId(),
+          id,
           manager,
           (known, now) ->
               known.toBuilder()
@@ -77,17 +136,19 @@ record LeaderlessManager(JsonTree info, long nowNanos) {
     }
     var notes =
         new ArrayList<>(
-            List.of(
-                NO_LEADER
-                    + "workers, services and tasks are those of the earlier import, "
-                    + ago(old.capturedNanos()),
-                ASSUMED));
+            List.of(ImportGap.CURRENT_STATE.note() + ago(old.capturedNanos()), ASSUMED));
     old.notes().stream().filter(note -> !note.startsWith(NO_LEADER)).forEach(notes::add);
     return new SwarmCapture(
         old.objects().toBuilder().clearNodes().addAllNodes(nodes.values()).build(),
         old.capturedNanos(),
         old.hidden(),
         notes);
+  }
+
+  private static String address(Node node) {
+    return node.hasManagerStatus()
+        ? node.getManagerStatus().getAddress().replaceFirst(":\\d+$", "")
+        : node.getStatus().getAddress();
   }
 
   /** Returns the managers, and the services as far as this node runs their tasks. */
@@ -109,12 +170,18 @@ record LeaderlessManager(JsonTree info, long nowNanos) {
             .orElse("");
     collector.note(
         NO_LEADER
-            + "%s lists only the managers and its own %s%s"
-                .formatted(info.text("Name"), ImportSummary.count(ofTasks.size(), "task"), age));
-    collector.note(
-        "left out: all workers, all other tasks, and the settings of services (--earlier takes them"
-            + " from an earlier import)");
+            + info.text("Name")
+            + " lists only the managers"
+            + (ofTasks.isEmpty()
+                ? ""
+                : " and its own " + ImportSummary.count(ofTasks.size(), "task") + age));
+    collector.note(ImportGap.OTHER_NODES.note());
     collector.note(ASSUMED);
+    if (managers().stream().anyMatch(node -> node.getId().startsWith(unknownId("")))) {
+      collector.note(
+          "left out: the ids of the other managers; docker node ls shows them once there is a"
+              + " leader");
+    }
     ofTasks.stream()
         .collect(Collectors.groupingBy(container -> container.text("Labels", LABEL + "service.id")))
         .forEach((id, own) -> addService(collector, id, own));

@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.scenario.NodeGroup;
@@ -142,9 +143,7 @@ record ListedObjects(SwarmCollector collector, long nowNanos) {
     } else {
       spec.getReplicatedBuilder().setReplicas(Long.parseLong(replicas.group(2)));
     }
-    collector.note(
-        "assumed: listed services have no constraints, reservations, networks or volumes, and"
-            + " default update settings");
+    collector.note(ImportGap.SERVICE_SETTINGS.note());
     if (name.indexOf('_') > 0) {
       spec.getAnnotationsBuilder()
           .putLabels("com.docker.stack.namespace", name.substring(0, name.indexOf('_')));

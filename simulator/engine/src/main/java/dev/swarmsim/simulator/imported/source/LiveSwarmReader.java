@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.imported.source;
 
 import dev.swarmsim.simulator.imported.ImportException;
-import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -13,14 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Reads a swarm from one of its managers. */
 public final class LiveSwarmReader {
   private static final int MAX_ATTEMPTS = 3;
   private static final int MAX_MESSAGE_LENGTH = 300;
-  private static final Pattern NO_LEADER =
-      Pattern.compile("does not have a leader|no elected cluster leader|(?i:deadline ?exceeded)");
 
   private final EngineQueries engine;
   private final Optional<String> apiVersion;
@@ -49,13 +45,13 @@ public final class LiveSwarmReader {
     }
     prefix = "/v" + version;
     JsonTree info = get("/info");
-    requireManager(info);
+    LeaderlessManager.requireManager(info);
     long nowNanos = time(info);
-    if (!NO_LEADER.matcher(info.text("Swarm", "Error")).find()) {
+    if (!LeaderlessManager.meansNoLeader(info.text("Swarm", "Error"))) {
       try {
         return objects(info).capture(nowNanos);
       } catch (ImportException failed) {
-        if (!NO_LEADER.matcher(failed.getMessage()).find()) {
+        if (!LeaderlessManager.meansNoLeader(failed.getMessage())) {
           throw failed;
         }
       }
@@ -70,40 +66,6 @@ public final class LiveSwarmReader {
       return Rfc3339.nanos(info.text("SystemTime"));
     } catch (JsonException invalid) {
       throw notDocker("/info");
-    }
-  }
-
-  private static void requireManager(JsonTree info) {
-    JsonTree swarm = info.at("Swarm");
-    String name = info.text("Name");
-    switch (swarm.text("LocalNodeState")) {
-      case "", "inactive" ->
-          throw new ImportException(
-              name + " is not part of a swarm; choose a manager with -H or --context");
-      case "locked" ->
-          throw new ImportException(
-              name + " is locked; run docker swarm unlock there, or choose another manager");
-      case "error" ->
-          throw new ImportException(
-              "the swarm component on %s has failed (%s); choose another manager"
-                  .formatted(name, swarm.text("Error")));
-      default -> {
-        // A manager that restarted without quorum has no control API yet.
-        boolean listed =
-            swarm.items("RemoteManagers").stream()
-                .anyMatch(peer -> peer.text("NodeID").equals(swarm.text("NodeID")));
-        if (!swarm.flag("ControlAvailable") && !listed) {
-          throw new ImportException(
-              "%s is a worker, and only managers know the swarm; its managers are %s"
-                  .formatted(
-                      name,
-                      ImportSummary.names(
-                          swarm.items("RemoteManagers").stream()
-                              .map(LeaderlessManager::host)
-                              .sorted()
-                              .toList())));
-        }
-      }
     }
   }
 
@@ -141,6 +103,13 @@ public final class LiveSwarmReader {
                 .formatted(path.substring(1), path, result.status()));
       } else {
         parsed(path, result).items().forEach(collector::add);
+      }
+    }
+    // The list lacks the swarm's copies of "host" and "bridge", which services refer to.
+    for (String id : collector.unknownNetworks()) {
+      EngineQueries.Result result = engine.get(prefix + "/networks/" + id);
+      if (result.status() == 200) {
+        collector.add(parsed("/networks/" + id, result));
       }
     }
     return collector;

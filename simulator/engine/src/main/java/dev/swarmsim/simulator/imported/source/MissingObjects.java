@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.ConfigReference;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Driver;
+import dev.swarmsim.scheduler.model.EndpointSpec;
 import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
@@ -15,6 +16,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.VirtualIp;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.HashSet;
@@ -25,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Adds the objects that a swarm needs or its services refer to, and that the source did not
@@ -60,12 +63,12 @@ final class MissingObjects {
     boolean partial = all.getClustersCount() == 0;
     if (partial) {
       all.addClustersBuilder().setId(Ids.next(random)).setMeta(meta);
-      notes.accept("assumed: Docker's default swarm settings");
+      notes.accept(ImportGap.SWARM_SETTINGS.note());
     }
     int configs = all.getConfigsCount();
     for (Service service : all.getServicesList()) {
       payloads(service.getSpec().getTask().getContainer());
-      networks(service);
+      networks(service, notes);
     }
     for (Network usual : Networks.first(random)) {
       // The ingress network can be removed on purpose.
@@ -115,10 +118,11 @@ final class MissingObjects {
     }
   }
 
-  private void networks(Service service) {
+  private void networks(Service service, Consumer<String> notes) {
     List<String> targets = Networks.targets(service.getSpec());
     for (VirtualIp ip : service.getEndpoint().getVirtualIpsList()) {
-      if (ids.add(ip.getNetworkId())) {
+      // Docker lists a node-local network too, without an address.
+      if (!ip.getAddress().isEmpty() && ids.add(ip.getNetworkId())) {
         Network.Builder network = overlay(ip.getNetworkId(), !targets.contains(ip.getNetworkId()));
         subnet(ip.getAddress())
             .ifPresent(
@@ -131,10 +135,35 @@ final class MissingObjects {
       }
     }
     for (String target : targets) {
-      if (ids.add(target)) {
+      if (ids.add(target) && !addPredefined(service, target, notes)) {
         overlay(target, false);
       }
     }
+  }
+
+  /** A network is predefined if the service has neither a virtual IP nor an alias on it. */
+  private boolean addPredefined(Service service, String id, Consumer<String> notes) {
+    if (service.getSpec().getEndpoint().getMode() != EndpointSpec.Mode.VIP
+        || service.getSpec().getTask().getNetworksList().stream()
+            .anyMatch(network -> network.getTarget().equals(id) && network.getAliasesCount() > 0)) {
+      return false;
+    }
+    Optional<Network> free =
+        Stream.of("host", "bridge")
+            .filter(
+                name ->
+                    all.getNetworksList().stream()
+                        .map(ObjectKind.NETWORK::name)
+                        .noneMatch(name::equals))
+            .flatMap(
+                name ->
+                    Networks.first(new RandomStreams(0).stream(id)).stream()
+                        .filter(usual -> ObjectKind.NETWORK.name(usual).equals(name)))
+            .findFirst();
+    free.ifPresent(network -> all.addNetworks(network.toBuilder().setId(id).setMeta(meta)));
+    free.filter(network -> ObjectKind.NETWORK.name(network).equals("host"))
+        .ifPresent(host -> notes.accept(ImportGap.HOST_NETWORK.note()));
+    return free.isPresent();
   }
 
   private Network.Builder overlay(String id, boolean ingress) {

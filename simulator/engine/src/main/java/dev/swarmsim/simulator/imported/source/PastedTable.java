@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,22 +33,45 @@ final class PastedTable {
               + " (Active|Drain|Pause)\\b|\\b(replicated|global)"
               + " \\d+/|^(Leader|Reachable|Unreachable)( \\d|$)");
 
-  private PastedTable() {}
+  /** A row of {@code docker service ps}, {@code stack ps} or {@code node ps}. */
+  private static final Pattern TASK =
+      Pattern.compile(" (Running|Shutdown|Ready|Accepted|Remove|Complete) [A-Z][a-z]+ .*\\bago\\b");
+
+  private static final Pattern HEADER =
+      Pattern.compile("(ID|CONTAINER ID|NETWORK ID|NAME|DRIVER|REPOSITORY|IMAGE)( [A-Z/%]+)+");
+  private static final Pattern COMMAND =
+      Pattern.compile("(?:^|[$#] )(?:sudo )?docker ([a-z]+(?: [a-z]+)?)");
+  private static final Pattern OWN =
+      Pattern.compile("HOSTNAME|REPLICAS|(node|service) (ls|list)|stack services");
+
+  private final Consumer<String> notes;
+
+  /** The command or header of the table that is being skipped. */
+  private Optional<String> other = Optional.empty();
+
+  /**
+   * @param notes receives a sentence for each row of another table
+   */
+  PastedTable(Consumer<String> notes) {
+    this.notes = notes;
+  }
+
+  /** Returns a line without colours, quoting and alignment; empty if it is too long for a row. */
+  static String words(String line) {
+    return line.length() > MAX_LINE_LENGTH
+        ? ""
+        : line.replaceAll("\\e\\[[0-9;]*m|[\u200b\ufeff]", "")
+            .replaceAll("[\\h|]+", " ")
+            .replaceFirst("^[> ]+", "")
+            .strip();
+  }
 
   /**
    * Returns a row with the keys of {@code --format json}; empty for a header, prompt or other text.
    *
-   * @throws ImportException if the line looks like a row but is not one of the two tables
+   * @throws ImportException if the line looks like a row but belongs to no table
    */
-  static Optional<JsonTree> row(String line) {
-    if (line.length() > MAX_LINE_LENGTH) {
-      return Optional.empty();
-    }
-    String words =
-        line.replaceAll("\\e\\[[0-9;]*m|[\u200b\ufeff]", "")
-            .replaceAll("[\\h|]+", " ")
-            .replaceFirst("^[> ]+", "")
-            .strip();
+  Optional<JsonTree> row(String words) {
     Matcher node = NODE.matcher(words);
     if (node.matches()) {
       return Optional.of(
@@ -74,11 +98,25 @@ final class PastedTable {
                   .put("Ports", service.group("ports"))
                   .build()));
     }
-    if (LIKE_A_ROW.matcher(words).find()) {
+    Matcher command = COMMAND.matcher(words);
+    if (command.find()) {
+      other = Optional.of("docker " + command.group(1)).filter(OWN.asPredicate().negate());
+    } else if (HEADER.matcher(words).matches()) {
+      other = OWN.matcher(words).find() ? Optional.empty() : other.or(() -> Optional.of(words));
+      other.ifPresent(this::skip);
+    } else if (TASK.matcher(words).find()) {
+      skip(other.orElse("docker service ps"));
+    } else if (LIKE_A_ROW.matcher(words).find() && other.isPresent()) {
+      skip(other.get());
+    } else if (LIKE_A_ROW.matcher(words).find()) {
       throw new ImportException(
-          "not a whole row of docker node ls or docker service ls; join wrapped lines, and remove"
-              + " other tables");
+          "not a whole row of docker node ls or docker service ls; join wrapped lines");
     }
     return Optional.empty();
+  }
+
+  private void skip(String table) {
+    notes.accept(
+        "left out: the table of \"" + table + "\"; only those of nodes and services are read");
   }
 }

@@ -4,15 +4,18 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
+import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +32,9 @@ public final class SavedOutput {
   private final SwarmCollector collector = new SwarmCollector();
   private final List<JsonTree> rows = new ArrayList<>();
 
+  /** The results of {@code docker info} that lack the swarm's settings. */
+  private final List<JsonTree> infos = new ArrayList<>();
+
   /**
    * Reads one file.
    *
@@ -41,6 +47,8 @@ public final class SavedOutput {
     if (found) {
       collector.note("warning: an input is empty: " + file.replaceFirst(".*[/\\\\]", ""));
     }
+    var table = new PastedTable(collector::note);
+    var info = new PastedInfo();
     int at = 0;
     try {
       while (at < text.length()) {
@@ -50,8 +58,9 @@ public final class SavedOutput {
           at = end;
         } else {
           int end = text.indexOf('\n', at);
-          String line = text.substring(at, end);
-          found |= PastedTable.row(line).map(rows::add).orElse(line.contains("REPLICAS"));
+          String line = PastedTable.words(text.substring(at, end));
+          found |= info.read(line);
+          found |= table.row(line).map(rows::add).orElse(line.contains("REPLICAS"));
           at = end + 1;
         }
       }
@@ -65,11 +74,12 @@ public final class SavedOutput {
               + (invalid instanceof JsonException ? "the JSON that starts here is damaged: " : "")
               + invalid.getMessage());
     }
+    infos.addAll(info.all());
     if (!found) {
       throw new ImportException(
           file
-              + ": found no swarm objects; expected the JSON of docker inspect, or the tables of"
-              + " docker node ls and docker service ls");
+              + ": found no swarm objects; expected the JSON of docker inspect, the tables of"
+              + " docker node ls and docker service ls, or docker info");
     }
   }
 
@@ -82,7 +92,11 @@ public final class SavedOutput {
         document.value() instanceof List<?> ? document.items() : List.of(document);
     boolean found = objects.isEmpty();
     for (JsonTree object : objects) {
-      found |= ListedObjects.isRow(object) ? rows.add(object) : collector.add(object);
+      found |=
+          ListedObjects.isRow(object)
+              ? rows.add(object)
+              : collector.add(object)
+                  || (object.has("Swarm", "LocalNodeState") && infos.add(object));
     }
     return found;
   }
@@ -112,12 +126,58 @@ public final class SavedOutput {
    * @param savedNanos when the output was saved
    */
   public SwarmCapture capture(long savedNanos) {
+    return capture(savedNanos, Optional::empty);
+  }
+
+  /**
+   * Like {@link #capture(long)}.
+   *
+   * @param earlier supplies an earlier import, which is used only if the files show no more than a
+   *     manager without a leader
+   */
+  public SwarmCapture capture(long savedNanos, Supplier<Optional<SwarmFile>> earlier) {
     collector.removeInsertedDefaults();
     try {
       new ListedObjects(collector, savedNanos).addAll(rows);
     } catch (JsonException invalid) {
       throw new ImportException(invalid.getMessage());
     }
+    Optional<JsonTree> leaderless =
+        infos.stream()
+            .filter(info -> LeaderlessManager.meansNoLeader(info.text("Swarm", "Error")))
+            .findFirst();
+    if (leaderless.isEmpty() && !collector.hasManager()) {
+      infos.forEach(LeaderlessManager::requireManager);
+    }
+    List<String> unused =
+        infos.stream()
+            .filter(info -> !leaderless.equals(Optional.of(info)))
+            .map(info -> "left out: docker info of " + info.text("Name"))
+            .toList();
+    SwarmCapture capture =
+        leaderless
+            .map(info -> withoutLeader(info, savedNanos, earlier))
+            .orElseGet(() -> objects(savedNanos));
+    return capture.with(capture.objects(), unused);
+  }
+
+  /** Any lists of nodes must be older, since docker shows none without a leader. */
+  private SwarmCapture withoutLeader(
+      JsonTree info, long savedNanos, Supplier<Optional<SwarmFile>> earlier) {
+    LeaderlessManager.requireManager(info);
+    if (info.items("Swarm", "RemoteManagers").isEmpty()) {
+      throw new ImportException(
+          "docker info of "
+              + info.text("Name")
+              + " lacks the Manager Addresses; give its whole output");
+    }
+    var manager = new LeaderlessManager(info, savedNanos);
+    Optional<SwarmFile> known =
+        collector.hasManager() ? Optional.of(SwarmFile.of(objects(savedNanos))) : earlier.get();
+    return known.map(manager::over).orElseGet(() -> manager.alone(List.of()));
+  }
+
+  private SwarmCapture objects(long savedNanos) {
     SwarmCapture capture = collector.capture(savedNanos);
     // The clock of the swarm may be ahead of the one that dated the files.
     long newest =
@@ -149,8 +209,6 @@ public final class SavedOutput {
             .toList();
     return withTasks.isEmpty() || without.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            "assumed: the scheduler places the tasks that the input lacks: "
-                + ImportSummary.names(without));
+        : Optional.of(ImportGap.SOME_TASKS.note() + ImportSummary.names(without));
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.imported.source;
 
+import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.Network;
@@ -141,6 +142,19 @@ public final class SwarmCollector {
     networks.putIfAbsent(network.getId(), network.build());
   }
 
+  /** Returns the ids of the networks that services use and that have not been added. */
+  List<String> unknownNetworks() {
+    return services.values().stream()
+        .flatMap(service -> Networks.targets(service.getSpec()).stream())
+        .filter(id -> !networks.containsKey(id) && id.matches("[a-z0-9]{25}"))
+        .distinct()
+        .toList();
+  }
+
+  boolean hasManager() {
+    return nodes.values().stream().anyMatch(Node::hasManagerStatus);
+  }
+
   void note(String sentence) {
     notes.add(sentence);
   }
@@ -170,7 +184,7 @@ public final class SwarmCollector {
    * @throws ImportException if there is no manager
    */
   public SwarmCapture capture(long nowNanos) {
-    if (nodes.values().stream().noneMatch(Node::hasManagerStatus)) {
+    if (!hasManager()) {
       throw new ImportException(
           "the input has no manager; add the output of docker node ls, or of docker node inspect"
               + " $(docker node ls -q)");

@@ -31,6 +31,7 @@ public final class AgentHost {
   private final NodeContext daemon;
   private final Consumer<NodeSpec.Role> roleChanged;
   private final NodeOverlays overlays;
+  private final AttachmentWait attachments;
   private final ContainerEvents containerEvents;
   private final TaskStops stops;
 
@@ -56,6 +57,7 @@ public final class AgentHost {
     this.roleChanged = roleChanged;
     this.daemon = daemon;
     this.overlays = new NodeOverlays(host);
+    this.attachments = new AttachmentWait(host, this::fromContainer);
     this.containerEvents = new ContainerEvents(host);
     this.stops = new TaskStops(host, containerEvents);
 
@@ -99,7 +101,7 @@ public final class AgentHost {
         .containers()
         .tasks()
         .listen(
-            event -> daemon.process().run(() -> fromContainer(event)),
+            event -> daemon.process().run(() -> attachments.fromContainer(event)),
             task -> SecretAndConfigFiles.of(task, agent.secrets(), agent.configs()));
     input(new AgentInput.Woken());
     missedExits = MissedExits.of(agent.saved().tasks(), daemon.machine().containers().tasks());
@@ -109,6 +111,7 @@ public final class AgentHost {
   void stop() {
     stopped = true;
     stops.forgetAll();
+    attachments.forgetAll();
     daemon.machine().containers().tasks().daemonGone();
     timer.set(Long.MAX_VALUE);
   }
@@ -170,15 +173,21 @@ public final class AgentHost {
           daemon.send(address, new NodeMessage.Swarm(message));
       case AgentEffect.Prepare(var task) -> containers.prepare(task);
       case AgentEffect.Start(var task) -> containers.start(task);
-      case AgentEffect.Stop(var task, var afterNanos, var graceNanos) ->
-          stops.stop(task, afterNanos, graceNanos);
+      case AgentEffect.Stop(var task, var afterNanos, var graceNanos) -> {
+        attachments.forget(task.getId());
+        stops.stop(task, afterNanos, graceNanos);
+      }
       case AgentEffect.Remove(var taskId) -> {
         stops.forget(taskId);
+        attachments.forget(taskId);
         containerEvents.removing(taskId);
         containers.remove(taskId);
         overlays.released();
       }
-      case AgentEffect.NodeUpdated(var node) -> overlays.attached(node.getAttachmentsList());
+      case AgentEffect.NodeUpdated(var node) -> {
+        overlays.attached(node.getAttachmentsList());
+        attachments.attached(node.getAttachmentsList());
+      }
       case AgentEffect.RoleChanged(var role) -> roleChanged.accept(role);
       case AgentEffect.ManagersChanged(var managers) -> daemon.machine().saveManagers(managers);
     }

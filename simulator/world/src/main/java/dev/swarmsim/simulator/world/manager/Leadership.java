@@ -100,6 +100,7 @@ public final class Leadership {
             ControlApi::new,
             loops,
             daemon.process()::wallOffsetNanos);
+    leader.breakTiesBy(daemon.world()::tieBreak);
   }
 
   void start() {

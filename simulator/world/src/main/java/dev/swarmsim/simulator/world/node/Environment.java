@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.node;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.net.SimNetwork;
@@ -32,6 +33,9 @@ public interface Environment extends VirtualClock {
 
   /** Returns each node's knowledge of the tasks on other nodes. */
   Gossip gossip();
+
+  /** Returns the order to use where Docker's is random. */
+  TieBreak tieBreak();
 
   /** Returns the control loops that a leader runs besides its dispatcher. */
   List<LoopFactory> loops();

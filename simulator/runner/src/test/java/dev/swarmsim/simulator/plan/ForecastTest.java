@@ -1,0 +1,203 @@
+package dev.swarmsim.simulator.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.docker.Workspace;
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.TestSwarms;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ForecastTest {
+  private static Rehearsal deployed(String cluster, String stack) {
+    return TestSwarms.after(cluster, "stack deploy -c - s <<< \"" + stack + "\"");
+  }
+
+  private static Advice plan(Rehearsal swarm, String line) {
+    var command =
+        new PlannedCommand(DockerCommandLine.parse(line), new TreeMap<>(), Workspace.EMPTY);
+    return PlanAdvice.of("plan", Forecast.of(swarm, command, false, OptionalInt.empty()));
+  }
+
+  private static Advice deploy(Rehearsal swarm, String stack) {
+    return plan(swarm, "stack deploy -c - s <<< '" + stack + "'");
+  }
+
+  private static void assertSays(String text, Advice advice) {
+    String all = advice.verdict() + advice.blocks() + advice.data();
+    assertTrue(all.contains(text), all);
+  }
+
+  @Test
+  void rejectedDeploymentMayHaveChangedAnyOtherService() {
+    String stack = "services: {a: {image: nginx, ports: [%s]}, b: {image: nginx, user: %s}}";
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1",
+            "service create -d -p 81:80 nginx",
+            "stack deploy -c - s <<< \"" + stack.formatted("", "x") + "\"");
+
+    Advice advice = deploy(swarm, stack.formatted("\"81:80\"", "y"));
+
+    assertSays(
+        "any of these may have changed by then: s_b. Interrupted: s_b (in 5 of 10 runs)", advice);
+    assertEquals(false, advice.data().get("exact"));
+  }
+
+  @Test
+  void portThatMovesBetweenServicesFailsInOneOrder() {
+    String stack = "services: {a: {image: nginx, ports: [%s]}, b: {image: nginx, ports: [%s]}}";
+    String port = "{published: 81, target: 80}";
+
+    Advice advice =
+        deploy(deployed("managers: 1", stack.formatted(port, "")), stack.formatted("", port));
+
+    assertSays("would fail in 5 of 10 runs", advice);
+    assertEquals(true, advice.data().get("blocked"));
+  }
+
+  @Test
+  void tieBetweenNodesDecidesWhetherDataIsLeftBehind() {
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1, workers: 1",
+            "service create -d --name db --mount src=data,dst=/data postgres");
+
+    assertSays("in 5 of 10 runs: db moves", plan(swarm, "service update --force db"));
+  }
+
+  @Test
+  void orderOfServicesDecidesWhichGetsTheRoom() {
+    String service = "{image: nginx, deploy: {resources: {reservations: {memory: 5G}}}}";
+
+    Advice advice =
+        deploy(
+            TestSwarms.after("managers: 1", "node ls"),
+            "services: {a: %s, b: %1$s}".formatted(service));
+
+    assertSays("s_a: 1 task would stay pending (in ", advice);
+    assertSays("s_b: 1 task would stay pending (in ", advice);
+  }
+
+  @Test
+  void planWithoutChangesNeedsOneRun() {
+    String stack = "services: {a: {image: nginx}}";
+
+    assertEquals(1, deploy(deployed("managers: 1", stack), stack).data().get("runCount"));
+  }
+
+  @Test
+  void onlyATagThatNoTaskHasRunIsAnAssumption() {
+    Rehearsal swarm =
+        TestSwarms.after(
+            "managers: 1", "service create -d --name web nginx:1", "service create -d nginx:2");
+
+    Advice untried = plan(swarm.fresh(), "service update --image nginx:3 web");
+
+    assertSays("Assumed to exist and start: nginx:3.", untried);
+    assertSays(
+        "if the image cannot be pulled, the update would pause, with 0 of 1 running", untried);
+    assertEquals(
+        "0 to add, 1 to change, 0 to remove. Interrupted: web.",
+        plan(swarm, "service update --image nginx:2 web").verdict());
+  }
+
+  @Test
+  void newOptionsOfAnExistingVolumeHaveNoEffect() {
+    String stack =
+        "{services: {a: {image: nginx, volumes: [data:/d]}}, volumes: {data: {driver_opts: {type:"
+            + " tmpfs, device: tmpfs, o: size=%sm}}}}";
+
+    assertSays(
+        "the new driver options of volume s_data have no effect on m1, where it exists",
+        deploy(deployed("managers: 1", stack.formatted(1)), stack.formatted(2)));
+  }
+
+  @Test
+  void newSettingsOfAnExistingNetworkHaveNoEffect() {
+    String stack = "{services: {a: {image: nginx}}, networks: {default: {internal: %s}}}";
+    Rehearsal swarm = deployed("managers: 1", stack.formatted(false));
+
+    assertEquals("No changes.", deploy(swarm.fresh(), stack.formatted(false)).verdict());
+    assertEquals(
+        "No changes. A change of a network has no effect: s_default.",
+        deploy(swarm, stack.formatted(true)).verdict());
+  }
+
+  @Test
+  void networkMadeByHandIsNotJoinedByAStack() {
+    Rehearsal swarm = TestSwarms.after("managers: 1", "network create -d overlay s_default");
+
+    assertSays(
+        "network with name s_default already exists",
+        deploy(swarm, "services: {a: {image: nginx}}"));
+  }
+
+  @Test
+  void tasksThatFillASubnetLeaveTheirNodesNoAddress() {
+    // A /29 has 6 addresses: the gateway, the virtual IP and 4 tasks.
+    String stack =
+        "{services: {a: {image: nginx, deploy: {replicas: %s}}}, networks: {default: {ipam:"
+            + " {config: [{subnet: 10.9.0.0/29}]}}}}";
+    Rehearsal swarm = TestSwarms.after("managers: 1, workers: 3", "node ls");
+
+    assertSays("ip addresses may be exhausted", deploy(swarm.fresh(), stack.formatted(4)));
+    assertEquals(false, deploy(swarm, stack.formatted(2)).data().get("blocked"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start-first, 2", "stop-first, 1"})
+  void importedUpdateStaysStuckWhereItWas(String order, int running) {
+    String stack = "services: {a: {image: nginx, deploy: {replicas: 2}}}";
+    ScenarioRunner live =
+        TestSwarms.live(
+            new SplittableRandom(1),
+            Map.of("first.yml", stack),
+            "service update -d --reserve-memory 99g --update-order " + order + " s_a",
+            new Observer() {});
+    TestSwarms.runTo(live, 3 * TestSwarms.MINUTE_NANOS);
+
+    Advice advice = deploy(TestSwarms.imported(live), stack);
+
+    assertSays(
+        "runningBefore=" + running + ", fewestRunning=" + running + ", runningAfter=2, stopped=0",
+        advice);
+  }
+
+  @Test
+  void savedScenarioRepeatsAShuffledRun() {
+    Rehearsal swarm = TestSwarms.after("managers: 3", "service create -d --name web nginx");
+    Function<Integer, Rehearsal> updated =
+        number -> {
+          Rehearsal run = swarm.fresh().shuffle(number);
+          run.docker("m1", List.of("service", "update", "--force", "web"));
+          return run;
+        };
+    Rehearsal third = updated.apply(3);
+
+    RunResult repeated =
+        ScenarioRunner.run(
+            TestSwarms.read(ScenarioWriter.write(third.scenario())),
+            RunOptions.DEFAULT,
+            line -> {});
+
+    assertEquals(third.traceHash(), repeated.traceHash());
+    assertNotEquals(third.traceHash(), updated.apply(2).traceHash());
+  }
+}
