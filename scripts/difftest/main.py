@@ -18,6 +18,7 @@ KINDS = [
     "service",
     "network",
     "volume",
+    "deployment",
 ]
 
 

@@ -16,8 +16,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.scheduler.model.Store;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
@@ -108,9 +108,7 @@ class ImportSavedOutputTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "$ docker service ps a_web\n"
-            + "ID NAME IMAGE NODE DESIRED STATE CURRENT STATE\n"
-            + "zobyq3lxem17 a_web.1 nginx\n",
+        "$ docker service ps a_web\nID NAME IMAGE NODE\nzobyq3lxem17 a_web.1 nginx\n",
         "zobyq3lxem17  \\_ a_web.1  nginx  beta  Shutdown  Failed about a minute ago\n",
         "NETWORK ID  NAME  DRIVER  SCOPE\n94pikez17kkm  ingress  overlay  swarm\n",
         "[root@m1 ~]# sudo docker ps | grep web\n3126a86e0348  nginx  Up 3 hours\n"
