@@ -52,7 +52,7 @@ DEPLOY = {
         "constraints": Field(
             ["node.role == manager"], ["node.hostname==$NODE2"], ["node.platform.os == linux", "node.labels.gpu != yes"], [],
             wrong=[["node.labels.disk == none"], ["node.role = manager"]]),
-        "preferences": Field([Exactly({"spread": "node.labels.zone"})], chance=0.2),
+        "preferences": Field([{"spread": "node.labels.zone"}], chance=0.2),
         "max_replicas_per_node": Field(1, 2, chance=0.3),
     }, chance=0.35),
 }
@@ -72,7 +72,7 @@ MOUNT = Field(
 
 def reference(name):
     return Field(
-        [name], [{"source": always(name), "target": Field("renamed", "/etc/" + name), "uid": Field("0", "65534"), "mode": Field(0o400, 0o444)}],
+        [name], Items({"source": always(name), "target": Field("renamed", "/etc/" + name), "uid": Field("0", "65534"), "mode": Field(0o400, 0o444)}, 1),
         wrong=[["undefined"]], chance=0.2)
 
 
@@ -129,7 +129,7 @@ NETWORK = Field(None, {
     "driver_opts": Field(Exactly({"com.docker.network.driver.mtu": "1400"}), chance=0.15)})
 VOLUME = Field(None, {
     "driver": Field("local"), "labels": LABELS,
-    "driver_opts": Field(*exactly(*({"type": "tmpfs", "device": "tmpfs", "o": f"size={size}m"} for size in (1, 2))))})
+    "driver_opts": Field(*exactly({}, *({"type": "tmpfs", "device": "tmpfs", "o": f"size={size}m"} for size in (1, 2))))})
 
 
 def payload(name):

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,7 +57,7 @@ final class ContainerConverter {
             .setOpenStdin(service.flag("stdin_open"))
             .setReadOnly(service.flag("read_only"))
             .setStopSignal(service.text("stop_signal"))
-            .setIsolation(service.text("isolation"))
+            .setIsolation(isolation(service.text("isolation")))
             .putAllSysctls(new TreeMap<>(service.mapping("sysctls").strings()))
             .addAllCapabilityAdd(capabilities.add())
             .addAllCapabilityDrop(capabilities.drop())
@@ -79,6 +80,12 @@ final class ContainerConverter {
       spec.addMounts(mounts.mount((Mapping) volume));
     }
     return addFiles(service, spec).build();
+  }
+
+  /** dockerd stores any other word as its default. */
+  private static String isolation(String word) {
+    String lower = word.toLowerCase(Locale.ROOT);
+    return lower.equals("process") || lower.equals("hyperv") ? lower : "";
   }
 
   private static Privileges privileges(Mapping credentials) {

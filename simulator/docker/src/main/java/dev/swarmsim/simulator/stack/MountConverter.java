@@ -63,7 +63,10 @@ record MountConverter(SortedMap<String, Mapping> volumes, Namespace namespace) {
       throw new ComposeException(volume.place(), "undefined volume \"%s\"".formatted(source));
     }
     mount.setSource(namespace.nameOf(source, definition));
-    mount.getVolumeBuilder().setNoCopy(volume.mapping("volume").flag("nocopy"));
+    mount
+        .getVolumeBuilder()
+        .setNoCopy(volume.mapping("volume").flag("nocopy"))
+        .setSubpath(volume.mapping("volume").text("subpath"));
     if (definition.flag("external")) {
       return;
     }

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  */
 final class UnchangedValues {
   private final HiddenValues hidden;
+  private final OlderEngine engine;
   private final Set<String> placeholders;
   private final Map<String, TaskSpec> templates = new HashMap<>();
 
@@ -31,6 +32,7 @@ final class UnchangedValues {
 
   UnchangedValues(StoreSnapshot objects, HiddenValues hidden, String text) {
     this.hidden = hidden;
+    this.engine = OlderEngine.of(objects);
     this.placeholders =
         HiddenValues.PLACEHOLDER
             .matcher(text)
@@ -57,10 +59,9 @@ final class UnchangedValues {
       String id = request.getUpdateService().getId();
       ServiceSpec.Builder spec = changed.getUpdateServiceBuilder().getSpecBuilder();
       fields(id).replaceIn(spec);
-      restoreImage(spec, templates.getOrDefault(id, TaskSpec.getDefaultInstance()));
+      adapt(spec, templates.getOrDefault(id, TaskSpec.getDefaultInstance()));
     } else if (request.hasCreateService()) {
-      restoreImage(
-          changed.getCreateServiceBuilder().getSpecBuilder(), TaskSpec.getDefaultInstance());
+      adapt(changed.getCreateServiceBuilder().getSpecBuilder(), TaskSpec.getDefaultInstance());
     } else if (request.hasUpdateConfig()) {
       String id = request.getUpdateConfig().getId();
       ConfigSpec.Builder spec = changed.getUpdateConfigBuilder().getSpecBuilder();
@@ -80,6 +81,13 @@ final class UnchangedValues {
                 ? Optional.of(hidden.placeholder(ownerId, name, value))
                     .filter(placeholders::contains)
                 : Optional.empty());
+  }
+
+  private void adapt(ServiceSpec.Builder spec, TaskSpec imported) {
+    restoreImage(spec, imported);
+    if (spec.getTask().hasContainer()) {
+      engine.dropUnknown(spec.getTaskBuilder().getContainerBuilder(), imported.getContainer());
+    }
   }
 
   /**

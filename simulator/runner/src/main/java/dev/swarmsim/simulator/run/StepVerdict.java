@@ -118,6 +118,7 @@ final class StepVerdict {
       case Action.Explain explain -> !explain.shows().isEmpty();
       case Action.Request request -> any(request.shows(), request.lacks());
       case Action.Resolve resolve -> any(resolve.shows(), resolve.lacks());
+      case Action.Shuffle shuffle -> false;
       case Fault fault -> false;
     };
   }

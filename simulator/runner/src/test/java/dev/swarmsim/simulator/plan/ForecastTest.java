@@ -23,6 +23,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ForecastTest {
   private static Rehearsal deployed(String cluster, String stack) {
@@ -178,6 +179,22 @@ class ForecastTest {
     assertSays(
         "runningBefore=" + running + ", fewestRunning=" + running + ", runningAfter=2, stopped=0",
         advice);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isolation: default", "healthcheck: {test: [NONE], start_interval: 1s}"})
+  void settingThatTheEngineDropsIsNoChange(String setting) {
+    String stack = "services: {a: {image: nginx, %s}}";
+    String stored = setting.replaceFirst("isolation: default|, start_interval: 1s", "");
+    ScenarioRunner live =
+        TestSwarms.live(
+            new SplittableRandom(1),
+            Map.of("first.yml", stack.formatted(stored)),
+            "node ls",
+            new Observer() {});
+
+    assertEquals(
+        "No changes.", deploy(TestSwarms.imported(live), stack.formatted(setting)).verdict());
   }
 
   @Test

@@ -63,7 +63,8 @@ class MeshWorldTest {
   }
 
   @Test
-  void whoRunsOutOfAddressesWaitsInSilence() {
+  void fullSubnetKeepsTasksNewOrRejectsThem() {
+    // As on dockerd 20.10.24: four tasks take the addresses that their nodes would need.
     Swarm.holds(
         "managers: 1, workers: 1",
         """
@@ -71,12 +72,13 @@ class MeshWorldTest {
           - {at: 20s, on: m1, docker: network create -d overlay --subnet 10.9.0.0/29 tiny}
           - {at: 21s, on: m1, docker: service create --detach --name web --replicas 9 --network tiny nginx}
           - {at: 60s, on: m1, docker: service ps web, shows: New}
+          - {at: 61s, on: m1, docker: service ps --no-trunc web, shows: ip addresses may be exhausted}
           - {at: 61s, on: m1, docker: service scale --detach web=1}
-          - {at: 80s, on: m1, docker: service scale --detach web=2}
+          - {at: 120s, on: m1, docker: service scale --detach web=2}
         expect:
           at:
-            - {time: 59s, that: "new(web) >= 5 and running(web) + new(web) == 9"}
-            - {time: 110s, that: "new(web) == 0 and running(web) == 2"}
+            - {time: 59s, that: "new(web) >= 5 and running(web) == 0"}
+            - {time: 150s, that: "new(web) == 0 and running(web) == 2"}
         """);
   }
 }
