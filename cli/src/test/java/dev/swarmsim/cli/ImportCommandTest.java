@@ -57,13 +57,14 @@ class ImportCommandTest {
           environment: {PASSWORD: hunter2}
           labels: {auth: hunter2}
           healthcheck: {test: ping hunter2, interval: 1s}
-          logging: {driver: splunk, options: {splunk-token: hunter2}}
+          logging: {driver: json-file, options: {tag: hunter2}}
           volumes: ["vol:/v"]
           secrets: [k]
           configs: [k]
           deploy: {labels: {auth: hunter2}}
       networks: {default: {labels: {a: hunter2}, driver_opts: {a: hunter2}}}
-      volumes: {vol: {driver: local, driver_opts: {o: password=hunter2}, labels: {a: hunter2}}}
+      volumes:
+        vol: {driver_opts: {type: tmpfs, device: tmpfs, o: password=hunter2}, labels: {a: hunter2}}
       secrets: {k: {file: data, labels: {a: hunter2}}}
       configs: {k: {file: data, labels: {a: hunter2}}}
       """;
@@ -135,7 +136,7 @@ class ImportCommandTest {
     }
     assertFalse(full.contains("SWMTKN") || full.contains("SWMKEY"));
     assertContains(
-        "left out: 1 environment value, 3 commands, 5 label values, 3 driver options, 1 config"
+        "left out: 1 environment value, 3 commands, 5 label values, 5 driver options, 1 config"
             + " file",
         text);
   }
