@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Template functions: Go's built-in ones and those that docker adds. */
 final class Functions {
@@ -22,6 +23,9 @@ final class Functions {
 
   static final Map<String, Function> OF_VALUES = new TreeMap<>();
   static final Map<String, Function> OF_HEADINGS = new TreeMap<>();
+
+  /** For the templates in a service spec: Go's own functions, and a different {@code join}. */
+  static final Map<String, Function> OF_SWARMKIT = new TreeMap<>();
 
   static {
     OF_VALUES.put("and", arguments -> firstThat(arguments, false));
@@ -40,6 +44,8 @@ final class Functions {
                 all(arguments).subList(1, arguments.count()),
                 arguments.budget()));
     Comparisons.addTo(OF_VALUES);
+    OF_SWARMKIT.putAll(OF_VALUES);
+    OF_SWARMKIT.put("join", Functions::joinArguments);
     OF_VALUES.put("json", arguments -> arguments.budget().counted(json(only(arguments))));
     OF_VALUES.put("lower", arguments -> onlyText(arguments).toLowerCase(Locale.ROOT));
     OF_VALUES.put("upper", arguments -> onlyText(arguments).toUpperCase(Locale.ROOT));
@@ -55,10 +61,6 @@ final class Functions {
   }
 
   private Functions() {}
-
-  static boolean has(String name) {
-    return OF_VALUES.containsKey(name);
-  }
 
   private static Object only(Arguments arguments) {
     arguments.expect(1);
@@ -216,6 +218,14 @@ final class Functions {
           throw arguments.fail(
               "wrong type for value; expected []string; got " + GoText.type(other));
     };
+  }
+
+  private static Object joinArguments(Arguments arguments) {
+    String between = text(arguments, 0);
+    return joined(
+        arguments,
+        IntStream.range(1, arguments.count()).mapToObj(i -> text(arguments, i)).toList(),
+        between);
   }
 
   private static Object pad(Arguments arguments) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.template;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A parsed Go template, such as {@code {{range .Ports}}{{.PublishedPort}} {{end}}}.
@@ -12,10 +13,12 @@ import java.util.List;
  */
 public final class GoTemplate {
   private final List<TemplateNode> pieces;
+  private final Map<String, Functions.Function> functions;
   private final TemplateBudget budget = new TemplateBudget();
 
-  private GoTemplate(List<TemplateNode> pieces) {
-    this.pieces = pieces;
+  private GoTemplate(String source, Map<String, Functions.Function> functions) {
+    this.pieces = TemplateParser.read(source, functions.keySet());
+    this.functions = functions;
   }
 
   /**
@@ -24,7 +27,12 @@ public final class GoTemplate {
    * @throws TemplateException on a syntax error
    */
   public static GoTemplate parse(String source) {
-    return new GoTemplate(TemplateParser.read(source));
+    return new GoTemplate(source, Functions.OF_VALUES);
+  }
+
+  /** Like {@link #parse}, with the functions of SwarmKit instead of those of the docker command. */
+  public static GoTemplate parseInService(String source) {
+    return new GoTemplate(source, Functions.OF_SWARMKIT);
   }
 
   /**
@@ -33,7 +41,7 @@ public final class GoTemplate {
    * @throws TemplateException if evaluation fails
    */
   public String fill(Object data) {
-    return new TemplateExecution(data, Functions.OF_VALUES, budget).text(pieces);
+    return new TemplateExecution(data, functions, budget).text(pieces);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.template.TemplateOperand.Place;
 import dev.swarmsim.simulator.template.TemplateToken.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Parses one action, the text between a pair of double braces. */
 final class TemplateActionParser {
@@ -13,11 +14,13 @@ final class TemplateActionParser {
 
   private final String source;
   private final List<TemplateToken> tokens;
+  private final Set<String> functions;
   private int next;
   private int nesting;
 
-  TemplateActionParser(String source, int from, int to) {
+  TemplateActionParser(String source, int from, int to, Set<String> functions) {
     this.source = source;
+    this.functions = functions;
     this.tokens = Lexer.tokens(source, from, to);
     skipBlanks();
   }
@@ -140,7 +143,7 @@ final class TemplateActionParser {
       case "false" -> new TemplateOperand.Literal(false);
       case "nil" -> new TemplateOperand.Literal(null);
       default -> {
-        if (!Functions.has(token.text())) {
+        if (!functions.contains(token.text())) {
           throw fail("function \"" + token.text() + "\" not defined");
         }
         yield new TemplateOperand.Named(token.text(), place(begin, token.at()));

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.template;
 import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Parses a template into a syntax tree. */
 final class TemplateParser {
@@ -12,18 +13,20 @@ final class TemplateParser {
   private record Part(List<TemplateNode> pieces, TemplateActionParser closer) {}
 
   private final String source;
+  private final Set<String> functions;
   private int at;
   private int nesting;
 
-  private TemplateParser(String source) {
+  private TemplateParser(String source, Set<String> functions) {
+    this.functions = functions;
     this.source = source;
   }
 
   /**
    * @throws TemplateException on a syntax error
    */
-  static List<TemplateNode> read(String source) {
-    return new TemplateParser(source).pieces(0, false).pieces();
+  static List<TemplateNode> read(String source, Set<String> functions) {
+    return new TemplateParser(source, functions).pieces(0, false).pieces();
   }
 
   /**
@@ -134,7 +137,7 @@ final class TemplateParser {
       }
       int to = trims ? close - 1 : close;
       if (!source.substring(from, to).strip().startsWith(COMMENT)) {
-        return new TemplateActionParser(source, from, to);
+        return new TemplateActionParser(source, from, to, functions);
       }
     }
   }

@@ -94,7 +94,7 @@ final class Templates {
    * @throws TemplateException if it is invalid
    */
   String expanded(String template) {
-    return template.contains("{{") ? GoTemplate.parse(template).fill(context()) : template;
+    return template.contains("{{") ? GoTemplate.parseInService(template).fill(context()) : template;
   }
 
   /** Builds SwarmKit's {@code template.Context}. */
