@@ -3,6 +3,7 @@
 In a table, a dict is an object of which some fields are drawn, `Field` is a choice of values, and
 `Items` is a list. Anything else is itself.
 """
+import math
 import random
 
 
@@ -38,13 +39,15 @@ class Draw(random.Random):
     def __init__(self, seed):
         super().__init__(seed)
         self.wrong_chance = self.choice([0, 0, 0.1, 0.25])
+        self.wrong_left = math.inf
 
     def chance(self, probability):
         return self.random() < probability
 
     def value(self, table):
         if isinstance(table, Field):
-            wrong = table.wrong and (not table.valid or self.chance(self.wrong_chance))
+            wrong = table.wrong and (not table.valid or self.wrong_left > 0 and self.chance(self.wrong_chance))
+            self.wrong_left -= bool(wrong)
             return self.value(self.choice(table.wrong if wrong else table.valid))
         if isinstance(table, Items):
             return [self.value(table.item) for _ in range(self.randint(1, table.most))]

@@ -34,7 +34,7 @@ class Response:
         if self.status < 400:
             return str(self.status)
         try:
-            return f"{self.status} {self.json['message']}"
+            return f"{self.status} {self.json['message'].strip()}"
         except ValueError:
             return f"{self.status} {self.content.decode(errors='replace').strip()}"
 

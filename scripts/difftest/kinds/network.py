@@ -1,4 +1,5 @@
 """Networks, local and of the swarm: create, inspect, list with filters, and remove."""
+from ..compare import Listed
 from ..draw import Exactly, Field, always
 from .volume import LABELS
 
@@ -46,19 +47,25 @@ FILTERS = {
     "dangling": Field(["true"], ["false"], wrong=[["yes"]], chance=0.2),
 }
 
-LISTED = []
+LISTED = [
+    Listed("IPAM options that were sent empty show as `null`", r".*\.IPAM\.Options", real=r"^\{\}$", served="^null$"),
+    Listed("Inspect of an ambiguous network name", r".*\.by name", real='^"400 .*is ambiguous', served='^"400 .*is ambiguous'),
+]
 
 
 def generate(draw):
-    return {"specs": [draw.value(SPEC) for _ in range(draw.randint(1, 2))], "filters": draw.value(FILTERS),
-            "scope": draw.choice(["", "", "local", "swarm", "global"])}
+    specs = [draw.value(SPEC) for _ in range(draw.randint(1, 2))]
+    for spec in specs:
+        if spec.get("Driver") == "macvlan" and not spec.get("ConfigOnly"):
+            spec["Scope"] = "swarm"  # A local one needs a link of the real machine.
+    return {"specs": specs, "filters": draw.value(FILTERS), "scope": draw.choice(["", "", "local", "swarm", "global"])}
 
 
 def without_allocation_order(network, spec):
     """Hides the subnets and VXLAN ids that the Engine chose: they depend on what it allocated before."""
     given = [pool.get("Subnet") for pool in (spec.get("IPAM") or {}).get("Config") or []]
     for pool in network["IPAM"]["Config"] or []:
-        if pool.get("Subnet") and pool["Subnet"] not in given and not any(given):
+        if pool["Subnet"] not in given:
             pool.update(dict.fromkeys(pool, "<chosen>"))
     key = "com.docker.network.driver.overlay.vxlanid_list"
     if key in (network["Options"] or {}) and key not in (spec.get("Options") or {}):

@@ -3,9 +3,10 @@ import copy
 import json
 import re
 
+from ..compare import Listed
 from ..draw import Exactly, Field, Items, always
 from ..swarm import map_texts
-from .volume import LABELS, OPTIONS
+from .volume import LABELS, MOUNTABLE
 
 MS, SECOND, MIB = 10**6, 10**9, 2**20
 FINISHED = ("complete", "failed", "rejected", "shutdown")
@@ -32,7 +33,7 @@ TARGET = always("/data", "/mnt/a", "/mnt/b/", wrong=["", "data", "/"])
 MOUNT = Field(
     {"Type": always("volume", wrong=["Volume", "disk", "", "npipe"]), "Target": TARGET, "ReadOnly": Field(True, False),
      "Source": Field("data", "data-{{.Task.Slot}}", wrong=["/data", "d", "da ta", "{{.Nothing}}"], chance=0.8),
-     "VolumeOptions": {"NoCopy": Field(True, False), "Labels": LABELS, "DriverConfig": {"Name": Field("local", ""), "Options": OPTIONS}},
+     "VolumeOptions": {"NoCopy": Field(True, False), "Labels": LABELS, "DriverConfig": {"Name": Field("local", ""), "Options": MOUNTABLE}},
      "BindOptions": Field(None, wrong=exactly({})), "Consistency": Field("default", "cached", wrong=["fast"], chance=0.2)},
     {"Type": always("bind"), "Target": TARGET, "ReadOnly": Field(True, False), "Source": always("/opt", wrong=["", "opt", "/no/such"]),
      "BindOptions": {"Propagation": Field("rprivate", "private", "", wrong=["RPRIVATE", "none"]), "NonRecursive": Field(True, False)},
@@ -120,10 +121,13 @@ SPEC = {
     "EndpointSpec": Field({"Mode": Field("vip", "dnsrr", "", wrong=["VIP", "rr"], chance=0.3), "Ports": Items(PORT)}, chance=0.3),
 }
 
-LISTED = []
+LISTED = [
+    Listed("A network that a service names twice has one virtual address", r".*\.Endpoint\.VirtualIPs", real=r"Addr.*Addr", served="Addr"),
+]
 
 
 def generate(draw):
+    draw.wrong_left = 1  # Of several errors in one request, swarmsim may report another one first.
     spec = draw.value(SPEC)
     updates = []
     for _ in range(draw.choice([0, 0, 1, 1, 2])):
@@ -165,12 +169,12 @@ def is_changing(task):
     return state != ("running" if desired == "complete" else desired)
 
 
-def settled_tasks(swarm):
+def settled_tasks(swarm, service_id):
     """Returns the tasks once none is starting or stopping and nothing has happened for a moment."""
     last = {"states": None}
 
     def quiet():
-        now, last["tasks"] = swarm.seconds(), swarm.manager.get("/tasks")
+        now, last["tasks"] = swarm.seconds(), swarm.manager.get("/tasks", filters={"service": [service_id]})
         states = {(task["ID"], task["Status"]["State"], task["DesiredState"]) for task in last["tasks"]}
         if states != last["states"] or any(map(is_changing, last["tasks"])):
             last.update(states=states, since=now)
@@ -192,22 +196,24 @@ def inspected(swarm, path):
     for port in service["Endpoint"].get("Ports", []):
         if 30000 <= port.get("PublishedPort", 0) < 32768:
             port["PublishedPort"] = "<chosen>"
-    service["with defaults"] = {key: value for key, value in swarm.manager.get(path, insertDefaults=1)["Spec"].items()
-                                if value != service["Spec"].get(key)}
+    service["WithDefaults"] = swarm.manager.get(path, insertDefaults=1)["Spec"]
     return service
 
 
 def observe(swarm, case):
     case = create_what_it_names(swarm, case)
+    if any("Placement" in update.get("set", []) for update in case.get("updates", [])):
+        case["spec"]["TaskTemplate"].setdefault("Placement", {})  # dockerd 20.10 panics on a rollback to no placement.
     response = swarm.manager.post("/services/create", case["spec"])
     seen = {"create": response.outcome}
     if not response.ok:
         return seen
-    path, sent, ran, known = f"/services/{response.json['ID']}", case["spec"], set(), set()
+    service_id = response.json["ID"]
+    path, sent, ran, known = f"/services/{service_id}", case["spec"], set(), set()
 
     def result():
         nonlocal ran
-        tasks = settled_tasks(swarm)
+        tasks = settled_tasks(swarm, service_id)
         running = {task["ID"] for task in tasks if task["Status"]["State"] == "running"}
         new = [task for task in tasks if task["ID"] not in known]
         found = {

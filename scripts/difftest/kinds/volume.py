@@ -1,14 +1,16 @@
 """Volumes: create, create again, inspect, list with filters, and remove."""
+from ..compare import Listed
 from ..draw import Exactly, Field, always
 
 LABELS = Field(Exactly({"team": "shop"}), Exactly({"team": "", "tier": "db"}), Exactly({}), None, wrong=[Exactly({"": "x"}), Exactly({"n": 1})])
-OPTIONS = Field(
+MOUNTABLE = Field(
     *map(Exactly, [
         {}, {"type": "tmpfs", "device": "tmpfs"}, {"type": "tmpfs", "device": "tmpfs", "o": "size=1m,uid=1000"},
-        {"type": "none", "device": "/tmp", "o": "bind"}, {"type": "nfs", "device": ":/export", "o": "addr=127.0.0.1,rw"}]),
+        {"type": "none", "device": "/tmp", "o": "bind"}]),
     wrong=list(map(Exactly, [
-        {"typ": "nfs"}, {"type": "nfs"}, {"device": "/tmp"}, {"o": "bind"}, {"type": "nfs", "o": "addr=127.0.0.1"},
+        {"type": "none", "device": "/no/such", "o": "bind"}, {"typ": "nfs"}, {"type": "nfs"}, {"device": "/tmp"}, {"o": "bind"}, {"type": "nfs", "o": "addr=127.0.0.1"},
         {"device": "/tmp", "o": "bind"}, {"size": "1g"}, {"size": "much"}, {"size": "0"}, {"Type": "tmpfs", "device": "tmpfs"}])))
+OPTIONS = Field(MOUNTABLE, MOUNTABLE, Exactly({"type": "nfs", "device": ":/export", "o": "addr=127.0.0.1,rw"}))
 SPEC = {
     "Name": always("data", "data", "shop_db-1.0", "DB", "", wrong=["d", "-data", "da ta", "a/b", "/data", "dätä", "x" * 256, 7]),
     "Driver": Field("local", ""),
@@ -23,7 +25,9 @@ FILTERS = {
     "size": Field(wrong=[["1"]], chance=0.05),
 }
 
-LISTED = []
+LISTED = [
+    Listed("A volume without labels or options shows `null`", r"volumes\.\*\.\w+\.(Labels|Options)", real=r"^\{\}$", served="^null$"),
+]
 
 
 def generate(draw):

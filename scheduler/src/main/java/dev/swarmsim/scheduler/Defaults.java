@@ -86,11 +86,6 @@ public final class Defaults {
     return spec.hasRollback() ? spec.getRollback() : UPDATE;
   }
 
-  /** Returns how many tasks of a job may run concurrently; by default, all of them. */
-  public static long maxConcurrent(ServiceSpec.ReplicatedJob job) {
-    return job.getMaxConcurrent() == 0 ? job.getTotalCompletions() : job.getMaxConcurrent();
-  }
-
   /** Returns how long an update monitors a new task for failure. */
   public static long monitorNanos(UpdateConfig config) {
     return config.hasMonitor() ? config.getMonitor() : UPDATE_MONITOR_NANOS;

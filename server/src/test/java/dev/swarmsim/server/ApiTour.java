@@ -24,7 +24,7 @@ final class ApiTour implements AutoCloseable {
          "ReadOnly":true,"Init":true,"StopSignal":"SIGQUIT","StopGracePeriod":2000000000,
          "Mounts":[{"Type":"volume","Source":"data","Target":"/data","ReadOnly":false,
            "VolumeOptions":{"NoCopy":true,"Labels":{"l":"1"},
-             "DriverConfig":{"Name":"local","Options":{"o":"x"}}}},
+             "DriverConfig":{"Name":"local","Options":{"type":"tmpfs","device":"tmpfs"}}}},
            {"Type":"tmpfs","Target":"/tmp","TmpfsOptions":{"SizeBytes":1048576,"Mode":511}},
            {"Type":"bind","Source":"/etc","Target":"/host","ReadOnly":true,
              "BindOptions":{"Propagation":"rprivate"}}],

@@ -15,7 +15,7 @@ final class ContainerTour {
       """
       {"Image":"busybox:1","Cmd":["sleep","100000"],"Env":["A=1"],"Labels":{"a":"b"},
        "Hostname":"own","ExposedPorts":{"80/tcp":{}},
-       "HostConfig":{"Binds":["v:/data"],"Memory":67108864,"RestartPolicy":{"Name":"always"},
+       "HostConfig":{"Binds":["vol:/data"],"Memory":67108864,"RestartPolicy":{"Name":"always"},
          "PortBindings":{"80/tcp":[{"HostPort":"8099"}]}}}
       """;
 
@@ -86,12 +86,12 @@ final class ContainerTour {
   }
 
   private void volumes() {
-    tour.post(NODE, "/volumes/create", "{\"Name\":\"v\",\"Labels\":{\"a\":\"b\"}}");
+    tour.post(NODE, "/volumes/create", "{\"Name\":\"vol\",\"Labels\":{\"a\":\"b\"}}");
     tour.post(NODE, "/volumes/create", "{\"Name\":\"unused\"}");
     tour.post(NODE, "/volumes/create", "{\"Name\":\"/\"}");
     tour.post(NODE, "/volumes/create", "nonsense");
     get("/volumes");
-    get("/volumes/v");
+    get("/volumes/vol");
     get("/volumes/nosuch");
   }
 
@@ -183,10 +183,10 @@ final class ContainerTour {
   }
 
   private void remove() {
-    delete("/volumes/v");
+    delete("/volumes/vol");
     delete("/containers/nosuch");
     delete("/containers/mine");
-    delete("/volumes/v");
+    delete("/volumes/vol");
     tour.post(NODE, "/containers/create?name=spare", OWN);
     post("/containers/prune");
     post("/volumes/prune?filters=%7B%22all%22%3A%5B%22true%22%5D%7D");

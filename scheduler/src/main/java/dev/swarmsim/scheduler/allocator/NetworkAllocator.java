@@ -14,20 +14,30 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Allocates subnets, VXLAN ids and addresses (SwarmKit, {@code allocator/cnmallocator}). The state
  * is kept in memory; each new leader rebuilds it from the store.
  */
 final class NetworkAllocator {
-  private static final Pattern VXLAN_NUMBER = Pattern.compile("[0-9]{1,8}");
+  private static final Pattern VXLAN_LIST = Pattern.compile("[0-9]{1,8}(,[0-9]{1,8}){0,99}");
   private static final String IPAM_DRIVER = "default";
+
+  /** SwarmKit adds this to the IPAM options of a network that has any. */
+  private static final String SERIAL = "com.docker.network.ipam.serial";
 
   private final SubnetPools subnets;
   private final VxlanIds vxlanIds = new VxlanIds();
 
   /** The pools of each overlay network; empty for node-local ones. */
   private final Map<String, List<AddressPool>> byNetwork = new TreeMap<>();
+
+  /**
+   * The IPv6 subnets of each overlay network. They are reserved, but tasks get no address there.
+   */
+  private final Map<String, List<Cidr>> ipv6Subnets = new TreeMap<>();
 
   NetworkAllocator(Optional<Cluster> cluster) {
     this.subnets = new SubnetPools(cluster);
@@ -63,11 +73,13 @@ final class NetworkAllocator {
     }
     var pools = new ArrayList<AddressPool>();
     Optional<IpamOptions> ipam = allocateSubnets(spec, pools);
-    int number = ipam.isPresent() ? number(spec) : 0;
-    if (number == 0) {
+    List<Integer> ids =
+        ipam.map(found -> allocateIds(spec, found.getConfigsCount())).orElse(List.of());
+    if (ids.isEmpty()) {
       pools.forEach(pool -> subnets.release(pool.subnet()));
       return Optional.empty();
     }
+    ipv6Subnets.put(network.getId(), ipv6Subnets(ipam.get()));
     byNetwork.put(network.getId(), List.copyOf(pools));
     return Optional.of(
         network.toBuilder()
@@ -75,31 +87,58 @@ final class NetworkAllocator {
                 Driver.newBuilder()
                     .setName(driver)
                     .putAllOptions(spec.getDriver().getOptionsMap())
-                    .putOptions(Networks.VXLAN_OPTION, Integer.toString(number)))
+                    .putOptions(
+                        Networks.VXLAN_OPTION,
+                        ids.stream().map(String::valueOf).collect(Collectors.joining(","))))
             .setIpam(ipam.get())
             .build());
   }
 
-  private int number(NetworkSpec spec) {
-    int requested = number(spec.getDriver());
-    if (requested == 0) {
-      return vxlanIds.allocate();
+  /** Allocates a VXLAN id for each subnet; none if a requested one is malformed or in use. */
+  private List<Integer> allocateIds(NetworkSpec spec, int subnetCount) {
+    List<Integer> requested = ids(spec.getDriver());
+    if (requested.isEmpty() && spec.getDriver().containsOptions(Networks.VXLAN_OPTION)) {
+      return List.of();
     }
-    return vxlanIds.allocate(requested) ? requested : 0;
+    var ids = new ArrayList<Integer>();
+    for (int i = 0; i < subnetCount; i++) {
+      int id = i < requested.size() ? requested.get(i) : 0;
+      if (id == 0) {
+        id = vxlanIds.allocate();
+      } else if (!vxlanIds.allocate(id)) {
+        id = 0;
+      }
+      if (id == 0) {
+        ids.forEach(vxlanIds::release);
+        return List.of();
+      }
+      ids.add(id);
+    }
+    return ids;
   }
 
-  private static int number(Driver driver) {
-    String number = driver.getOptionsOrDefault(Networks.VXLAN_OPTION, "");
-    return VXLAN_NUMBER.matcher(number).matches() ? Integer.parseInt(number) : 0;
+  private static List<Integer> ids(Driver driver) {
+    String list = driver.getOptionsOrDefault(Networks.VXLAN_OPTION, "");
+    return VXLAN_LIST.matcher(list).matches()
+        ? Stream.of(list.split(",")).map(Integer::valueOf).toList()
+        : List.of();
+  }
+
+  private static List<Cidr> ipv6Subnets(IpamOptions ipam) {
+    return ipam.getConfigsList().stream()
+        .filter(config -> config.getSubnet().contains(":"))
+        .flatMap(config -> Cidr.parse(config.getSubnet()).stream())
+        .toList();
   }
 
   private Optional<IpamOptions> allocateSubnets(NetworkSpec spec, List<AddressPool> pools) {
-    var ipam =
-        IpamOptions.newBuilder()
-            .setDriver(
-                spec.getIpam().getDriver().getName().isEmpty()
-                    ? Driver.newBuilder().setName(IPAM_DRIVER).build()
-                    : spec.getIpam().getDriver());
+    var ipam = IpamOptions.newBuilder().setDriver(spec.getIpam().getDriver());
+    if (ipam.getDriver().getName().isEmpty()) {
+      ipam.getDriverBuilder().setName(IPAM_DRIVER);
+    }
+    if (ipam.getDriver().getOptionsCount() > 0 && !ipam.getDriver().containsOptions(SERIAL)) {
+      ipam.getDriverBuilder().putOptions(SERIAL, "true");
+    }
     List<IpamConfig> requested =
         spec.getIpam().getConfigsCount() == 0
             ? List.of(IpamConfig.getDefaultInstance())
@@ -115,6 +154,21 @@ final class NetworkAllocator {
   }
 
   private Optional<IpamConfig> cut(IpamConfig config, List<AddressPool> pools) {
+    if (config.getSubnet().contains(":")) {
+      return Cidr.parse(config.getSubnet())
+          .filter(
+              requested ->
+                  ipv6Subnets.values().stream()
+                      .flatMap(List::stream)
+                      .noneMatch(requested::overlaps))
+          .map(
+              free ->
+                  config.getGateway().isEmpty()
+                      ? config.toBuilder()
+                          .setGateway(free.firstHost(Cidr.parse(config.getRange()).orElse(free)))
+                          .build()
+                      : config);
+    }
     Optional<Subnet> subnet =
         config.getSubnet().isEmpty()
             ? subnets.allocateNext()
@@ -133,7 +187,8 @@ final class NetworkAllocator {
       reserve(pool, gateway);
     }
     pools.add(pool);
-    return config.toBuilder().setSubnet(subnet.toString()).setGateway(gateway).build();
+    String written = config.getSubnet().isEmpty() ? subnet.toString() : config.getSubnet();
+    return config.toBuilder().setSubnet(written).setGateway(gateway).build();
   }
 
   private static AddressPool pool(IpamConfig config, Subnet subnet) {
@@ -150,7 +205,8 @@ final class NetworkAllocator {
             .filter(subnets::allocate)
             .ifPresent(subnet -> openPool(config, subnet, pools));
       }
-      vxlanIds.allocate(number(network.getDriverState()));
+      ids(network.getDriverState()).forEach(vxlanIds::allocate);
+      ipv6Subnets.put(network.getId(), ipv6Subnets(network.getIpam()));
     }
     byNetwork.put(network.getId(), List.copyOf(pools));
   }
@@ -160,7 +216,8 @@ final class NetworkAllocator {
     List<AddressPool> pools = byNetwork.remove(network.getId());
     if (pools != null) {
       pools.forEach(pool -> subnets.release(pool.subnet()));
-      vxlanIds.release(number(network.getDriverState()));
+      ids(network.getDriverState()).forEach(vxlanIds::release);
+      ipv6Subnets.remove(network.getId());
     }
   }
 

@@ -72,9 +72,12 @@ final class ServiceEndpoints {
         !had.isEmpty()
             || service.getEndpoint().getPortsCount() > 0
             || service.getEndpoint().getReleased();
+    var endpoint = Endpoint.newBuilder();
+    if (service.getSpec().hasEndpoint()) {
+      endpoint.setSpec(service.getSpec().getEndpoint());
+    }
     return Optional.of(
-        Endpoint.newBuilder()
-            .setSpec(service.getSpec().getEndpoint())
+        endpoint
             .addAllPorts(given.get())
             .addAllVirtualIps(vips.get())
             .setReleased(wasAllocated && given.get().isEmpty() && vips.get().isEmpty())

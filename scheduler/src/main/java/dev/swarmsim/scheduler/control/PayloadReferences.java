@@ -35,6 +35,15 @@ final class PayloadReferences {
         requireFreeFile("config", files, reference.getConfigName(), reference.getFile());
       }
     }
+    String credentials = container.getPrivileges().getCredentialSpec().getConfigId();
+    if (!credentials.isEmpty()
+        && container.getConfigsList().stream()
+            .noneMatch(config -> !config.hasFile() && config.getConfigId().equals(credentials))) {
+      throw ControlException.invalid(
+          "CredentialSpec references config '"
+              + credentials
+              + "', but that config isn't in config references with RuntimeTarget");
+    }
   }
 
   /** Checks that each referenced object exists under the given name. */

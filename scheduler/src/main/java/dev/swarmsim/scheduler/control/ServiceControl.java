@@ -1,6 +1,5 @@
 package dev.swarmsim.scheduler.control;
 
-import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.Ids;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlReply;
@@ -65,7 +64,7 @@ final class ServiceControl {
    * cancel out.
    */
   Write update(UpdateService request) {
-    if (!request.getRollback()) {
+    if (!request.getRollback() || request.hasSpec()) {
       ServiceSpecRules.check(request.getSpec());
     }
     String id = request.getId();
@@ -120,19 +119,21 @@ final class ServiceControl {
     if (!spec.getEndpoint().equals(stored.getSpec().getEndpoint())) {
       PortConflicts.check(tx, spec, stored.getId());
     }
-    if (!stored.getSpec().getAnnotations().getName().equals(spec.getAnnotations().getName())) {
-      throw new ControlException(
-          ControlError.Code.UNIMPLEMENTED, "renaming services is not supported");
-    }
+    ServiceSpec resolved = ServiceNetworks.resolve(tx, spec);
+    ServiceNetworks.checkDeprecatedList(stored.getSpec(), resolved);
+    PayloadReferences.requireStored(tx, spec);
     if (stored.getSpec().getModeCase() != spec.getModeCase()) {
       throw new ControlException(
           ControlError.Code.UNIMPLEMENTED, "service mode change is not allowed");
     }
-    PayloadReferences.requireStored(tx, spec);
+    if (!stored.getSpec().getAnnotations().getName().equals(spec.getAnnotations().getName())) {
+      throw new ControlException(
+          ControlError.Code.UNIMPLEMENTED, "renaming services is not supported");
+    }
     return stored.toBuilder()
         .setPreviousSpec(stored.getSpec())
         .setPreviousSpecVersion(stored.getSpecVersion())
-        .setSpec(ServiceNetworks.resolve(tx, spec))
+        .setSpec(resolved)
         .setSpecVersion(version)
         .clearUpdateStatus();
   }
@@ -183,7 +184,7 @@ final class ServiceControl {
         switch (service.getSpec().getModeCase()) {
           case REPLICATED -> service.getSpec().getReplicated().getReplicas();
           case GLOBAL -> tasks.stream().filter(ServiceControl::isDesiredRunning).count();
-          case REPLICATED_JOB -> Defaults.maxConcurrent(service.getSpec().getReplicatedJob());
+          case REPLICATED_JOB -> service.getSpec().getReplicatedJob().getMaxConcurrent();
           case GLOBAL_JOB -> tasks.stream().filter(ServiceControl::isStillToComplete).count();
           case MODE_NOT_SET -> 0;
         };

@@ -1,11 +1,13 @@
 package dev.swarmsim.scheduler.control;
 
 import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import java.util.List;
 
 /** Resolves the network references of a service on create and update. */
 final class ServiceNetworks {
@@ -43,5 +45,24 @@ final class ServiceNetworks {
     return view.get(ObjectKind.NETWORK, target)
         .or(() -> view.named(ObjectKind.NETWORK, target))
         .orElseThrow(() -> ControlException.notFound("network " + target + " not found"));
+  }
+
+  /** Rejects an update that changes the deprecated top-level list but not that of the template. */
+  static void checkDeprecatedList(ServiceSpec before, ServiceSpec after) {
+    if (!topLevel(before).equals(topLevel(after)) && inTemplate(before).equals(inTemplate(after))) {
+      throw new ControlException(
+          ControlError.Code.UNIMPLEMENTED,
+          "networks must be migrated to TaskSpec before being changed");
+    }
+  }
+
+  private static List<NetworkAttachmentConfig> topLevel(ServiceSpec spec) {
+    return spec.getTask().getNetworksFromService()
+        ? spec.getTask().getNetworksList()
+        : spec.getUnusedNetworksList();
+  }
+
+  private static List<NetworkAttachmentConfig> inTemplate(ServiceSpec spec) {
+    return spec.getTask().getNetworksFromService() ? List.of() : spec.getTask().getNetworksList();
   }
 }

@@ -22,6 +22,7 @@ final class TaskSpecRules {
     checkResources(spec.getReservations());
     checkRestart(spec.getRestart());
     checkConstraints(spec.getPlacement().getConstraintsList());
+    PayloadReferences.check(spec.getContainer());
     if (!spec.hasContainer()) {
       throw ControlException.invalid("TaskSpec: missing runtime");
     }
@@ -67,11 +68,8 @@ final class TaskSpecRules {
       throw ControlException.invalid(
           "ContainerSpec: \"" + container.getImage() + "\" is not a valid repository/tag");
     }
-    if (container.getStopGracePeriod() < 0) {
-      throw ControlException.invalid("ContainerSpec: stop-grace-period cannot be negative");
-    }
+
     ContainerRules.check(container);
-    PayloadReferences.check(container);
   }
 
   /** Formats like Go's %g: plain down to 0.0001, with an exponent below that. */

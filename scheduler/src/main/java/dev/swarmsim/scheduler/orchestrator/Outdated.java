@@ -32,6 +32,7 @@ final class Outdated {
       return false;
     }
     return !desired.equals(task.getSpec())
+        || service.getSpec().hasEndpoint() != task.getEndpoint().hasSpec()
         || !service.getSpec().getEndpoint().equals(task.getEndpoint().getSpec());
   }
 

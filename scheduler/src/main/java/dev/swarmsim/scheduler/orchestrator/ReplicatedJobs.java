@@ -1,6 +1,5 @@
 package dev.swarmsim.scheduler.orchestrator;
 
-import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec.ReplicatedJob;
 import dev.swarmsim.scheduler.model.Task;
@@ -60,7 +59,7 @@ final class ReplicatedJobs extends Jobs {
       }
     }
     ReplicatedJob desired = service.getSpec().getReplicatedJob();
-    long room = Defaults.maxConcurrent(desired) - live;
+    long room = desired.getMaxConcurrent() - live;
     long missing = desired.getTotalCompletions() - completed - live;
     add(changes, service, taken, Math.min(room, missing));
     restartAll(changes, service, failed);

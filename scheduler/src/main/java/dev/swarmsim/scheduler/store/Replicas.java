@@ -1,6 +1,5 @@
 package dev.swarmsim.scheduler.store;
 
-import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import java.util.Optional;
@@ -15,7 +14,7 @@ public final class Replicas {
       case REPLICATED -> spec.getReplicated().getReplicas();
       case REPLICATED_JOB ->
           Math.min(
-              Defaults.maxConcurrent(spec.getReplicatedJob()),
+              spec.getReplicatedJob().getMaxConcurrent(),
               spec.getReplicatedJob().getTotalCompletions());
       case GLOBAL, GLOBAL_JOB, MODE_NOT_SET -> 0;
     };

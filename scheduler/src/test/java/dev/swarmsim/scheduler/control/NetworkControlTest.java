@@ -139,7 +139,7 @@ class NetworkControlTest {
     assertEquals(
         Requests.invalid("ipam configuration: invalid subnet 10.5.0.0"), create(none).getError());
     assertEquals(
-        Requests.error(ControlError.Code.UNIMPLEMENTED, "ingress network cannot be attachable"),
+        Requests.invalid("ingress network cannot be attachable"),
         create(overlay("a").setIngress(true).setAttachable(true)).getError());
     assertEquals(
         Requests.invalid("name must be valid as a DNS name component"),

@@ -93,13 +93,13 @@ class JobsTest {
   }
 
   @Test
-  void withoutALimitAllCompletionsRunAtOnce() {
+  void jobWithAConcurrencyOfZeroStartsNothing() {
     cluster.addNode("a");
 
     String job = cluster.create(replicatedJob("job", 4, 0));
     cluster.run(1);
 
-    assertEquals(4, cluster.running(job).size());
+    assertEquals(0, cluster.running(job).size());
   }
 
   @Test

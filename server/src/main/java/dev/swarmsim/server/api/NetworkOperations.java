@@ -1,8 +1,8 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.NetworkFilter;
+import dev.swarmsim.simulator.engine.NetworkRequest;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.NetworkJson;
@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code /networks}: local networks, and the swarm networks visible to the node. */
 final class NetworkOperations {
+
+  private static final int LOCAL_ID_DIGITS = 64;
 
   private NetworkOperations() {}
 
@@ -34,15 +36,31 @@ final class NetworkOperations {
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
-    Object body = call.body();
-    NetworkSpec spec = NetworkJson.readCreate(body);
-    boolean swarm = NetworkJson.scope(body).equals("swarm");
+    // Clients of API 1.44 and later do not send CheckDuplicate.
+    NetworkRequest request = NetworkJson.readRequest(call.body(), call.version().atLeast(44));
     return call.node()
-        .await(engine -> engine.networks().create(spec, swarm))
-        .thenApply(
-            id ->
-                HttpResponse.json(
-                    201, Json.compact(new JsonObject().put("Id", id).put("Warning", "").build())));
+        .await(
+            engine -> {
+              String warning =
+                  engine.networks().local().stream()
+                      .filter(other -> other.name().equals(request.name()))
+                      .findFirst()
+                      .map(
+                          other ->
+                              "Network with name %s (id : %s) already exists"
+                                  .formatted(other.name(), other.id()))
+                      .orElse("");
+              return engine
+                  .networks()
+                  .create(request)
+                  .thenApply(
+                      id ->
+                          new JsonObject()
+                              .put("Id", id)
+                              .put("Warning", id.length() == LOCAL_ID_DIGITS ? warning : "")
+                              .build());
+            })
+        .thenApply(created -> HttpResponse.json(201, Json.compact(created)));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {

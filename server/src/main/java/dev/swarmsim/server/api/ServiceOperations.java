@@ -13,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 /** {@code /services}. */
 final class ServiceOperations {
 
-  private static final int BAD_REQUEST = 400;
-
   private ServiceOperations() {}
 
   static void addTo(Routes routes) {
@@ -39,17 +37,8 @@ final class ServiceOperations {
         : ServiceJson.of(listed.service());
   }
 
-  /** Parses the service spec. Only the container runtime is supported. */
-  private static ServiceSpec readSpec(EngineCall call) {
-    ServiceSpec spec = ServiceJson.readSpec(call.body());
-    if (!spec.getTask().hasContainer()) {
-      throw new ApiException(BAD_REQUEST, "mismatched Runtime and *Spec fields");
-    }
-    return spec;
-  }
-
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
-    ServiceSpec spec = readSpec(call);
+    ServiceSpec spec = ServiceJson.readRequest(call.body());
     return call.await(
             daemon ->
                 daemon
@@ -63,7 +52,7 @@ final class ServiceOperations {
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
     long version = call.objectVersion("service");
     boolean rollback = call.request().parameter("rollback").filter("previous"::equals).isPresent();
-    ServiceSpec spec = readSpec(call);
+    ServiceSpec spec = ServiceJson.readRequest(call.body());
     return call.await(
             daemon -> {
               ServiceBackend services = daemon.services();

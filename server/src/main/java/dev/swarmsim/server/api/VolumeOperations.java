@@ -7,8 +7,6 @@ import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.VolumeJson;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -35,33 +33,14 @@ final class VolumeOperations {
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
-    Map<?, ?> body = call.body() instanceof Map<?, ?> map ? map : Map.of();
+    VolumeJson.Request request = VolumeJson.readCreate(call.body());
     return call.node()
         .ask(
             engine ->
-                HttpResponse.json(
-                    201,
-                    Json.escaped(
-                        VolumeJson.of(
-                            engine
-                                .volumes()
-                                .create(
-                                    text(body, "Name"),
-                                    text(body, "Driver"),
-                                    texts(body, "Labels"),
-                                    texts(body, "DriverOpts"))))));
-  }
-
-  private static String text(Map<?, ?> body, String key) {
-    return body.get(key) == null ? "" : String.valueOf(body.get(key));
-  }
-
-  private static Map<String, String> texts(Map<?, ?> body, String key) {
-    var texts = new TreeMap<String, String>();
-    if (body.get(key) instanceof Map<?, ?> map) {
-      map.forEach((name, value) -> texts.put(String.valueOf(name), String.valueOf(value)));
-    }
-    return texts;
+                engine
+                    .volumes()
+                    .create(request.name(), request.driver(), request.labels(), request.options()))
+        .thenApply(volume -> HttpResponse.json(201, Json.escaped(VolumeJson.of(volume))));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {

@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.dockerd;
 
+import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineNetworks;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.NetworkInfo;
@@ -27,7 +29,18 @@ public final class NetworkBackend {
   }
 
   public CompletableFuture<List<NetworkInfo>> list(NetworkFilter filter) {
-    return networks.list().thenApply(all -> all.stream().filter(filter::matches).toList());
+    return networks
+        .list()
+        .thenApply(
+            all ->
+                all.stream()
+                    .filter(filter::matches)
+                    .filter(
+                        network ->
+                            !network.swarm()
+                                || networks.hasInstance(network.id())
+                                || filter.matchesAtManagers(network))
+                    .toList());
   }
 
   /**
@@ -50,7 +63,7 @@ public final class NetworkBackend {
   /**
    * Finds a network by id, name or id prefix. Errors of the managers count as no match.
    *
-   * @param scope {@code swarm} or {@code local}; anything else searches both
+   * @param scope {@code swarm}, {@code local}, or empty to search both
    * @param verbose whether to include the services on the network
    */
   public CompletableFuture<NetworkInfo> find(String reference, String scope, boolean verbose) {
@@ -60,10 +73,10 @@ public final class NetworkBackend {
               .exceptionally(unavailable -> List.of())
               .thenApply(all -> Lookup.SWARM_NETWORKS.find(all, reference))
               .thenApply(network -> new NetworkInfo(network, true, Optional.empty()));
-      case "local" ->
+      case "" -> networks.find(reference, verbose);
+      default ->
           list(new NetworkFilter(Filters.NONE.with("scope", scope)))
-              .thenApply(local -> Lookup.NETWORKS.find(local, reference));
-      default -> networks.find(reference, verbose);
+              .thenApply(inScope -> Lookup.NETWORKS.find(inScope, reference));
     };
   }
 
@@ -105,6 +118,10 @@ public final class NetworkBackend {
 
   private CompletableFuture<ServiceSpec> resolveWith(
       ServiceSpec spec, Supplier<List<NetworkInfo>> local) {
+    if (Networks.targets(spec).contains("none")) {
+      throw new EngineException(
+          404, "could not find the corresponding predefined swarm network: network none not found");
+    }
     if (customTargets(spec).findAny().isEmpty()) {
       return CompletableFuture.completedFuture(spec);
     }

@@ -31,8 +31,16 @@ public record NetworkFilter(Filters filters) {
         && filters.matches("driver", network.driver()::equals)
         && filters.matches("scope", network.scope()::equals)
         && filters.matches("type", (builtin ? "builtin" : "custom")::equals)
-        && filters.matchesBoolean("dangling", !builtin && network.isUnused())
+        // The daemon filters before it looks up the containers, so a network in use is dangling
+        // too.
+        && filters.matchesBoolean("dangling", !builtin)
         && filters.matchesLabels(
             "label", network.network().getSpec().getAnnotations().getLabelsMap());
+  }
+
+  /** The managers filter their networks first, and know only whole names and prefixes of ids. */
+  boolean matchesAtManagers(NetworkInfo network) {
+    return filters.matches("name", network.name()::equals)
+        && filters.matches("id", network.id()::startsWith);
   }
 }

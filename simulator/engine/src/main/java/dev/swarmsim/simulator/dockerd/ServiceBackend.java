@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.simulator.engine.Lookup;
@@ -86,7 +85,7 @@ public final class ServiceBackend {
    */
   public CompletableFuture<Service> create(ServiceSpec spec) {
     return networks
-        .resolveIfLocal(asStored(spec))
+        .resolveIfLocal(StoredSpec.of(spec))
         .thenCompose(resolved -> control.send(r -> r.getCreateServiceBuilder().setSpec(resolved)))
         .thenApply(ControlReply::getService);
   }
@@ -109,18 +108,8 @@ public final class ServiceBackend {
             .setVersion(version)
             .setRollback(rollback);
     return networks
-        .resolveIfLocal(asStored(spec))
+        .resolveIfLocal(StoredSpec.of(spec))
         .thenCompose(resolved -> control.write(r -> r.setUpdateService(update.setSpec(resolved))));
-  }
-
-  /** Fills in what dockerd stores for a setting that a request leaves out (moby, convert). */
-  private static ServiceSpec asStored(ServiceSpec spec) {
-    if (!spec.getTask().hasRestart() || spec.getTask().getRestart().hasCondition()) {
-      return spec;
-    }
-    ServiceSpec.Builder stored = spec.toBuilder();
-    stored.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.ANY);
-    return stored.build();
   }
 
   /** Swaps the spec of a service with its previous one. */

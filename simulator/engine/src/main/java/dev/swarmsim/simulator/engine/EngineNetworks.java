@@ -26,6 +26,11 @@ public interface EngineNetworks {
     return local().stream().anyMatch(network -> network.name().equals(name));
   }
 
+  /** Returns whether this node has its own instance of a swarm network. */
+  default boolean hasInstance(String id) {
+    return false;
+  }
+
   /**
    * Finds a network by id, name or id prefix.
    *
@@ -40,6 +45,11 @@ public interface EngineNetworks {
    * @param swarm whether to use swarm scope regardless of the driver
    */
   CompletableFuture<String> create(NetworkSpec spec, boolean swarm);
+
+  /** Like {@link #create(NetworkSpec, boolean)}, with all options of the Engine API. */
+  default CompletableFuture<String> create(NetworkRequest request) {
+    return create(request.spec(), request.scope().equals("swarm"));
+  }
 
   /** Removes a network by id, name or prefix of its id. */
   CompletableFuture<Void> remove(String reference);

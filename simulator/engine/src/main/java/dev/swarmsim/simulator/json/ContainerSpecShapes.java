@@ -20,7 +20,7 @@ final class ContainerSpecShapes {
           ScalarParts.textAlways("Name", "name"),
           ScalarParts.textAlways("UID", "uid"),
           ScalarParts.textAlways("GID", "gid"),
-          ScalarParts.numberAlways("Mode", "mode", "uint32"));
+          ScalarParts.numberAlways("Mode", "mode", "fs.FileMode"));
 
   private static final Shape SECRET =
       Shape.of(

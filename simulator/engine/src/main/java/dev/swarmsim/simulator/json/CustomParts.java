@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.GenericResource;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Fields of a {@link Shape} that need a custom mapping. */
@@ -61,6 +62,7 @@ final class CustomParts {
       public void read(JsonFields from, Message.Builder to) {
         // SwarmKit treats every other value as the default.
         from.text("Isolation")
+            .map(word -> word.toLowerCase(Locale.ROOT))
             .filter(word -> word.equals("process") || word.equals("hyperv"))
             .ifPresent(word -> to.setField(field(to, "isolation"), word));
       }
@@ -84,7 +86,7 @@ final class CustomParts {
         for (JsonFields preference : from.objects("Preferences", "PlacementPreference")) {
           preference
               .object("Spread", "SpreadOver")
-              .flatMap(spread -> spread.text("SpreadDescriptor"))
+              .map(spread -> spread.text("SpreadDescriptor").orElse(""))
               .ifPresent(text -> to.addRepeatedField(field(to, "spread"), text));
         }
       }

@@ -80,14 +80,21 @@ final class JsonFields {
   /**
    * Returns an integer.
    *
-   * @param type the Go type; a {@code uint} must not be negative
+   * @param type the Go type, which limits the range
    */
   Optional<Long> number(String name, String type) {
     return switch (fields.get(name)) {
       case null -> Optional.empty();
-      case Long number when number >= 0 || !type.startsWith("uint") -> Optional.of(number);
+      case Long number when fits(number, type) -> Optional.of(number);
       case Number other -> throw typeError(name, "number " + other, type);
       case Object other -> throw typeError(name, kind(other), type);
+    };
+  }
+
+  private static boolean fits(long number, String type) {
+    return switch (type) {
+      case "uint32", "fs.FileMode" -> number >>> Integer.SIZE == 0;
+      default -> number >= 0 || !type.startsWith("uint");
     };
   }
 
@@ -100,8 +107,24 @@ final class JsonFields {
   }
 
   List<String> texts(String name) {
+    return texts(name, list(name, "[]string"));
+  }
+
+  List<List<String>> textLists(String name) {
+    List<List<String>> lists = new ArrayList<>();
+    for (Object item : list(name, "[][]string")) {
+      switch (item) {
+        case null -> lists.add(List.of());
+        case List<?> texts -> lists.add(texts(name, texts));
+        default -> throw typeError(name, kind(item), "[]string");
+      }
+    }
+    return lists;
+  }
+
+  private List<String> texts(String name, List<?> items) {
     List<String> texts = new ArrayList<>();
-    for (Object item : list(name, "[]string")) {
+    for (Object item : items) {
       switch (item) {
         case null -> texts.add("");
         case String text -> texts.add(text);

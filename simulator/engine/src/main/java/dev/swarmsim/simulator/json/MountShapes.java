@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.json;
 
+import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.Mount;
+import java.util.List;
 
 /** JSON mapping of mounts. */
 final class MountShapes {
@@ -10,7 +12,9 @@ final class MountShapes {
           Mount.BindOptions.getDefaultInstance(),
           ScalarParts.text("Propagation", "propagation"),
           ScalarParts.flag("NonRecursive", "non_recursive"),
-          ScalarParts.flag("CreateMountpoint", "create_mountpoint"));
+          ScalarParts.flag("CreateMountpoint", "create_mountpoint"),
+          ScalarParts.flag("ReadOnlyNonRecursive", "read_only_non_recursive"),
+          ScalarParts.flag("ReadOnlyForceRecursive", "read_only_force_recursive"));
 
   private static final Shape VOLUME =
       Shape.of(
@@ -26,7 +30,8 @@ final class MountShapes {
           "TmpfsOptions",
           Mount.TmpfsOptions.getDefaultInstance(),
           ScalarParts.number("SizeBytes", "size_bytes", "int64"),
-          ScalarParts.number("Mode", "mode", "uint32"));
+          ScalarParts.number("Mode", "mode", "fs.FileMode"),
+          tmpfsOptions());
 
   static final Shape MOUNT =
       Shape.of(
@@ -42,4 +47,23 @@ final class MountShapes {
           NestedParts.object("TmpfsOptions", "tmpfs", TMPFS));
 
   private MountShapes() {}
+
+  /** Mount options, each a list of a name and perhaps a value. */
+  private static Shape.Part tmpfsOptions() {
+    return new Shape.Part() {
+      @Override
+      public void write(Message from, JsonObject to) {
+        List<String> options = ((Mount.TmpfsOptions) from).getOptionsList();
+        to.putIfAny(
+            "Options", options.stream().map(option -> List.of(option.split("=", 2))).toList());
+      }
+
+      @Override
+      public void read(JsonFields from, Message.Builder to) {
+        for (List<String> option : from.textLists("Options")) {
+          ((Mount.TmpfsOptions.Builder) to).addOptions(String.join("=", option));
+        }
+      }
+    };
+  }
 }

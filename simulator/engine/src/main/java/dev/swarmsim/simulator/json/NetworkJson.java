@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.IpamOptions;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.simulator.engine.NetworkRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class NetworkJson {
         .put("Scope", "swarm")
         .put("Driver", network.getDriverState().getName())
         .put("EnableIPv6", spec.getIpv6())
-        .put("IPAM", ipam(network))
+        .put("IPAM", ipam(network, network.getIpam().getConfigsList()))
         .put("Internal", spec.getInternal())
         .put("Attachable", spec.getAttachable())
         .put("Ingress", spec.getIngress())
@@ -41,16 +42,16 @@ public final class NetworkJson {
         .put("Containers", null)
         .put(
             "Options",
-            network.hasDriverState()
+            network.getDriverState().getOptionsCount() > 0
                 ? new TreeMap<>(network.getDriverState().getOptionsMap())
                 : null)
         .put("Labels", labels.isEmpty() ? null : new TreeMap<>(labels))
         .build();
   }
 
-  private static Map<String, Object> ipam(Network network) {
+  static Map<String, Object> ipam(Network network, List<IpamConfig> subnets) {
     List<Object> configs = new ArrayList<>();
-    for (IpamConfig config : network.getIpam().getConfigsList()) {
+    for (IpamConfig config : subnets) {
       configs.add(
           new JsonObject()
               .putIfAny("Subnet", config.getSubnet())
@@ -101,6 +102,7 @@ public final class NetworkJson {
       spec.getDriverBuilder().putAllOptions(options);
     }
     fields.flag("EnableIPv6").ifPresent(spec::setIpv6);
+    fields.flag("ConfigOnly").ifPresent(spec::setConfigOnly);
     fields.flag("Internal").ifPresent(spec::setInternal);
     fields.flag("Attachable").ifPresent(spec::setAttachable);
     fields.flag("Ingress").ifPresent(spec::setIngress);
@@ -110,6 +112,17 @@ public final class NetworkJson {
         .ifPresent(spec::setConfigFrom);
     fields.object("IPAM", "IPAM").ifPresent(ipam -> spec.setIpam(readIpam(ipam)));
     return spec.build();
+  }
+
+  /**
+   * Parses the body of {@code POST /networks/create} with its options.
+   *
+   * @param checkDuplicate whether to reject a name in use even if the body does not ask for that
+   */
+  public static NetworkRequest readRequest(Object body, boolean checkDuplicate) {
+    boolean asked =
+        JsonFields.root("NetworkCreateRequest", body).flag("CheckDuplicate").orElse(false);
+    return new NetworkRequest(readCreate(body), scope(body), checkDuplicate || asked);
   }
 
   /** Returns the requested scope; empty if it is unset. */

@@ -4,12 +4,13 @@ import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.engine.NetworkInfo;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** JSON of a local or swarm network as seen by one node. */
 public final class NodeNetworkJson {
@@ -40,12 +41,16 @@ public final class NodeNetworkJson {
             .put("Scope", info.scope())
             .put("Driver", info.driver())
             .put("EnableIPv6", spec.getIpv6())
-            .put("IPAM", ipam(network))
+            .put(
+                "IPAM",
+                NetworkJson.ipam(
+                    network,
+                    info.swarm() ? network.getIpam().getConfigsList() : asRequested(network)))
             .put("Internal", spec.getInternal())
             .put("Attachable", spec.getAttachable())
             .put("Ingress", spec.getIngress())
             .put("ConfigFrom", Map.of("Network", spec.getConfigFrom()))
-            .put("ConfigOnly", false)
+            .put("ConfigOnly", spec.getConfigOnly())
             .put("Containers", containers(here))
             .put("Options", options)
             .put("Labels", labels);
@@ -56,21 +61,16 @@ public final class NodeNetworkJson {
     return json.build();
   }
 
-  private static Map<String, Object> ipam(Network network) {
-    List<Map<String, Object>> configs = new ArrayList<>();
-    for (IpamConfig config : network.getIpam().getConfigsList()) {
-      configs.add(
-          new JsonObject()
-              .put("Subnet", config.getSubnet())
-              .putIfAny("IPRange", config.getRange())
-              .putIfAny("Gateway", config.getGateway())
-              .build());
-    }
-    return new JsonObject()
-        .put("Driver", network.getIpam().getDriver().getName())
-        .put("Options", null)
-        .put("Config", network.hasIpam() ? configs : null)
-        .build();
+  /**
+   * Returns the subnets of a local network: as the request had them, IPv4 first, or else as chosen.
+   */
+  private static List<IpamConfig> asRequested(Network network) {
+    Predicate<IpamConfig> ipv6 = config -> config.getSubnet().contains(":");
+    List<IpamConfig> requested = network.getSpec().getIpam().getConfigsList();
+    List<IpamConfig> withIpv4 =
+        requested.stream().allMatch(ipv6) ? network.getIpam().getConfigsList() : requested;
+    return Stream.concat(withIpv4.stream().filter(ipv6.negate()), requested.stream().filter(ipv6))
+        .toList();
   }
 
   private static Map<String, Object> containers(NetworkInfo.Presence presence) {

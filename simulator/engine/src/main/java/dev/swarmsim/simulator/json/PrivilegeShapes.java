@@ -18,7 +18,7 @@ final class PrivilegeShapes {
       Shape.of(
           "SELinuxContext",
           Privileges.SelinuxContext.getDefaultInstance(),
-          ScalarParts.flag("Disable", "disable"),
+          ScalarParts.flagAlways("Disable", "disable"),
           ScalarParts.textAlways("User", "user"),
           ScalarParts.textAlways("Role", "role"),
           ScalarParts.textAlways("Type", "type"),
@@ -26,7 +26,10 @@ final class PrivilegeShapes {
 
   private static final Shape MODE_OF_SECCOMP =
       Shape.of(
-          "SeccompOpts", Privileges.getDefaultInstance(), ScalarParts.text("Mode", "seccomp_mode"));
+          "SeccompOpts",
+          Privileges.getDefaultInstance(),
+          ScalarParts.text("Mode", "seccomp_mode"),
+          ScalarParts.bytes("Profile", "seccomp_profile"));
 
   private static final Shape MODE_OF_APPARMOR =
       Shape.of(

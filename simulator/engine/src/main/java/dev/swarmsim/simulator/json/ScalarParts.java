@@ -69,6 +69,10 @@ final class ScalarParts {
     return scalar(name, field, Presence.IF_ANY, from -> from.flag(name));
   }
 
+  static Part flagAlways(String name, String field) {
+    return scalar(name, field, Presence.ALWAYS, from -> from.flag(name));
+  }
+
   static Part flagIfSet(String name, String field) {
     return scalar(name, field, Presence.IF_SET, from -> from.flag(name));
   }

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.json;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.DnsConfig;
-import dev.swarmsim.scheduler.model.EndpointSpec;
 import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
@@ -54,6 +53,13 @@ public final class ServiceJson {
     return (ServiceSpec) ServiceShapes.SPEC.readRoot(body);
   }
 
+  /** Like {@link #readSpec}, but also rejects what dockerd does not pass on to the managers. */
+  public static ServiceSpec readRequest(Object body) {
+    ServiceSpec spec = readSpec(body);
+    ServiceRequestRules.check(JsonFields.root("ServiceSpec", body), spec);
+    return spec;
+  }
+
   /**
    * Parses the output of {@link #of(Service)}, which lacks the spec versions.
    *
@@ -73,8 +79,9 @@ public final class ServiceJson {
     // Jobs get these too, although they have no rolling updates.
     filled.setUpdate(filled(spec.hasUpdate(), spec.getUpdate()));
     filled.setRollback(filled(spec.hasRollback(), spec.getRollback()));
-    if (!spec.hasEndpoint()) {
-      filled.setEndpoint(EndpointSpec.getDefaultInstance());
+    filled.getTaskBuilder().clearResourcesOmitted();
+    if (spec.getTask().getPlacement().getOmitted()) {
+      filled.getTaskBuilder().getPlacementBuilder().clearOmitted();
     }
     return filled.build();
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.JobStatus;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.simulator.json.Shape.Part;
@@ -12,8 +13,7 @@ import java.util.Map;
 
 /** JSON mapping of services and their specs. */
 final class ServiceShapes {
-  private static final Shape UPDATE = updateConfig("update");
-  private static final Shape ROLLBACK = updateConfig("rollback");
+  private static final Shape UPDATE = updateConfig();
 
   static final Shape SPEC =
       Shape.of(
@@ -24,7 +24,7 @@ final class ServiceShapes {
           mode(),
           deprecatedNetworks(),
           NestedParts.object("UpdateConfig", "update", UPDATE),
-          NestedParts.object("RollbackConfig", "rollback", ROLLBACK),
+          NestedParts.object("RollbackConfig", "rollback", UPDATE),
           NestedParts.object("EndpointSpec", "endpoint", EndpointShapes.SPEC));
 
   private static final Shape UPDATE_STATUS =
@@ -57,17 +57,16 @@ final class ServiceShapes {
 
   private ServiceShapes() {}
 
-  private static Shape updateConfig(String kind) {
+  private static Shape updateConfig() {
     return Shape.of(
         "UpdateConfig",
         UpdateConfig.getDefaultInstance(),
         ScalarParts.numberAlways("Parallelism", "parallelism", "uint64"),
         ScalarParts.number("Delay", "delay", "time.Duration"),
-        EnumParts.word(
-            "FailureAction", "failure_action", "unrecognized " + kind + " failure action %s"),
+        EnumParts.word("FailureAction", "failure_action", "unrecognized update  failure action %s"),
         ScalarParts.numberIfSet("Monitor", "monitor", "time.Duration"),
         ScalarParts.fractionAlways("MaxFailureRatio", "max_failure_ratio"),
-        EnumParts.word("Order", "order", "unrecognized " + kind + " order %s"));
+        EnumParts.word("Order", "order", "unrecognized update  order %s"));
   }
 
   /** Omits an update status whose state is unknown. */
@@ -88,20 +87,30 @@ final class ServiceShapes {
   }
 
   /**
-   * Reads the top-level {@code Networks} of older clients, unless the task template has its own.
+   * The top-level {@code Networks} of older clients, which count unless the template has its own.
    */
   private static Part deprecatedNetworks() {
+    Part unused = NestedParts.objects("Networks", "unused_networks", TaskSpecShapes.NETWORK);
     return new Part() {
       @Override
       public void write(Message from, JsonObject to) {
-        // Written as part of the task template.
+        TaskSpec task = ((ServiceSpec) from).getTask();
+        if (task.getNetworksFromService()) {
+          TaskSpecShapes.NETWORKS.write(task, to);
+        } else {
+          unused.write(from, to);
+        }
       }
 
       @Override
       public void read(JsonFields from, Message.Builder to) {
         var spec = (ServiceSpec.Builder) to;
-        if (from.has("Networks") && spec.getTask().getNetworksCount() == 0) {
-          TaskSpecShapes.NETWORKS.read(from, spec.getTaskBuilder());
+        unused.read(from, spec);
+        if (spec.getUnusedNetworksCount() > 0 && spec.getTask().getNetworksCount() == 0) {
+          spec.getTaskBuilder()
+              .addAllNetworks(spec.getUnusedNetworksList())
+              .setNetworksFromService(true);
+          spec.clearUnusedNetworks();
         }
       }
     };

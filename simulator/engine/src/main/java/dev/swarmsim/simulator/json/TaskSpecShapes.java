@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.json;
 
+import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.RestartPolicy;
@@ -7,6 +8,8 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** JSON mapping of task specs. */
 final class TaskSpecShapes {
@@ -17,7 +20,7 @@ final class TaskSpecShapes {
           EnumParts.wordIfSet("Condition", "condition", "invalid RestartCondition: \"%s\""),
           ScalarParts.numberIfSet("Delay", "delay", "time.Duration"),
           ScalarParts.numberAlways("MaxAttempts", "max_attempts", "uint64"),
-          ScalarParts.number("Window", "window", "time.Duration"));
+          ScalarParts.numberIfSet("Window", "window", "time.Duration"));
 
   private static final Shape PLACEMENT =
       Shape.of(
@@ -28,7 +31,7 @@ final class TaskSpecShapes {
           ScalarParts.number("MaxReplicas", "max_replicas", "uint64"),
           NestedParts.objects("Platforms", "platforms", CommonShapes.PLATFORM));
 
-  private static final Shape NETWORK =
+  static final Shape NETWORK =
       Shape.of(
           "NetworkAttachmentConfig",
           NetworkAttachmentConfig.getDefaultInstance(),
@@ -51,17 +54,47 @@ final class TaskSpecShapes {
         new ArrayList<>(
             List.of(
                 NestedParts.object("ContainerSpec", "container", ContainerSpecShapes.CONTAINER),
-                NestedParts.group(
+                omittable(
                     "Resources",
-                    "ResourceRequirements",
-                    NestedParts.object("Limits", "limits", CommonShapes.LIMITS),
-                    NestedParts.object("Reservations", "reservations", CommonShapes.RESOURCES)),
+                    NestedParts.group(
+                        "Resources",
+                        "ResourceRequirements",
+                        NestedParts.object("Limits", "limits", CommonShapes.LIMITS),
+                        NestedParts.object("Reservations", "reservations", CommonShapes.RESOURCES)),
+                    TaskSpec::getResourcesOmitted,
+                    spec -> spec.setResourcesOmitted(true)),
                 NestedParts.object("RestartPolicy", "restart", RESTART),
-                NestedParts.objectAlways("Placement", "placement", PLACEMENT),
-                NETWORKS,
+                omittable(
+                    "Placement",
+                    NestedParts.objectAlways("Placement", "placement", PLACEMENT),
+                    spec -> spec.getPlacement().getOmitted(),
+                    spec -> spec.getPlacementBuilder().setOmitted(true)),
+                omittable("Networks", NETWORKS, TaskSpec::getNetworksFromService, spec -> {}),
                 NestedParts.object("LogDriver", "log_driver", CommonShapes.DRIVER),
                 ScalarParts.numberAlways("ForceUpdate", "force_update", "uint64")));
     parts.addAll(more);
     return new Shape("TaskSpec", TaskSpec.getDefaultInstance(), List.copyOf(parts));
+  }
+
+  /** A field that is written unless the model has noted that the client left it out. */
+  private static Part omittable(
+      String name, Part part, Predicate<TaskSpec> isOmitted, Consumer<TaskSpec.Builder> omit) {
+    return new Part() {
+      @Override
+      public void write(Message from, JsonObject to) {
+        if (!isOmitted.test((TaskSpec) from)) {
+          part.write(from, to);
+        }
+      }
+
+      @Override
+      public void read(JsonFields from, Message.Builder to) {
+        if (from.has(name)) {
+          part.read(from, to);
+        } else {
+          omit.accept((TaskSpec.Builder) to);
+        }
+      }
+    };
   }
 }

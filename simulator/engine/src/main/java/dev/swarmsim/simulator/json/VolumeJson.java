@@ -7,6 +7,24 @@ import java.util.Map;
 public final class VolumeJson {
   private VolumeJson() {}
 
+  /** The body of {@code POST /volumes/create}. An empty name or driver means the default. */
+  public record Request(
+      String name, String driver, Map<String, String> labels, Map<String, String> options) {}
+
+  /**
+   * Parses the body of {@code POST /volumes/create}.
+   *
+   * @throws JsonException if a field is invalid
+   */
+  public static Request readCreate(Object body) {
+    var fields = JsonFields.root("VolumeCreateBody", body);
+    return new Request(
+        fields.text("Name").orElse(""),
+        fields.text("Driver").orElse(""),
+        fields.map("Labels"),
+        fields.map("DriverOpts"));
+  }
+
   public static Map<String, Object> of(VolumeInfo volume) {
     return new JsonObject()
         .put("CreatedAt", Rfc3339.text(volume.createdAtNanos() / 1_000_000_000L * 1_000_000_000L))

@@ -55,6 +55,15 @@ public interface ContainerHost {
     return Map.of();
   }
 
+  /**
+   * Checks that the machine can create the networks and volumes of a task.
+   *
+   * @throws EngineException if it cannot
+   */
+  default void checkNetworksAndVolumes(Task task) {
+    // A host without networks and volumes accepts all.
+  }
+
   /** Returns the machine's local images. */
   ImageStore images();
 

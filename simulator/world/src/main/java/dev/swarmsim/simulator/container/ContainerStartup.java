@@ -59,7 +59,10 @@ record ContainerStartup(
     Optional<CreateChecks> checks =
         standalone.isPresent() ? Optional.empty() : Optional.of(CreateChecks.of(task, host.plan()));
     try {
-      checks.ifPresent(CreateChecks::beforeImage);
+      if (checks.isPresent()) {
+        checks.get().beforeImage();
+        host.checkNetworksAndVolumes(task);
+      }
     } catch (EngineException invalid) {
       timer.after(host.slowed(CREATE_NANOS), () -> reject(invalid.getMessage()));
       return;

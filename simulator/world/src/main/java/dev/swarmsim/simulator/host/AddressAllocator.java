@@ -41,16 +41,21 @@ public final class AddressAllocator {
       boolean free = subnet.get().contains(requested) && !taken.test(requested);
       return free ? Optional.of(requested + "/" + subnet.get().prefix()) : Optional.empty();
     }
-    return search(subnet.get(), config.getGateway(), taken, overlay);
+    return search(subnet.get(), config, taken, overlay);
   }
 
   private static Optional<String> search(
-      Subnet subnet, String gateway, Predicate<String> taken, boolean overlay) {
-    long last = subnet.size() - 2;
-    for (long step = 0; step <= last - FIRST_OFFSET; step++) {
-      String address = subnet.address(overlay ? last - step : FIRST_OFFSET + step);
+      Subnet subnet, IpamConfig config, Predicate<String> taken, boolean overlay) {
+    Subnet range = Subnet.parse(config.getRange()).filter(subnet::contains).orElse(subnet);
+    long first =
+        Math.max(range.base() - subnet.base(), config.getGateway().isEmpty() ? FIRST_OFFSET : 1);
+    long last = Math.min(range.base() - subnet.base() + range.size() - 1, subnet.size() - 2);
+    for (long step = 0; step <= last - first; step++) {
+      String address = subnet.address(overlay ? last - step : first + step);
       String bare = address.substring(0, address.indexOf('/'));
-      if (!taken.test(bare) && !bare.equals(gateway)) {
+      if (!taken.test(bare)
+          && !bare.equals(config.getGateway())
+          && !config.getReservedMap().containsValue(bare)) {
         return Optional.of(address);
       }
     }

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.host;
 
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.scheduler.model.Driver;
 import dev.swarmsim.scheduler.model.IpamConfig;
@@ -8,17 +10,21 @@ import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.NetworkRequest;
+import dev.swarmsim.simulator.engine.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The networks of one machine: predefined networks, user-defined local networks and overlays. An
@@ -35,9 +41,7 @@ public final class LocalNetworks {
   public static final Subnet BRIDGE_SUBNET = Subnet.parse("172.17.0.0/16").orElseThrow();
 
   private static final String BRIDGE_OPTION = "com.docker.network.bridge.";
-  private static final int FIRST_POOL = 17;
-  private static final int LAST_POOL = 31;
-  private static final List<Subnet> POOLS = pools();
+
   private static final int ID_DIGITS = 64;
   private static final Driver BRIDGE_DRIVER =
       Driver.newBuilder()
@@ -60,13 +64,17 @@ public final class LocalNetworks {
           network("none", "null", Optional.empty(), Optional.empty()).build());
 
   /** The gateway bridge of a machine that has only the predefined networks. */
-  private static final Network USUAL_GATEWAY_BRIDGE = gatewayBridge(POOLS.get(1));
+  private static final Network USUAL_GATEWAY_BRIDGE =
+      gatewayBridge(Cidr.parse("172.18.0.0/16").orElseThrow());
 
   /** An overlay with this machine's load-balancer address. */
   public record Overlay(Network network, String balancer, long createdAtNanos) {}
 
   private final RandomGenerator random;
-  private final TreeMap<String, Network> byName = new TreeMap<>();
+
+  /** Sorted by name. A client of the API can give two networks one name. */
+  private final List<Network> own = new ArrayList<>();
+
   private final TreeMap<String, Overlay> overlays = new TreeMap<>();
 
   /** Ids of overlays that the managers detached while containers still used them. */
@@ -106,22 +114,31 @@ public final class LocalNetworks {
 
   /** Gives a network a new id and adds it. */
   private void add(Network.Builder network) {
-    byName.put(network.getSpec().getAnnotations().getName(), network.setId(newId()).build());
+    own.add(network.setId(newId()).build());
+    own.sort(Comparator.comparing(LocalNetworks::name));
+  }
+
+  private static String name(Network network) {
+    return network.getSpec().getAnnotations().getName();
+  }
+
+  private Optional<Network> named(String name) {
+    return own.stream().filter(network -> name(network).equals(name)).findFirst();
   }
 
   /** Returns the local networks, sorted by name. */
   public List<Network> own() {
-    return List.copyOf(byName.values());
+    return List.copyOf(own);
   }
 
   /** Returns whether one of the {@link #own} networks has this name. */
   public boolean has(String name) {
-    return byName.containsKey(name);
+    return named(name).isPresent();
   }
 
   /** Returns the network of containers that name none. */
   public Network defaultBridge() {
-    return byName.get("bridge");
+    return named("bridge").orElseThrow();
   }
 
   /** Returns the attached overlays, sorted by id. */
@@ -134,74 +151,73 @@ public final class LocalNetworks {
   }
 
   /**
-   * Creates a local network.
+   * Creates a local network and returns its id.
    *
-   * @return its id; empty if its subnet overlaps another or the pools are exhausted
+   * @throws EngineException if its subnets or driver options are rejected
    */
-  public Optional<String> create(long nowNanos, NetworkSpec spec) {
-    String driver = spec.getDriver().getName().isEmpty() ? "bridge" : spec.getDriver().getName();
-    String requested =
-        spec.getIpam().getConfigsCount() == 0 ? "" : spec.getIpam().getConfigs(0).getSubnet();
-    Optional<Subnet> subnet = requested.isEmpty() ? nextSubnet() : Subnet.parse(requested);
-    if (subnet.isEmpty() || own().stream().anyMatch(other -> overlaps(other, subnet.get()))) {
-      return Optional.empty();
-    }
-    String gateway =
-        spec.getIpam().getConfigsCount() == 0 ? "" : spec.getIpam().getConfigs(0).getGateway();
+  public String create(long nowNanos, NetworkRequest request) {
+    NetworkSpec spec = withConfiguration(request.spec());
+    String driver = spec.getConfigOnly() ? "null" : request.driver();
     Network.Builder network =
-        network(
-                spec.getAnnotations().getName(),
-                driver,
-                Optional.of(subnet.get().toString()),
-                Optional.of(gateway.isEmpty() ? firstOf(subnet.get()) : gateway))
-            .setSpec(spec);
+        network(request.name(), driver, Optional.empty(), Optional.empty()).setSpec(spec);
+    if (!spec.getConfigOnly()) {
+      List<IpamConfig> subnets =
+          driver.equals("host") || driver.equals("null") ? List.of() : ipam().allocate(spec);
+      NetworkRules.checkDriver(driver, spec.getDriver().getOptionsMap(), subnets);
+      network.getIpamBuilder().addAllConfigs(subnets);
+    }
+    network.getIpamBuilder().getDriverBuilder().mergeFrom(spec.getIpam().getDriver());
     network.getMetaBuilder().setCreatedAt(nowNanos);
     network.getDriverStateBuilder().putAllOptions(spec.getDriver().getOptionsMap());
     add(network);
-    return Optional.of(network.getId());
+    return network.getId();
   }
 
-  private static String firstOf(Subnet subnet) {
-    String base = subnet.toString().substring(0, subnet.toString().indexOf('/'));
-    int dot = base.lastIndexOf('.');
-    return base.substring(0, dot + 1) + (Integer.parseInt(base.substring(dot + 1)) + 1);
-  }
-
-  private static boolean overlaps(Network network, Subnet subnet) {
-    return network.getIpam().getConfigsList().stream()
-        .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
-        .anyMatch(subnet::overlaps);
-  }
-
-  /** Returns Docker's default pools: 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 by /20. */
-  private static List<Subnet> pools() {
-    var pools = new ArrayList<String>();
-    for (int pool = FIRST_POOL; pool <= LAST_POOL; pool++) {
-      pools.add(String.format(Locale.ROOT, "172.%d.0.0/16", pool));
+  /** Returns the spec with the settings of its configuration network, if it names one. */
+  private NetworkSpec withConfiguration(NetworkSpec spec) {
+    if (spec.getConfigFrom().isEmpty()) {
+      return spec;
     }
-    for (int pool = 0; pool < 256; pool += 16) {
-      pools.add(String.format(Locale.ROOT, "192.168.%d.0/20", pool));
-    }
-    return pools.stream().flatMap(pool -> Subnet.parse(pool).stream()).toList();
+    NetworkSpec source =
+        own.stream()
+            .map(Network::getSpec)
+            .filter(
+                other ->
+                    other.getConfigOnly()
+                        && other.getAnnotations().getName().equals(spec.getConfigFrom()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new EngineException(
+                        404,
+                        "configuration network \"" + spec.getConfigFrom() + "\" does not exist"));
+    var configured = spec.toBuilder().setIpv6(source.getIpv6()).setIpam(source.getIpam());
+    configured.getAnnotationsBuilder().putAllLabels(source.getAnnotations().getLabelsMap());
+    configured.getDriverBuilder().putAllOptions(source.getDriver().getOptionsMap());
+    return configured.build();
   }
 
-  private Optional<Subnet> nextSubnet() {
-    var used = new ArrayList<Subnet>();
-    for (Network network : byName.values()) {
-      for (IpamConfig config : network.getIpam().getConfigsList()) {
-        Subnet.parse(config.getSubnet()).ifPresent(used::add);
-      }
-    }
-    for (Subnet pool : POOLS) {
-      if (used.stream().noneMatch(pool::overlaps)) {
-        return Optional.of(pool);
-      }
-    }
-    return Optional.empty();
+  private LocalIpam ipam() {
+    return new LocalIpam(
+        Stream.concat(own.stream(), overlays.values().stream().map(Overlay::network)));
   }
 
-  public void remove(String name) {
-    byName.remove(name);
+  /**
+   * Checks that this machine can create its instance of a swarm network for a task.
+   *
+   * @throws EngineException if a local network has its subnet, or its configuration network is
+   *     missing
+   */
+  public void checkInstanceOf(Network swarmNetwork) {
+    if (Networks.isNodeLocal(swarmNetwork.getSpec())) {
+      var unused = withConfiguration(swarmNetwork.getSpec());
+    } else if (new LocalIpam(own.stream()).overlaps(swarmNetwork)) {
+      throw Refusals.noLocalSubnet(swarmNetwork.getIpam().getConfigs(0).getSubnet());
+    }
+  }
+
+  public void remove(String id) {
+    own.removeIf(network -> network.getId().equals(id));
   }
 
   /**
@@ -246,22 +262,25 @@ public final class LocalNetworks {
 
   /** Creates the gateway bridge, unless it exists, when the node joins a swarm. */
   public void joinedSwarm(long nowNanos) {
-    if (byName.containsKey(GATEWAY_BRIDGE)) {
+    if (has(GATEWAY_BRIDGE)) {
       return;
     }
     Optional<Network> bridge =
-        byName.size() == PREDEFINED.size()
+        own.size() == PREDEFINED.size()
             ? Optional.of(USUAL_GATEWAY_BRIDGE)
-            : nextSubnet().map(LocalNetworks::gatewayBridge);
+            : ipam().nextPool().map(LocalNetworks::gatewayBridge);
     if (bridge.isPresent()) {
       add(bridge.get().toBuilder().setMeta(Meta.newBuilder().setCreatedAt(nowNanos)));
     }
   }
 
-  private static Network gatewayBridge(Subnet subnet) {
+  private static Network gatewayBridge(Cidr subnet) {
     Network.Builder bridge =
         network(
-            GATEWAY_BRIDGE, "bridge", Optional.of(subnet.toString()), Optional.of(firstOf(subnet)));
+            GATEWAY_BRIDGE,
+            "bridge",
+            Optional.of(subnet.toString()),
+            Optional.of(subnet.firstHost(subnet)));
     bridge
         .getDriverStateBuilder()
         .putOptions(BRIDGE_OPTION + "enable_icc", "false")
@@ -278,7 +297,7 @@ public final class LocalNetworks {
 
   /** Resets to the predefined networks when the machine is replaced. */
   public void wipe() {
-    byName.clear();
+    own.clear();
     leftSwarm();
     makePredefined();
   }

@@ -33,6 +33,7 @@ public final class MachinePlatform implements ContainerPlatform {
   private BiConsumer<Container, String> listener = (container, action) -> {};
   private Optional<MachineNetwork> network = Optional.empty();
   private RegistryDirectory registries = new RegistryDirectory();
+  private Consumer<Task> taskCheck = task -> {};
   private NodePlan plan;
   private double slowness = 1;
   private long slowed;
@@ -119,6 +120,11 @@ public final class MachinePlatform implements ContainerPlatform {
     return new RegistryAccess(containerHost(event -> {}, task -> {}, task -> Map.of()));
   }
 
+  /** Sets the check behind {@link ContainerHost#checkNetworksAndVolumes}. */
+  public void checkTasksWith(Consumer<Task> check) {
+    taskCheck = check;
+  }
+
   /** Replaces the machine's own directory of registries with that of its world. */
   public void share(RegistryDirectory directory) {
     registries = directory;
@@ -176,6 +182,11 @@ public final class MachinePlatform implements ContainerPlatform {
       this.events = events;
       this.runs = runs;
       this.payloads = payloads;
+    }
+
+    @Override
+    public void checkNetworksAndVolumes(Task task) {
+      taskCheck.accept(task);
     }
 
     @Override

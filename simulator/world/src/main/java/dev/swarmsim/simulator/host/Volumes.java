@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import java.util.List;
@@ -47,17 +48,41 @@ public final class Volumes {
 
   /** Creates the volume of a mount from the mount's options, unless it exists. */
   public void mounted(Mount mount, long nowNanos) {
+    var unused = addIfAbsent(volumeOf(mount, nowNanos));
+  }
+
+  private static VolumeInfo volumeOf(Mount mount, long nowNanos) {
     Mount.VolumeOptions options = mount.getVolume();
-    var unused =
-        addIfAbsent(
-            new VolumeInfo(
-                mount.getSource(),
-                VolumeInfo.driverFor(options.getDriver().getName()),
-                options.getLabelsMap(),
-                options.getDriver().getOptionsMap(),
-                false,
-                nowNanos,
-                0));
+    return new VolumeInfo(
+        mount.getSource(),
+        VolumeInfo.driverFor(options.getDriver().getName()),
+        options.getLabelsMap(),
+        options.getDriver().getOptionsMap(),
+        false,
+        nowNanos,
+        0);
+  }
+
+  /**
+   * Checks a volume unless its name exists, in which case its options are ignored.
+   *
+   * @throws EngineException if the local driver would not create it
+   */
+  public void check(VolumeInfo volume) {
+    if (volume.driver().equals("local") && !byName.containsKey(volume.name())) {
+      LocalVolumeRules.check(volume);
+    }
+  }
+
+  /** Like {@link #check(VolumeInfo)}, for each volume of a task. */
+  public void check(Task task) {
+    for (Mount mount : task.getSpec().getContainer().getMountsList()) {
+      if (mount.getType() == Mount.Type.VOLUME) {
+        // An anonymous volume gets its name later; this one appears only in an error.
+        String name = mount.getSource().isEmpty() ? task.getId() : mount.getSource();
+        check(volumeOf(mount.toBuilder().setSource(name).build(), 0));
+      }
+    }
   }
 
   /** Returns the size of the files in a volume. */

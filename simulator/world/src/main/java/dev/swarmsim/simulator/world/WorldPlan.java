@@ -128,11 +128,18 @@ public record WorldPlan(
 
   /** Builds one of the machines, powered off. */
   Machine machine(NodePlan node, EventQueue queue, RandomStreams streams) {
+    var containers = new ContainerRuntime(new MachinePlatform(queue, workload, streams, node));
+    var networks = new LocalNetworks(streams.stream("networks", node.name()));
+    containers
+        .platform()
+        .checkTasksWith(
+            task -> {
+              task.getNetworksList()
+                  .forEach(attachment -> networks.checkInstanceOf(attachment.getNetwork()));
+              containers.volumes().check(task);
+            });
     return new Machine(
-        node,
-        new SimDisk(sync::draw, streams.stream("disk", node.name())),
-        new ContainerRuntime(new MachinePlatform(queue, workload, streams, node)),
-        new LocalNetworks(streams.stream("networks", node.name())));
+        node, new SimDisk(sync::draw, streams.stream("disk", node.name())), containers, networks);
   }
 
   Wires wires(SimNetwork network) {

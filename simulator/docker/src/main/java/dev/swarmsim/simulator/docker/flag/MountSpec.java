@@ -108,7 +108,7 @@ public final class MountSpec implements ITypeConverter<MountSpec.Given> {
     }
   }
 
-  /** Applies {@code bind-recursive}. The two read-only variants are validated but not stored. */
+  /** Applies {@code bind-recursive}. */
   private static void applyRecursion(String value, Mount.Builder mount) {
     switch (value) {
       case "enabled" -> {}
@@ -120,6 +120,10 @@ public final class MountSpec implements ITypeConverter<MountSpec.Given> {
             value.equals("writable") || propagation.equals("rprivate"),
             value,
             "bind-propagation=rprivate");
+        mount
+            .getBindBuilder()
+            .setReadOnlyNonRecursive(value.equals("writable"))
+            .setReadOnlyForceRecursive(value.equals("readonly"));
       }
       default ->
           throw new IllegalArgumentException(

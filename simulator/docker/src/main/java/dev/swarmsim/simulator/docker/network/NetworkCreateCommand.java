@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.network;
 
-import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.docker.command.ArgumentCount;
@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.engine.NetworkRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +68,24 @@ final class NetworkCreateCommand extends Subcommand {
   @Option(names = "--scope", paramLabel = "SCOPE", description = "swarm or local.")
   private String scope = "";
 
+  @Option(
+      names = "--ipam-opt",
+      paramLabel = "KEY=VALUE",
+      description = "Option of the IPAM driver.")
+  private List<String> ipamOptions = new ArrayList<>();
+
+  @Option(names = "--ipv6", description = "Reserves the IPv6 subnets too.")
+  private boolean ipv6;
+
+  @Option(names = "--config-only", description = "Only a configuration for other networks.")
+  private boolean configOnly;
+
+  @Option(
+      names = "--config-from",
+      paramLabel = "NETWORK",
+      description = "Takes the configuration from this network.")
+  private String configFrom = "";
+
   @Override
   public ArgumentCount argumentCount() {
     return ArgumentCount.exactly(1);
@@ -83,7 +101,7 @@ final class NetworkCreateCommand extends Subcommand {
     return context
         .engine()
         .networks()
-        .create(spec(), scope.equals("swarm"))
+        .create(new NetworkRequest(spec(), scope, true))
         .thenAccept(context::print);
   }
 
@@ -93,7 +111,11 @@ final class NetworkCreateCommand extends Subcommand {
         .setName(arguments().getFirst())
         .putAllLabels(SpecEdits.labels(labels));
     spec.getDriverBuilder().setName(driver).putAllOptions(SpecEdits.labels(options));
-    spec.getIpamBuilder().getDriverBuilder().setName(ipamDriver);
+    spec.getIpamBuilder()
+        .getDriverBuilder()
+        .setName(ipamDriver)
+        .putAllOptions(SpecEdits.labels(ipamOptions));
+    spec.setIpv6(ipv6).setConfigOnly(configOnly).setConfigFrom(configFrom);
     spec.getIpamBuilder().addAllConfigs(configs());
     return spec.setAttachable(attachable).setIngress(ingress).setInternal(internal).build();
   }
@@ -105,7 +127,7 @@ final class NetworkCreateCommand extends Subcommand {
     }
     var configs = new ArrayList<IpamConfig.Builder>();
     for (String text : subnets) {
-      Subnet subnet = parse(text);
+      Cidr subnet = parse(text);
       if (configs.stream().anyMatch(other -> parse(other.getSubnet()).overlaps(subnet))) {
         throw DockerException.refusal("multiple overlapping subnet configuration is not supported");
       }
@@ -134,15 +156,12 @@ final class NetworkCreateCommand extends Subcommand {
   }
 
   private static Optional<IpamConfig.Builder> holder(
-      List<IpamConfig.Builder> configs, Predicate<Subnet> holds) {
+      List<IpamConfig.Builder> configs, Predicate<Cidr> holds) {
     return configs.stream().filter(config -> holds.test(parse(config.getSubnet()))).findFirst();
   }
 
-  private static Subnet parse(String text) {
-    if (text.contains(":")) {
-      throw DockerException.notSimulated(Phrase.IPV6_SUBNETS.with(text));
-    }
-    return Subnet.parse(text)
+  private static Cidr parse(String text) {
+    return Cidr.parse(text)
         .orElseThrow(() -> DockerException.refusal("invalid CIDR address: " + text));
   }
 }

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.progress;
 
-import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec.ReplicatedJob;
 import dev.swarmsim.scheduler.model.Task;
@@ -60,7 +59,7 @@ final class ReplicatedJobProgress extends TaskProgress {
   }
 
   private void active(ReplicatedJob job, long active, long completed) {
-    long most = Math.min(Defaults.maxConcurrent(job), job.getTotalCompletions() - completed);
+    long most = Math.min(job.getMaxConcurrent(), job.getTotalCompletions() - completed);
     printer().print("active tasks", active + " out of " + most + " tasks");
   }
 

@@ -29,7 +29,7 @@ final class VolumeCreateCommand extends Subcommand {
   @Option(
       names = {"-o", "--opt"},
       paramLabel = "KEY=VALUE",
-      description = "Stored, but has no effect.")
+      description = "Checked and stored; files stay on the node.")
   private List<String> options = new ArrayList<>();
 
   @Override

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.NetworkSpec;
@@ -12,9 +13,11 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineNetworks;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.NetworkInfo;
+import dev.swarmsim.simulator.engine.NetworkRequest;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.host.NetworkRules;
 import dev.swarmsim.simulator.scenario.InstalledPlugin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,6 +65,11 @@ public final class NodeNetworks implements EngineNetworks {
   @Override
   public boolean hasLocal(String name) {
     return onMachine().has(name);
+  }
+
+  @Override
+  public boolean hasInstance(String id) {
+    return onMachine().overlay(id).isPresent();
   }
 
   /**
@@ -250,25 +258,59 @@ public final class NodeNetworks implements EngineNetworks {
 
   @Override
   public CompletableFuture<String> create(NetworkSpec spec, boolean swarmWide) {
-    String name = spec.getAnnotations().getName();
-    String driver = spec.getDriver().getName();
-    if (LocalNetworks.isPredefined(name)) {
-      return CompletableFuture.failedFuture(Refusals.predefinedName(name));
-    }
-    return candidates(name)
+    return create(new NetworkRequest(spec, swarmWide ? "swarm" : "", true));
+  }
+
+  @Override
+  public CompletableFuture<String> create(NetworkRequest request) {
+    return ofSwarm(List.of(request.name()))
         .thenCompose(
-            all -> {
-              if (all.stream().anyMatch(network -> network.name().equals(name))) {
-                return CompletableFuture.failedFuture(Refusals.networkExists(name));
-              }
-              boolean plugin = host.hasPlugin(InstalledPlugin.Kind.NETWORK, driver);
-              if (!driver.isEmpty() && !Networks.isKnownDriver(driver) && !plugin) {
-                return noSuchDriver(driver);
-              }
-              return swarmWide || plugin || driver.equals(Networks.OVERLAY)
-                  ? createInSwarm(spec)
-                  : createHere(spec);
+            inSwarm -> {
+              checkName(request, inSwarm);
+              NetworkRules.checkRequest(request);
+              return request.spec().getConfigOnly()
+                  ? createHere(request)
+                  : createWithDriver(request);
             });
+  }
+
+  private void checkName(NetworkRequest request, List<Network> inSwarm) {
+    String name = request.name();
+    // The managers store their own bridge and host.
+    if ((host.managerRuns() && List.of("bridge", "host").contains(name))
+        || inSwarm.stream()
+            .anyMatch(network -> network.getSpec().getAnnotations().getName().equals(name))) {
+      throw Refusals.networkExists(name);
+    }
+    if (LocalNetworks.isPredefined(name) || name.equals("default")) {
+      throw Refusals.predefinedName(name);
+    }
+    if (request.checkDuplicate()
+        && (hasLocal(name)
+            || onMachine().overlays().stream()
+                .anyMatch(
+                    overlay ->
+                        overlay.network().getSpec().getAnnotations().getName().equals(name)))) {
+      throw Refusals.networkExists(name);
+    }
+  }
+
+  private CompletableFuture<String> createWithDriver(NetworkRequest request) {
+    String driver = request.driver();
+    boolean plugin = host.hasPlugin(InstalledPlugin.Kind.NETWORK, driver);
+    if (!Networks.isKnownDriver(driver) && !plugin) {
+      return noSuchDriver(driver);
+    }
+    boolean global = plugin || driver.equals(Networks.OVERLAY);
+    NetworkRules.checkScope(request, global);
+    if (global || request.scope().equals("swarm")) {
+      return createInSwarm(request.spec());
+    }
+    if (!List.of("", "local").contains(request.scope())) {
+      throw Refusals.overlayWithoutSwarm(); // The daemon has no store for any other scope.
+    }
+    String ipam = request.spec().getIpam().getDriver().getName();
+    return List.of("", "default").contains(ipam) ? createHere(request) : noSuchDriver(ipam);
   }
 
   private CompletableFuture<String> noSuchDriver(String driver) {
@@ -283,29 +325,23 @@ public final class NodeNetworks implements EngineNetworks {
     if (!host.isManager()) {
       return CompletableFuture.failedFuture(Refusals.overlayFromWorker());
     }
+    // The daemon always sends a driver, and does not pass auxiliary addresses on.
+    var sent = spec.toBuilder().setDriver(spec.getDriver());
+    if (sent.hasIpam()) {
+      sent.getIpamBuilder().getConfigsBuilderList().forEach(IpamConfig.Builder::clearReserved);
+    }
     return swarm
         .apply(
             ControlRequest.newBuilder()
-                .setCreateNetwork(ControlRequest.CreateNetwork.newBuilder().setSpec(spec))
+                .setCreateNetwork(ControlRequest.CreateNetwork.newBuilder().setSpec(sent))
                 .build())
         .thenApply(reply -> reply.getNetwork().getId());
   }
 
-  private CompletableFuture<String> createHere(NetworkSpec spec) {
-    return onMachine()
-        .create(host.nowNanos(), spec)
-        .map(
-            id -> {
-              publish("create", id, spec.getAnnotations().getName(), spec.getDriver().getName());
-              return CompletableFuture.completedFuture(id);
-            })
-        .orElseGet(
-            () ->
-                CompletableFuture.failedFuture(
-                    Refusals.noLocalSubnet(
-                        spec.getIpam().getConfigsCount() == 0
-                            ? ""
-                            : spec.getIpam().getConfigs(0).getSubnet())));
+  private CompletableFuture<String> createHere(NetworkRequest request) {
+    String id = onMachine().create(host.nowNanos(), request);
+    publish("create", id, request.name(), request.driver());
+    return CompletableFuture.completedFuture(id);
   }
 
   // ---- Remove
@@ -330,7 +366,7 @@ public final class NodeNetworks implements EngineNetworks {
         .<CompletableFuture<Void>>map(CompletableFuture::failedFuture)
         .orElseGet(
             () -> {
-              onMachine().remove(network.name());
+              onMachine().remove(network.id());
               publish("destroy", network.id(), network.name(), network.driver());
               return CompletableFuture.completedFuture(null);
             });
@@ -346,13 +382,23 @@ public final class NodeNetworks implements EngineNetworks {
   private void publish(String action, String id, String name, String driver) {
     var attributes = new TreeMap<String, String>();
     attributes.put("name", name);
-    attributes.put("type", driver.isEmpty() ? "bridge" : driver);
+    attributes.put("type", driver);
     host.events().publish("local", "network", action, id, attributes);
   }
 
   private Optional<EngineException> error(NetworkInfo own) {
     if (LocalNetworks.isPredefined(own.name())) {
       return Optional.of(Refusals.predefinedNetwork(own.name()));
+    }
+    if (own.network().getSpec().getConfigOnly()
+        && onMachine().own().stream()
+            .anyMatch(other -> other.getSpec().getConfigFrom().equals(own.name()))) {
+      return Optional.of(
+          new EngineException(
+              403,
+              "error while removing network: configuration network \""
+                  + own.name()
+                  + "\" is in use"));
     }
     boolean gateway = own.name().equals(LocalNetworks.GATEWAY_BRIDGE);
     boolean used = !attached(own.id(), "").isEmpty();
@@ -385,6 +431,7 @@ public final class NodeNetworks implements EngineNetworks {
 
   private List<NetworkInfo> prunable(List<Network> ofSwarm) {
     var prunable = new ArrayList<>(local());
+    prunable.removeIf(own -> own.network().getSpec().getConfigOnly());
     ofSwarm.stream()
         .filter(network -> !Networks.isIngress(network))
         .forEach(network -> prunable.add(new NetworkInfo(network, true, Optional.empty())));

@@ -90,6 +90,7 @@ public final class NodeVolumes implements EngineVolumes {
     }
     var requested =
         new VolumeInfo(chosen, resolved, labels, options, anonymous, host.nowNanos(), 0);
+    volumes().check(requested);
     boolean isNew = volumes().of(chosen).isEmpty();
     VolumeInfo kept = volumes().addIfAbsent(requested);
     if (kept.equals(requested)) {
