@@ -12,9 +12,7 @@ final class UnsimulatedFlags {
 
   static {
     put("docker swarm ca", List.of("--ca-cert", "--ca-key", "--external-ca"));
-    put(
-        "docker network create",
-        List.of("--config-from", "--config-only", "--ipam-opt", "--ipv4", "--ipv6"));
+    put("docker network create", List.of("--ipv4"));
   }
 
   private UnsimulatedFlags() {}

@@ -172,7 +172,7 @@ class RefusalsTest {
         "service create --replcias 3 nginx | unknown flag: --replcias; did you mean --replicas?",
         "service crate nginx | docker: unknown command: docker service crate; did you mean docker"
             + " service create?",
-        "network create --config-only x | swarmsim does not simulate --config-only",
+        "network create --ipv4=false x | swarmsim does not simulate --ipv4",
         "plugin install a | swarmsim does not simulate docker plugin",
         "service ls --format '{{uper .Name}}' | template parsing error: template: :1: function"
             + " \"uper\" not defined",
