@@ -26,9 +26,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -200,6 +202,28 @@ public final class ScenarioRunner {
         other -> world.queue().at(other.atNanos(), () -> world.streams().reroll(other.salt())));
   }
 
+  /**
+   * The id of a step with {@code when} stands for the start of its wait, which is easily misread.
+   */
+  private void findExpectationsBeforeTheirStep() {
+    Set<Long> times =
+        Stream.concat(
+                scenario.expect().at().stream().map(Expectations.Moment::timeNanos),
+                scenario.expect().eventually().stream().map(Expectations.Eventually::afterNanos))
+            .collect(Collectors.toSet());
+    for (Step step : scenario.steps()) {
+      if (step.when().isPresent() && step.id().isPresent() && times.contains(step.atNanos())) {
+        world
+            .faults()
+            .ongoing()
+            .find(
+                RunResult.NOT_CHECKED
+                    + "the time after step \"%s\": an expectation counts from the start of its wait, not from when it runs"
+                        .formatted(step.id().get()));
+      }
+    }
+  }
+
   private void watchServiceNames() {
     Expectations expect = scenario.expect();
     aboutServices =
@@ -341,6 +365,7 @@ public final class ScenarioRunner {
           .flatMap(that -> services.missingIn(that).stream())
           .distinct()
           .forEach(missing -> world.faults().ongoing().find(RunResult.NOT_CHECKED + missing));
+      findExpectationsBeforeTheirStep();
     }
     if (!broken) {
       for (int number = 0; number < ledger.size(); number++) {

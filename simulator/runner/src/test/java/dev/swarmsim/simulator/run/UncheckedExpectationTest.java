@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An expectation is evaluated, or the run says that it was not. */
@@ -111,20 +110,24 @@ final class UncheckedExpectationTest {
     assertEquals(1, unchecked(Told.with("expect: {history: {linearizable: all}}\n", WEB)).size());
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "expect: {eventually: [{after: hit, within: 1s, that: writable}]} | its time is unknown",
-        "verdict: {fails: x, breaks: liveness} | not both"
-      })
-  void anExpectationThatWouldBeIgnoredIsRejected(String line, String reason) {
+  @Test
+  void anExpectationAfterAStepThatWaitsIsAFinding() {
+    var told =
+        Told.with(
+            "expect: {eventually: [{after: hit, within: 1m, that: writable}]}\n",
+            "{at: 30s, when: writable, id: hit, on: m1, docker: node ls}");
+
+    assertTrue(unchecked(told).getFirst().contains("the start of its wait"));
+  }
+
+  @Test
+  void aVerdictWithTwoClaimsIsRejected() {
     var rejected =
         assertThrows(
             IllegalArgumentException.class,
-            () -> Told.with(line + "\n", "{when: writable, id: hit, crash: leader}"));
+            () -> Told.with("verdict: {fails: x, breaks: liveness}\n", WEB));
 
-    assertTrue(rejected.getMessage().contains(reason), rejected.getMessage());
+    assertTrue(rejected.getMessage().contains("not both"), rejected.getMessage());
   }
 
   @Test

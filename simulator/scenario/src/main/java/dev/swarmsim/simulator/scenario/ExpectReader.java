@@ -11,9 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -28,7 +26,6 @@ final class ExpectReader {
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
   private final Map<String, Long> stepTimes = new TreeMap<>();
-  private final Set<String> triggered = new TreeSet<>();
 
   /**
    * @param vocabulary the names that conditions may use; if empty, conditions are skipped
@@ -44,9 +41,6 @@ final class ExpectReader {
     this.knownChecks = knownChecks;
     this.vocabulary = vocabulary;
     steps.forEach(step -> step.id().ifPresent(id -> stepTimes.put(id, step.atNanos())));
-    steps.stream()
-        .filter(step -> step.when().isPresent())
-        .forEach(step -> step.id().ifPresent(triggered::add));
   }
 
   Expectations expectations(Node node) {
@@ -224,13 +218,7 @@ final class ExpectReader {
             text.get(),
             stepTimes.keySet());
       }
-      // A span that starts too early only checks more; any other time would miss the step.
-      if (triggered.contains(text.get()) && !what.equals("from")) {
-        problems.add(
-            node,
-            "the step \"%s\" waits for a condition, so its time is unknown; write a time for %s"
-                .formatted(text.get(), what));
-      }
+
       return Optional.ofNullable(nanos);
     }
     return scalars.duration(node, what);
