@@ -88,7 +88,7 @@ class Deployer:
         self.swarmsim("import", *source, "-o", "real.swarm")
 
     def plan(self):
-        return json.loads(self.swarmsim("plan", "--on", "real.swarm", "--format", "json", "--", *self.command, exit_codes=(0, 7, 8)))
+        return json.loads(self.swarmsim("plan", "--on", "real.swarm", "--with-values", "--format", "json", "--", *self.command, exit_codes=(0, 7, 8)))
 
     def compare(self, stack, tally, position):
         (self.directory / "stack.yml").write_text(stackfile.text(stack))

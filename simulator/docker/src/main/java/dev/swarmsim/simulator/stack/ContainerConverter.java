@@ -106,7 +106,7 @@ final class ContainerConverter {
     }
     List<String> servers = service.texts("dns");
     List<String> search = service.texts("dns_search");
-    if (!servers.isEmpty() || !search.isEmpty()) {
+    if (service.has("dns") || service.has("dns_search")) {
       spec.getDnsBuilder().addAllNameservers(servers).addAllSearch(search);
     }
   }
