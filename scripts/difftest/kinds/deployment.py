@@ -93,15 +93,15 @@ class Deployer:
     def compare(self, stack, tally, position):
         (self.directory / "stack.yml").write_text(stackfile.text(stack))
         plan = self.plan()
-        before = State(self.real)
+        before = State(self.real).inspected(self.real)
         deployed = self.real.manager.docker(*self.command, cwd=self.directory, env=stackfile.VARIABLES)
-        after = State.settled(self.real, before)
+        after = State.settled(self.real, before).inspected(self.real)
         self.imported()
         error = deployed.stderr.strip().splitlines()[-1] if deployed.returncode else None
         tally.update([position, "plans that were exact" if plan["exact"] else "plans that gave a range"])
 
         yield from compare_error(self.real, error, plan)
-        yield from compare_changes(self.real, before, after, plan, error)
+        yield from compare_changes(self.real, before, after, plan)
         if error:
             tally["rejected by docker, so without a second plan"] += 1
             return
@@ -123,6 +123,13 @@ class State:
         self.objects = {("network", one["Name"]): {"Spec": one["Id"]} for one in get("/networks") if one["Scope"] == "swarm"}
         self.objects |= {(kind, one["Spec"]["Name"]): one for kind in ("secret", "config", "service") for one in get(f"/{kind}s")}
         self.all_tasks = get("/tasks")
+        self.with_defaults = {}
+
+    def inspected(self, real):
+        """Adds the specs as docker service inspect shows them."""
+        self.with_defaults = {key: real.manager.get(f"/services/{one['ID']}", insertDefaults=True)["Spec"]
+                              for key, one in self.objects.items() if key[0] == "service"}
+        return self
 
     @staticmethod
     def settled(real, before):
@@ -216,13 +223,16 @@ def compare_error(real, error, plan):
         yield Difference("error", error, possible)
 
 
-def compare_changes(real, before, after, plan, error):
+def compare_changes(real, before, after, plan):
     planned = {(change["kind"], change["name"]): change for change in plan["changes"]}
     for key in sorted({*before.objects, *after.objects, *planned}):
         change = planned.get(key, {})
         operation = after.operation(key, before) if key in before.objects | after.objects else None
         if operation is None and change.get("inRuns", 0) < plan["runCount"]:
             continue
+        only_defaults = key in before.with_defaults and before.with_defaults[key] == after.with_defaults.get(key)
+        if only_defaults and not change and before.running(key) == after.running(key) and "omitting a default" in str(plan["notes"]):
+            continue  # The plan has said that saved output does not show this.
         if operation != change.get("operation"):
             yield Difference("operation", [*key, operation], {name: change.get(name) for name in ("operation", "settings", "inRuns")})
         elif key[0] == "service" and operation != "remove":

@@ -159,6 +159,25 @@ class ImportSavedOutputTest {
   }
 
   @Test
+  void statedDefaultsOfInspectOutputAreNoChange() throws Exception {
+    String deploy =
+        "stack deploy -c - s <<< 'services: {a: {image: nginx, stop_grace_period: 10s, deploy:"
+            + " {update_config: {monitor: 5s}}}}'";
+    WorldStage real = open(imported(shell(home).typing("1 a Ready Active Leader"), "-"));
+    docker(real, deploy);
+    String saved =
+        docker(real, "node ls")
+            + docker(real, "service inspect s_a")
+            + docker(real, "network inspect s_default");
+    SwarmFile file = imported(shell(home).typing(saved), "-");
+    WorldStage copy = open(file);
+
+    docker(copy, deploy);
+
+    assertEquals(specs(file), specs(copy.capture()));
+  }
+
+  @Test
   void unusableInputIsNamed() {
     Map.of(
             "hello",

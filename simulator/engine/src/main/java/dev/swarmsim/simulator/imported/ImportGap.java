@@ -40,6 +40,11 @@ public enum ImportGap {
   /** The source lacked the swarm's settings, such as autolock. */
   SWARM_SETTINGS("assumed: Docker's default swarm settings", ""),
 
+  /** The source was {@code docker service inspect}, which fills in defaults. */
+  STATED_DEFAULTS(
+      "assumed: stating or omitting a default changes nothing, unless a task shows that it does",
+      ""),
+
   /** Hidden values cannot be compared. */
   HASH_KEY(
       "left out: the hash key, so each hidden value that is deployed again counts as changed", "");
@@ -63,7 +68,7 @@ public enum ImportGap {
   }
 
   /** Returns whether a swarm was imported with this gap. */
-  public boolean isIn(SwarmFile file) {
-    return file.capture().notes().stream().anyMatch(text -> text.startsWith(note));
+  public boolean isIn(SwarmCapture capture) {
+    return capture.notes().stream().anyMatch(text -> text.startsWith(note));
   }
 }

@@ -55,7 +55,7 @@ public final class SwarmFile implements ImportedCluster {
             .collect(Collectors.groupingBy(NodePlan::part, Collectors.toUnmodifiableList()));
     this.behaviours = new ObservedBehaviours(objects, capture.capturedNanos());
     this.timings = new ObservedTimings(objects);
-    this.unchanged = new UnchangedValues(objects, capture.hidden(), text);
+    this.unchanged = new UnchangedValues(objects, capture, text);
   }
 
   private static void checkSize(List<Node> nodes) {

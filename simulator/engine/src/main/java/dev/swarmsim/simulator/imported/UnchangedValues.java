@@ -24,14 +24,16 @@ import java.util.stream.Collectors;
 final class UnchangedValues {
   private final HiddenValues hidden;
   private final OlderEngine engine;
+  private final StatedDefaults defaults;
   private final Set<String> placeholders;
   private final Map<String, TaskSpec> templates = new HashMap<>();
 
   /** Secrets and configs whose data was not available. */
   private final Set<String> unknownData = new HashSet<>();
 
-  UnchangedValues(StoreSnapshot objects, HiddenValues hidden, String text) {
-    this.hidden = hidden;
+  UnchangedValues(StoreSnapshot objects, SwarmCapture capture, String text) {
+    this.hidden = capture.hidden();
+    this.defaults = new StatedDefaults(objects, capture);
     this.engine = OlderEngine.of(objects);
     this.placeholders =
         HiddenValues.PLACEHOLDER
@@ -60,6 +62,7 @@ final class UnchangedValues {
       ServiceSpec.Builder spec = changed.getUpdateServiceBuilder().getSpecBuilder();
       fields(id).replaceIn(spec);
       adapt(spec, templates.getOrDefault(id, TaskSpec.getDefaultInstance()));
+      defaults.restoreIn(id, spec);
     } else if (request.hasCreateService()) {
       adapt(changed.getCreateServiceBuilder().getSpecBuilder(), TaskSpec.getDefaultInstance());
     } else if (request.hasUpdateConfig()) {

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.stack.Namespace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The plans of one command in several runs. */
 public final class Forecast {
@@ -35,11 +37,16 @@ public final class Forecast {
                       .sum())
           .thenComparingInt(plan -> plan.changes().size());
 
+  private static final Comparator<ObjectChange> BY_ROLLOUT =
+      Comparator.comparing(
+          change -> change.rollout().orElse(null), Comparator.nullsFirst(Rollout.BY_HARM));
+
   private static final List<String> KINDS =
       List.of("cluster", "node", "network", "secret", "config", "service");
   private static final Pattern ID = Pattern.compile("\\b[a-z0-9]{25}\\b");
 
   private final Runs<DeploymentPlan> runs;
+  private final DeploymentPlan worst;
   private final List<Runs<ObjectChange>> changes;
   private final Optional<DeploymentPlan> withoutNewImages;
   private final SortedMap<String, List<String>> keptNetworks;
@@ -50,6 +57,7 @@ public final class Forecast {
       SortedMap<String, List<String>> keptNetworks) {
     this.keptNetworks = keptNetworks;
     this.runs = runs;
+    this.worst = runs.worst(BY_HARM);
     this.withoutNewImages = withoutNewImages;
     this.changes =
         runs.grouped(DeploymentPlan::changes, Forecast::subject).stream()
@@ -102,8 +110,18 @@ public final class Forecast {
     return plan.changes().isEmpty() && plan.error().isEmpty();
   }
 
+  /** Identifies an object across runs. {@code service create} may generate another name in each. */
   private static List<Object> subject(ObjectChange change) {
-    return List.of(change.kind(), change.name());
+    boolean createdAlone =
+        change.operation() == ObjectChange.Operation.ADD
+            && change
+                .rollout()
+                .filter(
+                    rollout ->
+                        Namespace.of(rollout.impact().service().getSpec().getAnnotations())
+                            .isEmpty())
+                .isPresent();
+    return List.of(change.kind(), createdAlone ? "" : change.name());
   }
 
   Runs<DeploymentPlan> runs() {
@@ -112,7 +130,7 @@ public final class Forecast {
 
   /** Returns the plan with the most harm. */
   DeploymentPlan worst() {
-    return runs.worst(BY_HARM);
+    return worst;
   }
 
   /** Returns the changes of each object that any run affects, by kind and name. */
@@ -172,24 +190,21 @@ public final class Forecast {
 
   /** Returns the change that stands for all runs: the one with the worst rollout. */
   static ObjectChange shown(Runs<ObjectChange> change) {
-    return change.worst(
-        Comparator.comparing(
-            one -> one.rollout().orElse(null), Comparator.nullsFirst(Rollout.BY_HARM)));
+    return change.worst(BY_ROLLOUT);
   }
 
   /** Returns what any run assumes about an object. */
   List<String> assumptions(Runs<ObjectChange> change) {
-    DeploymentPlan any = runs.results().getFirst();
-    return change.results().stream()
-        .filter(one -> one.equals(shown(change)) || one.equals(change.results().getFirst()))
-        .flatMap(one -> Assumptions.of(any, one).stream())
+    // The worst run may start no task, and then assumes less than the best.
+    return Stream.of(shown(change), change.worst(BY_ROLLOUT.reversed()))
+        .flatMap(one -> Assumptions.of(worst, one).stream())
         .distinct()
         .toList();
   }
 
   /** Returns the warnings about a service's volumes. */
   List<Block.Paragraph> warnings(Runs<ObjectChange> change) {
-    SwarmState before = runs.results().getFirst().before();
+    SwarmState before = worst.before();
     var warnings = new ArrayList<Block.Paragraph>();
     shown(change).rollout().stream()
         .flatMap(rollout -> KeptVolumes.of(before, rollout.impact().service()).stream())

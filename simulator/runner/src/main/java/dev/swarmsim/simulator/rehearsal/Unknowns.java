@@ -27,7 +27,7 @@ public final class Unknowns {
 
   /** Returns whether the swarm was imported without this. */
   public boolean has(ImportGap gap) {
-    return file.filter(gap::isIn).isPresent();
+    return file.map(SwarmFile::capture).filter(gap::isIn).isPresent();
   }
 
   /** Returns the sentences to add to a verdict on tasks, each after a space. */

@@ -97,6 +97,23 @@ class ForecastTest {
   }
 
   @Test
+  void serviceWithAGeneratedNameIsOneChange() {
+    Advice advice = plan(TestSwarms.after("managers: 1", "node ls"), "service create nginx");
+
+    assertSays("1 to add", advice);
+    assertEquals(true, advice.data().get("exact"));
+  }
+
+  @Test
+  void emptyDnsListIsAnotherSpec() {
+    String stack = "services: {a: {image: nginx, %s}}";
+
+    assertSays(
+        "1 task replaced",
+        deploy(deployed("managers: 1", stack.formatted("")), stack.formatted("dns: []")));
+  }
+
+  @Test
   void planWithoutChangesNeedsOneRun() {
     String stack = "services: {a: {image: nginx}}";
 

@@ -23,9 +23,7 @@ final class InsertedDefaults {
    * Returns the stored spec. A task shows it exactly; without one, each default counts as inserted.
    */
   static ServiceSpec removeFrom(ServiceSpec shown, List<Task> tasks) {
-    if (!shown.hasUpdate()
-        || !shown.hasRollback()
-        || !filled(shown.getTask()).getTask().equals(shown.getTask())) {
+    if (!areIn(shown)) {
       return shown;
     }
     ServiceSpec.Builder spec = shown.toBuilder();
@@ -51,6 +49,12 @@ final class InsertedDefaults {
                 .findFirst()
                 .orElseGet(() -> stripped(shown.getTask())))
         .build();
+  }
+
+  static boolean areIn(ServiceSpec shown) {
+    return shown.hasUpdate()
+        && shown.hasRollback()
+        && filled(shown.getTask()).getTask().equals(shown.getTask());
   }
 
   private static ServiceSpec filled(TaskSpec task) {

@@ -13,6 +13,7 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
@@ -169,6 +170,9 @@ public final class SwarmCollector {
   public void removeInsertedDefaults() {
     Map<String, List<Task>> byService =
         tasks.values().stream().collect(Collectors.groupingBy(Task::getServiceId));
+    if (services.values().stream().map(Service::getSpec).anyMatch(InsertedDefaults::areIn)) {
+      note(ImportGap.STATED_DEFAULTS.note());
+    }
     services.replaceAll(
         (id, service) ->
             service.toBuilder()
