@@ -77,7 +77,7 @@ def reference(name):
 
 
 SERVICE = {
-    "image": always(*["$IMAGE"] * 4, "${REPOSITORY}:${TAG:-2}", SECOND_IMAGE, wrong=["Busybox", MISSING_IMAGE]),
+    "image": always(*["$IMAGE"] * 4, "${REPOSITORY}:${TAG:-2}", SECOND_IMAGE, wrong=["Busybox", MISSING_IMAGE, MISSING_IMAGE]),
     "command": always(["sleep", "100000"], "sleep 99999", "sh -c 'while true; do sleep 1; done'", ["sh", "-c", "echo $$HOSTNAME; exec sleep 99999"],
                       wrong=["sh -c 'exit 3'"]),
     # Without an init process, sleep ignores SIGTERM and takes the whole grace period.
@@ -122,7 +122,6 @@ SERVICE = {
     "container_name": Field("ignored"),
     "depends_on": Field(["web"]),
     "expose": Field(["80"]),
-    "mem_limit": Field(wrong=["1g"], chance=0.01),
 }
 NETWORK = Field(None, {
     "driver": Field("overlay", wrong=["overay"]), "attachable": Field(True), "internal": Field(True, False), "labels": Field(LABELS, chance=0.2),
@@ -133,19 +132,22 @@ VOLUME = Field(None, {
 
 
 def payload(name):
-    return {"file": always("./one.txt", "two.txt", wrong=["missing.txt"]), "name": Field(name + "-1", name + "-${TAG}"), "labels": Field(LABELS, chance=0.2)}
+    """Docker rejects other data under an old name."""
+    labels = Field(LABELS, chance=0.2)
+    return always({"file": always("./one.txt", wrong=["two.txt", "missing.txt"]), "labels": labels},
+                  {"file": always("two.txt"), "name": always(name + "-new", name + "-${TAG}"), "labels": labels})
 
 
 TOP = {
-    "version": Field("3.8", "3.9", "3", wrong=["2.4"], chance=0.6),
+    "version": Field("3.9", "3.13", "3", wrong=["2.4"], chance=0.6),
     "networks": always({
         "front": always(NETWORK, Exactly({"ipam": {"config": [{"subnet": "10.55.0.0/24"}]}})), "back": always(NETWORK),
         "default": Field(NETWORK, chance=0.1),
         "outside": always(*exactly({"external": True, "name": "outside"}, {"external": {"name": "outside"}}), wrong=exactly({"external": True, "name": "gone"}, {"name": "outside"})),
         "hostnet": always(Exactly({"external": True, "name": "host"}))}),
     "volumes": always({"data": always(VOLUME), "cache": always(VOLUME, *exactly({"name": "cache"}, {"external": True}))}),
-    "secrets": Field({"password": always(payload("password"))}, chance=0.9),
-    "configs": Field({"settings": always(payload("settings"))}, chance=0.9),
+    "secrets": Field({"password": payload("password")}, chance=0.9),
+    "configs": Field({"settings": payload("settings")}, chance=0.9),
 }
 VARIABLES = {"REPOSITORY": SECOND_IMAGE.split(":")[0], "TAG": "2", "ONE": "1"}
 
@@ -156,7 +158,7 @@ def first(draw):
     stack |= draw.value(TOP) | {"services": {}}
     for name in ["web", "api", "db"][:draw.randint(1, 3)]:
         add_service(draw, stack, name)
-    return plausible(draw, stack)
+    return plausible(draw, stack, {})
 
 
 def add_service(draw, stack, name):
@@ -168,6 +170,7 @@ def add_service(draw, stack, name):
 
 def changed(draw, stack):
     """Returns the stack after one to four edits."""
+    modes = {name: merged(stack, service).get("deploy", {}).get("mode") for name, service in stack["services"].items()}
     stack = copy.deepcopy(stack)
     for _ in range(draw.randint(1, 4)):
         services, edit = stack["services"], draw.random()
@@ -182,43 +185,68 @@ def changed(draw, stack):
                 if key not in stack.setdefault(section, {}) or draw.chance(0.5):
                     stack[section][key] = value
         elif edit < 0.55:
-            redraw(draw, services[name].setdefault("deploy", {}), DEPLOY, ["replicas", "placement", "replicas"])
+            redraw(draw, own(stack, services[name], "deploy", {}), DEPLOY, ["replicas", "placement", "replicas"])
         else:
             redraw(draw, stack["x-common"] if "<<" in services[name] and draw.chance(0.5) else services[name], SERVICE, ["image", "environment"] * 6)
-    return plausible(draw, stack)
+    return plausible(draw, stack, modes)
 
 
 def redraw(draw, part, table, frequent):
     key = draw.choice([*table, *part, *frequent])
     if key in part and key not in ("image", "command", "<<") and draw.chance(0.3):
         del part[key]
-    elif key in table and (table[key].valid or draw.wrong_chance):
+    elif key in table:
         part[key] = draw.value(table[key])
 
 
-def plausible(draw, stack):
-    """Removes most of the contradictions that independent draws make, and that people rarely write."""
-    for service in [*stack["services"].values(), stack.get("x-common", {})]:
-        deploy, whole = service.get("deploy", {}), (stack["x-common"] if "<<" in service else {}) | service
+def merged(stack, service):
+    return (stack["x-common"] if "<<" in service else {}) | service
+
+
+def own(stack, service, key, default):
+    """Returns a setting of a service for editing, which overrides a merged one."""
+    service[key] = copy.deepcopy(merged(stack, service).get(key, default))
+    return service[key]
+
+
+def plausible(draw, stack, modes):
+    """Removes most of the contradictions that independent draws make, and that people rarely write.
+
+    `modes` has the modes of the deployed services, which Docker cannot change.
+    """
+    published = set()
+    for name, service in stack["services"].items():
+        whole, careless = merged(stack, service), draw.chance(draw.wrong_chance / 2)
+        deploy = copy.deepcopy(whole.get("deploy", {}))
+        if not careless:
+            if name in modes and modes[name] != deploy.get("mode"):
+                deploy = {key: value for key, value in (deploy | {"mode": modes[name]}).items() if value is not None}
+            mode = deploy.get("mode", "")
+            for key in ["replicas"] * mode.startswith("global") + ["update_config", "rollback_config"] * mode.endswith("job"):
+                deploy.pop(key, None)
+            ports = [] if deploy.get("endpoint_mode") == "dnsrr" else distinct(whole.get("ports", []), r"800\d", published)
+            fixed = {"ports": ports, "volumes": distinct(whole.get("volumes", []), r'(?<=[: "])/(?!tmp)\w+', set())}
+            fixed |= {kind: [] for kind in ("secrets", "configs") if kind not in stack}
+            service |= {key: value for key, value in fixed.items() if value != whole.get(key, [])}
+        if deploy != whole.get("deploy", {}):
+            service["deploy"] = deploy
         if not whole.get("init") and whole.get("stop_grace_period", "10s") == "10s":
             service["stop_grace_period"] = "1s"
-        if whole.get("deploy", {}).get("mode", "").endswith("job"):
-            service["command"] = "true"
-        elif service.get("command") == "true":
-            service["command"] = "sleep 99999"
-        if draw.chance(draw.wrong_chance):
-            continue
-        if deploy.get("mode", "").startswith("global"):
-            deploy.pop("replicas", None)
         if deploy.get("mode", "").endswith("job"):
-            deploy.pop("update_config", None)
-            deploy.pop("rollback_config", None)
-        for kind in ("secrets", "configs"):
-            if kind not in stack:
-                service.pop(kind, None)
-        if "mem_limit" in service and not draw.wrong_chance:
-            del service["mem_limit"]
+            service["command"] = "true"
+        elif whole.get("command") == "true":
+            service["command"] = "sleep 99999"
     return stack
+
+
+def distinct(items, pattern, seen):
+    """Returns the items in whose text the pattern finds nothing that was seen before."""
+    kept = []
+    for item in items:
+        if not seen & (found := set(re.findall(pattern, json.dumps(item)))):
+            seen |= found
+            kept.append(item)
+    return kept
 
 
 def text(stack):

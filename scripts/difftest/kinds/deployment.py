@@ -27,13 +27,16 @@ uncounted = []
 
 
 def generate(draw):
-    # An error in the first version would end most cases before their updates.
-    wrong_chance, draw.wrong_chance = draw.wrong_chance, draw.wrong_chance / 10
-    versions = [stackfile.first(draw)]
-    for _ in range(VERSIONS - 1):
-        draw.wrong_chance = wrong_chance * 2
-        base = versions[-2] if len(versions) > 1 and draw.chance(0.25) else versions[-1]
-        versions.append(stackfile.changed(draw, base) if base is versions[-1] or draw.chance(0.5) else base)
+    # A version with mistakes is followed by one without, as a revert with or without further edits.
+    draw.wrong_chance = 0
+    versions = [good := stackfile.first(draw)]
+    while len(versions) < VERSIONS:
+        if versions[-1] is good and draw.chance(0.4):
+            draw.wrong_chance = 0.4
+            versions.append(stackfile.changed(draw, good))
+        else:
+            draw.wrong_chance = 0
+            versions.append(good := good if versions[-1] is not good and draw.chance(0.4) else stackfile.changed(draw, good))
     uncounted[:] = [{"versions": versions, "prune": draw.chance(0.5), "saved": draw.chance(0.3)}]
     return uncounted[0]
 
@@ -100,6 +103,9 @@ class Deployer:
         error = deployed.stderr.strip().splitlines()[-1] if deployed.returncode else None
         tally.update([position, "plans that were exact" if plan["exact"] else "plans that gave a range"])
 
+        if error and "failed to update secret" in error and "only updates to Labels" in error and "data of secret" in str(plan["assumptions"]):
+            tally["rejected for a secret's new data, which the plan had named as its assumption"] += 1
+            return
         yield from compare_error(self.real, error, plan)
         yield from compare_changes(self.real, before, after, plan)
         if error:

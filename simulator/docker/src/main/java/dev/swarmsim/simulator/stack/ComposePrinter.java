@@ -122,6 +122,7 @@ final class ComposePrinter {
     Function<String, String> sortKey =
         path.isStruct() ? key -> key.replace("_", "~") : GoYamlStyle::sortKey;
     return mapping.entries().keySet().stream()
+        .filter(key -> !ZeroValues.isKeptEmpty(mapping.entries().get(key), path.child(key)))
         .sorted(
             Comparator.comparingInt(
                     (String key) -> fixed.contains(key) ? fixed.indexOf(key) : fixed.size())
@@ -144,7 +145,7 @@ final class ComposePrinter {
     switch (value) {
       case Scalar scalar -> out.append(' ').append(scalar(scalar, indent)).append('\n');
       case Mapping mapping -> {
-        if (mapping.entries().isEmpty()) {
+        if (order(path, mapping).isEmpty()) {
           out.append(" {}\n");
         } else {
           out.append('\n');

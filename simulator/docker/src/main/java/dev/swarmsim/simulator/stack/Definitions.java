@@ -41,7 +41,10 @@ record Definitions(FormatVersion version, String directory, Consumer<String> log
   private Mapping external(String kind, String key, Mapping definition) throws ComposeException {
     Place place = definition.place();
     for (String option : List.of("driver", "driver_opts", "labels")) {
-      if (kind.equals("volume") && definition.has(option)) {
+      if (kind.equals("volume")
+          && (option.equals("driver")
+              ? definition.has(option)
+              : !definition.mapping(option).entries().isEmpty())) {
         throw new ComposeException(
             place,
             "conflicting parameters \"external\" and \"%s\" specified for volume \"%s\""

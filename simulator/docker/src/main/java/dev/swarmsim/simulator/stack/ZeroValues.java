@@ -21,7 +21,18 @@ final class ZeroValues {
   private static final Set<String> EMBEDDED =
       Set.of("deploy", "resources", "placement", "ipam", "build", "credential_spec");
 
+  /** Lists and maps of which an empty one gives another service spec than none. */
+  private static final List<String> KEPT_EMPTY =
+      List.of("services.*.dns", "services.*.dns_search", "volumes.*.driver_opts");
+
   private ZeroValues() {}
+
+  /** Returns whether a value is empty, and was kept only because docker tells it from none. */
+  static boolean isKeptEmpty(ComposeValue value, KeyPath path) {
+    return !(value instanceof Scalar)
+        && isZero(value, path)
+        && KEPT_EMPTY.stream().anyMatch(path::matches);
+  }
 
   static Mapping drop(Mapping mapping, KeyPath path) {
     Map<String, ComposeValue> kept = new LinkedHashMap<>();
@@ -29,7 +40,7 @@ final class ZeroValues {
       KeyPath child = path.child(entry.getKey());
       ComposeValue value =
           path.isStringMap() ? string(entry.getValue(), path) : value(entry.getValue(), child);
-      if (!path.isStruct() || !isZero(value, child)) {
+      if (!path.isStruct() || !isZero(value, child) || isKeptEmpty(value, child)) {
         kept.put(entry.getKey(), value);
       }
     }

@@ -9,24 +9,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Drops the service settings that the imported swarm's Engine does not know. dockerd ignores
+ * Version of an imported Engine, and the service settings that it does not know. dockerd ignores
  * unknown JSON fields, so a stack file with them deploys, and changes nothing the second time.
  *
  * @param major the first number of the Engine's version, such as 20 or 26
  */
-record OlderEngine(int major) {
+public record OlderEngine(int major) {
   private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.");
 
-  /** Returns the Engine of the leader, else of any manager; an unknown version keeps everything. */
-  static OlderEngine of(StoreSnapshot objects) {
+  /** Returns the Engine of a version such as "26.1.5"; one that is unknown counts as the newest. */
+  public static OlderEngine of(String version) {
+    Matcher number = VERSION.matcher(version);
     return new OlderEngine(
+        number.lookingAt() ? Integer.parseInt(number.group(1)) : Integer.MAX_VALUE);
+  }
+
+  /** Returns the Engine of the leader, else of any manager. */
+  static OlderEngine of(StoreSnapshot objects) {
+    return of(
         objects.getNodesList().stream()
             .filter(Node::hasManagerStatus)
             .min(Comparator.comparing(node -> !node.getManagerStatus().getLeader()))
-            .map(node -> VERSION.matcher(node.getDescription().getEngineVersion()))
-            .filter(Matcher::lookingAt)
-            .map(version -> Integer.parseInt(version.group(1)))
-            .orElse(Integer.MAX_VALUE));
+            .map(node -> node.getDescription().getEngineVersion())
+            .orElse(""));
   }
 
   /** The versions are from the Engine API's version history. */

@@ -16,9 +16,7 @@ import dev.swarmsim.simulator.stack.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,7 +67,7 @@ final class Assumptions {
         .toList();
   }
 
-  /** Returns the assumptions behind the claim that some submitted services do not change. */
+  /** Returns the assumptions behind the claim that submitted services and secrets do not change. */
   static List<String> ofUnchanged(DeploymentPlan plan, List<String> unchanged) {
     if (SwarmFile.of(plan.run()).isEmpty()) {
       return List.of();
@@ -90,13 +88,16 @@ final class Assumptions {
             .map(service -> container(service).getImage().replaceFirst("@.*", ""))
             .distinct()
             .toList();
-    Set<String> stacks =
-        services.stream()
-            .map(service -> Namespace.of(service.getSpec().getAnnotations()))
-            .collect(Collectors.toSet());
+    // A deployment writes each secret of its file, changed or not.
     List<String> secrets =
         plan.before().store().all(ObjectKind.SECRET).stream()
-            .filter(secret -> stacks.contains(Namespace.of(secret.getSpec().getAnnotations())))
+            .filter(
+                secret ->
+                    plan.after()
+                        .store()
+                        .get(ObjectKind.SECRET, secret.getId())
+                        .filter(now -> !now.getMeta().equals(secret.getMeta()))
+                        .isPresent())
             .map(ObjectKind.SECRET::name)
             .sorted()
             .toList();

@@ -46,9 +46,9 @@ public final class PlanAdvice {
       blocks.add(
           new Block.Paragraph(
               Tone.PLAIN, "Unchanged, no task restarts: " + Prose.list(forecast.unchanged())));
-      Assumptions.ofUnchanged(plan, forecast.unchanged())
-          .forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, "assumed: " + text)));
     }
+    Assumptions.ofUnchanged(plan, forecast.unchanged())
+        .forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, "assumed: " + text)));
     forecast
         .keptNetworks()
         .forEach(

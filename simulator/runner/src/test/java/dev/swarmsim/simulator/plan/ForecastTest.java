@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -105,12 +106,42 @@ class ForecastTest {
   }
 
   @Test
-  void emptyDnsListIsAnotherSpec() {
-    String stack = "services: {a: {image: nginx, %s}}";
+  void hostNetworkWithAnIngressPortIsRejected() {
+    assertSays(
+        "tasks would keep failing: container cannot be disconnected from host network",
+        plan(
+            TestSwarms.after("managers: 1", "node ls"),
+            "service create --network host -p 81:80 nginx"));
+  }
+
+  @Test
+  void secretOfAnImportedStackIsAssumedUnchanged() {
+    String stack = "{services: {a: {image: nginx}}, secrets: {key: {file: first.yml}}}";
+    ScenarioRunner live =
+        TestSwarms.live(
+            new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new Observer() {});
+    var command =
+        new PlannedCommand(
+            List.of("stack", "deploy", "-c", "first.yml", "s"),
+            new TreeMap<>(),
+            path -> Optional.of(stack.replace("nginx", "redis")));
+
+    assertSays(
+        "assumed: the data of secret s_key is unchanged",
+        PlanAdvice.of(
+            "plan", Forecast.of(TestSwarms.imported(live), command, false, OptionalInt.of(1))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'dns: []', ''", "'', 'driver_opts: {}'"})
+  void emptySettingThatDockerKeepsIsAnotherSpec(String ofService, String ofVolume) {
+    String stack = "{services: {a: {image: nginx, volumes: [data:/d], %s}}, volumes: {data: {%s}}}";
 
     assertSays(
         "1 task replaced",
-        deploy(deployed("managers: 1", stack.formatted("")), stack.formatted("dns: []")));
+        deploy(
+            deployed("managers: 1", stack.formatted("", "")),
+            stack.formatted(ofService, ofVolume)));
   }
 
   @Test

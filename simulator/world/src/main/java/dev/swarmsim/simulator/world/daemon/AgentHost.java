@@ -57,7 +57,15 @@ public final class AgentHost {
     this.roleChanged = roleChanged;
     this.daemon = daemon;
     this.overlays = new NodeOverlays(host);
-    this.attachments = new AttachmentWait(host, this::fromContainer);
+    this.attachments =
+        new AttachmentWait(
+            host,
+            daemon
+                .machine()
+                .description()
+                .map(NodeDescription::getEngineVersion)
+                .orElse(EngineInfo.SERVER_VERSION),
+            this::fromContainer);
     this.containerEvents = new ContainerEvents(host);
     this.stops = new TaskStops(host, containerEvents);
 
