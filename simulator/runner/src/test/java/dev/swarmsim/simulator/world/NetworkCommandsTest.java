@@ -105,7 +105,10 @@ class NetworkCommandsTest {
     assertEquals(
         List.of("sub overlay", "sub2 "),
         swarm
-            .docker("m1", "network ls --filter name=sub --filter name=sub2 --format \"{{.Name}} {{.Driver}}\"")
+            .docker(
+                "m1",
+                "network ls --filter name=sub --filter name=sub2 --format \"{{.Name}}"
+                    + " {{.Driver}}\"")
             .lines()
             .toList());
     assertTrue(swarm.docker("m1", "service ps g").contains("New "));

@@ -44,4 +44,12 @@ class VolumeSettingsTest extends SingleEngineFixture {
 
     assertTrue(task.startsWith("Rejected") && task.contains("missing required option"), task);
   }
+
+  @Test
+  void volumeThatBindsAMissingDirectoryFailsAtTheStart() {
+    docker("volume create -o type=none -o o=bind -o device=/pool/db db");
+    docker("create --name box -v db:/d nginx");
+
+    reports("start box", 1, "mount /pool/db:/var/lib/docker/volumes/db/_data, flags: 0x1000");
+  }
 }

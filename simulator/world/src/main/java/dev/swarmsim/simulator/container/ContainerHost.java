@@ -4,10 +4,12 @@ import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** The machine as a container uses it: time, random streams, images, and events to the agent. */
@@ -62,6 +64,11 @@ public interface ContainerHost {
    */
   default void checkNetworksAndVolumes(Task task) {
     // A host without networks and volumes accepts all.
+  }
+
+  /** Returns the machine's volume of this name, if it exists. */
+  default Optional<VolumeInfo> volume(String name) {
+    return Optional.empty();
   }
 
   /** Returns the machine's local images. */

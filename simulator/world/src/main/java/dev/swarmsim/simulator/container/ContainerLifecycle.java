@@ -174,7 +174,11 @@ public final class ContainerLifecycle {
     startup.start(
         () ->
             StartChecks.run(
-                container.orElseThrow(), program().image(), () -> files().all(), host.plan()),
+                container.orElseThrow(),
+                program().image(),
+                () -> files().all(),
+                host.plan(),
+                host::volume),
         this::started,
         this::startFailed);
   }

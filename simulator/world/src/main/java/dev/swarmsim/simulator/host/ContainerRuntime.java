@@ -33,7 +33,7 @@ public final class ContainerRuntime {
 
   public ContainerRuntime(MachinePlatform platform) {
     this.platform = platform;
-    this.volumes = new Volumes(platform.randomStream("volumes"), platform.files());
+    this.volumes = platform.volumes();
     this.tasks = new TaskContainers(platform, volumes, this::hostPorts);
     this.standalone = new StandaloneContainers(platform);
   }

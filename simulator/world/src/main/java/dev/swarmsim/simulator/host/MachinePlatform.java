@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ImageStore;
@@ -9,6 +10,7 @@ import dev.swarmsim.simulator.container.RegistryAccess;
 import dev.swarmsim.simulator.container.RegistryDirectory;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
@@ -33,7 +35,8 @@ public final class MachinePlatform implements ContainerPlatform {
   private BiConsumer<Container, String> listener = (container, action) -> {};
   private Optional<MachineNetwork> network = Optional.empty();
   private RegistryDirectory registries = new RegistryDirectory();
-  private Consumer<Task> taskCheck = task -> {};
+  private Consumer<Network> networkCheck = network -> {};
+  private final Volumes volumes;
   private NodePlan plan;
   private double slowness = 1;
   private long slowed;
@@ -46,6 +49,11 @@ public final class MachinePlatform implements ContainerPlatform {
     this.workload = workload;
     this.streams = streams;
     this.plan = plan;
+    this.volumes = new Volumes(randomStream("volumes"), files);
+  }
+
+  Volumes volumes() {
+    return volumes;
   }
 
   ImageStore images() {
@@ -120,9 +128,9 @@ public final class MachinePlatform implements ContainerPlatform {
     return new RegistryAccess(containerHost(event -> {}, task -> {}, task -> Map.of()));
   }
 
-  /** Sets the check behind {@link ContainerHost#checkNetworksAndVolumes}. */
-  public void checkTasksWith(Consumer<Task> check) {
-    taskCheck = check;
+  /** Sets the check that rejects a swarm network which this machine cannot create. */
+  public void checkNetworksWith(Consumer<Network> check) {
+    networkCheck = check;
   }
 
   /** Replaces the machine's own directory of registries with that of its world. */
@@ -186,7 +194,13 @@ public final class MachinePlatform implements ContainerPlatform {
 
     @Override
     public void checkNetworksAndVolumes(Task task) {
-      taskCheck.accept(task);
+      task.getNetworksList().forEach(attachment -> networkCheck.accept(attachment.getNetwork()));
+      volumes.check(task);
+    }
+
+    @Override
+    public Optional<VolumeInfo> volume(String name) {
+      return volumes.of(name);
     }
 
     @Override

@@ -130,14 +130,7 @@ public record WorldPlan(
   Machine machine(NodePlan node, EventQueue queue, RandomStreams streams) {
     var containers = new ContainerRuntime(new MachinePlatform(queue, workload, streams, node));
     var networks = new LocalNetworks(streams.stream("networks", node.name()));
-    containers
-        .platform()
-        .checkTasksWith(
-            task -> {
-              task.getNetworksList()
-                  .forEach(attachment -> networks.checkInstanceOf(attachment.getNetwork()));
-              containers.volumes().check(task);
-            });
+    containers.platform().checkNetworksWith(networks::checkInstanceOf);
     return new Machine(
         node, new SimDisk(sync::draw, streams.stream("disk", node.name())), containers, networks);
   }

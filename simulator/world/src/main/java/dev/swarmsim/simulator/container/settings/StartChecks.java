@@ -1,15 +1,20 @@
 package dev.swarmsim.simulator.container.settings;
 
+import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.JsonView;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -30,7 +35,8 @@ public final class StartChecks {
       Container container,
       Image image,
       Supplier<SortedMap<String, String>> files,
-      NodePlan machine) {
+      NodePlan machine,
+      Function<String, Optional<VolumeInfo>> volumes) {
     ContainerSettings settings = ContainerSettings.of(container);
     JsonView host = settings.host();
     var inImage = new ImageChecks(container, image, files);
@@ -41,6 +47,11 @@ public final class StartChecks {
       throw Errors.unclassified("Invalid IPC mode: %s", host.text("IpcMode"));
     }
     seccompProfile(host);
+    for (Mount mount : container.task().getSpec().getContainer().getMountsList()) {
+      if (mount.getType() == Mount.Type.VOLUME) {
+        volumes.apply(mount.getSource()).ifPresent(volume -> boundDirectory(volume, machine));
+      }
+    }
     MountChecks.tmpfsOptions(host);
     LogDrivers.onStart(settings, container, image);
     KernelChecks.names(settings);
@@ -69,6 +80,21 @@ public final class StartChecks {
       } catch (JsonException malformed) {
         throw Errors.unclassified("Decoding seccomp profile failed: %s", malformed.getMessage());
       }
+    }
+  }
+
+  /** The local driver can bind a directory of the machine, which must then exist. */
+  private static void boundDirectory(VolumeInfo volume, NodePlan machine) {
+    String device = volume.options().getOrDefault("device", "");
+    List<String> options = List.of(volume.options().getOrDefault("o", "").split(",", -1));
+    if (volume.driver().equals("local")
+        && options.contains("bind")
+        && device.startsWith("/")
+        && !HostPaths.exists(machine.host(), device)) {
+      throw Errors.unclassified(
+          "error while mounting volume '%s': failed to mount local volume: mount %s:%s, flags:"
+              + " 0x1000: no such file or directory",
+          volume.mountpoint(), device, volume.mountpoint());
     }
   }
 }
