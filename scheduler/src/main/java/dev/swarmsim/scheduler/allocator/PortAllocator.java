@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.EndpointSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,8 @@ import java.util.Optional;
 /**
  * Allocates ingress ports (SwarmKit, {@code allocator/portallocator}). A port is unique per
  * protocol across the swarm. Dynamic ports are assigned sequentially from {@link #FIRST} to {@link
- * #LAST} and stay the same while the service publishes that target. Host-mode ports are copied
- * unchanged, because each node manages its own.
+ * #LAST} and stay the same while the service publishes that target and as many ports as before.
+ * Host-mode ports are copied unchanged, because each node manages its own.
  */
 final class PortAllocator {
   /** First port of the dynamic range. */
@@ -46,15 +47,22 @@ final class PortAllocator {
   }
 
   /**
-   * Releases a service's previous ports and allocates the requested ones: fixed and host-mode ports
-   * first, then dynamic ports.
+   * Releases a service's previous ports and allocates the requested ones. If their number is the
+   * same, fixed and host-mode ports come first, and dynamic ports keep their values. Otherwise all
+   * are new.
    *
    * @return empty if a port is in use or the range is exhausted; the previous ports are then kept
    */
   Optional<List<PortConfig>> reallocate(EndpointSpec requested, Endpoint earlier) {
     release(earlier);
     var given = new ArrayList<PortConfig>();
-    if (!takeFixed(requested, given) || !takeDynamic(requested, earlier, given)) {
+    var ordered = new ArrayList<>(requested.getPortsList());
+    var previous = new ArrayList<PortConfig>();
+    if (ordered.size() == earlier.getPortsCount()) {
+      ordered.sort(Comparator.comparing(PortAllocator::isDynamic));
+      previous.addAll(earlier.getPortsList());
+    }
+    if (!takeAll(ordered, previous, given)) {
       given.stream()
           .filter(Networks::isIngress)
           .forEach(port -> of(port).clear(port.getPublishedPort()));
@@ -64,27 +72,13 @@ final class PortAllocator {
     return Optional.of(List.copyOf(given));
   }
 
-  private boolean takeFixed(EndpointSpec requested, List<PortConfig> given) {
-    for (PortConfig port : requested.getPortsList()) {
-      if (isDynamic(port)) {
-        continue;
-      }
-      if (Networks.isIngress(port) && !take(port)) {
-        return false;
-      }
-      given.add(port);
-    }
-    return true;
-  }
-
-  private boolean takeDynamic(EndpointSpec requested, Endpoint earlier, List<PortConfig> given) {
-    List<PortConfig> previous = new ArrayList<>(earlier.getPortsList());
-    for (PortConfig port : requested.getPortsList()) {
-      if (!isDynamic(port)) {
-        continue;
-      }
+  private boolean takeAll(
+      List<PortConfig> ports, List<PortConfig> previous, List<PortConfig> given) {
+    for (PortConfig port : ports) {
       Optional<PortConfig> number =
-          kept(previous, port).filter(this::take).or(() -> nextDynamic(port));
+          isDynamic(port)
+              ? kept(previous, port).filter(this::take).or(() -> nextDynamic(port))
+              : Optional.of(port).filter(fixed -> !Networks.isIngress(fixed) || take(fixed));
       if (number.isEmpty()) {
         return false;
       }

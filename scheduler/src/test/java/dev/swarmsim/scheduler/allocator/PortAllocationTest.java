@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.scheduler.model.EndpointSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.List;
@@ -63,31 +62,35 @@ class PortAllocationTest {
 
   @Test
   void anUpdateKeepsTheNumberOfAPortThatStays() {
-    desk.create(publishing("a", 0));
+    var service = publishing("a", 0);
+    service.getSpecBuilder().getEndpointBuilder().addPorts(port(22, 2200));
+    desk.create(service);
 
     desk.service(
-        "a",
-        service -> {
-          EndpointSpec.Builder endpoint = service.getSpecBuilder().getEndpointBuilder();
-          endpoint
-              .clearPorts()
-              .addPorts(port(443, 0))
-              .addPorts(port(80, 0))
-              .addPorts(port(22, 2222));
-        });
+        "a", updated -> updated.getSpecBuilder().getEndpointBuilder().setPorts(1, port(22, 2222)));
 
     // Those with a number come first.
-    assertEquals(List.of(2222, 30_001, 30_000), desk.ports("a"));
+    assertEquals(List.of(2222, 30_000), desk.ports("a"));
   }
 
   @Test
-  void portsThatTheUserSetAreTakenBeforeOthersAreChosen() {
+  void oneMorePortChangesTheChosenNumbersAsInDocker() {
+    desk.create(publishing("a", 0));
+
+    desk.service(
+        "a", service -> service.getSpecBuilder().getEndpointBuilder().addPorts(port(22, 2222)));
+
+    assertEquals(List.of(30_001, 2222), desk.ports("a"));
+  }
+
+  @Test
+  void chosenNumberCanBlockALaterFixedOneAsInDocker() {
     var service = service("a");
     service.getSpecBuilder().getEndpointBuilder().addPorts(port(80, 0)).addPorts(port(81, 30_000));
 
     desk.create(service);
 
-    assertEquals(List.of(30_000, 30_001), desk.ports("a"));
+    assertEquals(List.of(), desk.ports("a"));
   }
 
   @Test
