@@ -93,7 +93,7 @@ class Swarm:
             for engine, path in contents:
                 engine.delete(path, force=1, v=1)
             # dockerd 20.10 keeps the tasks of a removed job for ever, so only the others count.
-            return not contents and all(task["DesiredState"] == "complete" for task in self.manager.get("/tasks"))
+            return not contents and all("JobIteration" in task for task in self.manager.get("/tasks"))
 
         if not self.wait(cleared, 90):
             raise Failure(f"{self.manager.address}: cannot delete {[path for _, path in self.contents()] or 'its tasks'}")

@@ -103,7 +103,8 @@ final class Disturbances {
     ServiceSpec.Builder spec =
         switch (random.nextInt(6)) {
           case 0 -> TestCluster.global(name);
-          case 1 -> TestCluster.replicatedJob(name, random.nextInt(5), random.nextInt(4));
+          // A job with a concurrency of 0 never completes.
+case 1 -> TestCluster.replicatedJob(name, random.nextInt(5), 1 + random.nextInt(4));
           case 2 -> TestCluster.globalJob(name);
           default -> TestCluster.replicated(name, random.nextInt(6));
         };

@@ -86,9 +86,9 @@ final class AttachmentWait {
         : Optional.of(
             hostAt == 0
                 ? "container sharing network namespace with another container or host cannot be"
-                      + " connected to any other network"
+                    + " connected to any other network"
                 : "container cannot be disconnected from host network or connected to host"
-                      + " network");
+                    + " network");
   }
 
   /** Applies the node's attachments, and releases the tasks that have all theirs. */
