@@ -236,6 +236,8 @@ def plausible(draw, stack, modes):
             service["command"] = "true"
         elif whole.get("command") == "true":
             service["command"] = "sleep 99999"
+    if stack.get("version") == "3.9" and re.search("oom_score_adj|start_interval", json.dumps(stack)) and not draw.chance(draw.wrong_chance):
+        stack["version"] = "3.13"
     return stack
 
 

@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 
 from .. import stackfile
-from ..compare import Difference
+from ..compare import Difference, Listed
 from ..engine import Failure
 from ..swarm import SWARMSIM
 
@@ -20,7 +20,7 @@ STACK_LABELS = re.compile(r'"com\.docker\.stack\.image": "[^"]*"')
 LIVE = ("ready", "running", "complete")
 FAILED = ("failed", "rejected")
 
-LISTED = []
+LISTED = [Listed("Of several mistakes in a stack file", "error.order")]
 
 counts = collections.Counter()
 uncounted = []
@@ -93,20 +93,32 @@ class Deployer:
     def plan(self):
         return json.loads(self.swarmsim("plan", "--on", "real.swarm", "--with-values", "--format", "json", "--", *self.command, exit_codes=(0, 7, 8)))
 
+    def deploy(self):
+        """Returns the last line of docker's error; None if there is none."""
+        done = self.real.manager.docker(*self.command, cwd=self.directory, env=stackfile.VARIABLES)
+        return done.stderr.strip().splitlines()[-1] if done.returncode else None
+
+    def compare_error(self, error, plan):
+        planned = [one["error"].splitlines()[-1] for one in plan["errors"]]
+        possible = self.real.normalize(planned + [None] * (sum(one["inRuns"] for one in plan["errors"]) < plan["runCount"]))
+        if self.real.normalize(error) not in possible:
+            # An error of the docker command itself comes before any service, so the command can be repeated.
+            varies = error and not error.startswith("failed to") and any(self.deploy() in planned for _ in range(40))
+            yield Difference("error.order" if varies else "error", error, possible)
+
     def compare(self, stack, tally, position):
         (self.directory / "stack.yml").write_text(stackfile.text(stack))
         plan = self.plan()
         before = State(self.real).inspected(self.real)
-        deployed = self.real.manager.docker(*self.command, cwd=self.directory, env=stackfile.VARIABLES)
+        error = self.deploy()
         after = State.settled(self.real, before).inspected(self.real)
         self.imported()
-        error = deployed.stderr.strip().splitlines()[-1] if deployed.returncode else None
         tally.update([position, "plans that were exact" if plan["exact"] else "plans that gave a range"])
 
         if error and "failed to update secret" in error and "only updates to Labels" in error and "data of secret" in str(plan["assumptions"]):
             tally["rejected for a secret's new data, which the plan had named as its assumption"] += 1
             return
-        yield from compare_error(self.real, error, plan)
+        yield from self.compare_error(error, plan)
         yield from compare_changes(self.real, before, after, plan)
         if error:
             tally["rejected by docker, so without a second plan"] += 1
@@ -220,13 +232,6 @@ class State:
         key = change["kind"], change["name"]
         state = self.update_state(key) or ""
         return state.startswith("rollback") or change["operation"] == "reschedule" and ("JobStatus" in self.objects[key] or state == "paused")
-
-
-def compare_error(real, error, plan):
-    planned = [one["error"].splitlines()[-1] for one in plan["errors"]]
-    possible = planned + [None] * (sum(one["inRuns"] for one in plan["errors"]) < plan["runCount"])
-    if real.normalize(error) not in real.normalize(possible):
-        yield Difference("error", error, possible)
 
 
 def compare_changes(real, before, after, plan):

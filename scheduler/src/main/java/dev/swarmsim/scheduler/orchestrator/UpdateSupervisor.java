@@ -79,12 +79,14 @@ final class UpdateSupervisor {
         transactor.view().tasksOfService(service.getId()).stream()
             .collect(Collectors.partitioningBy(task -> isOutdated(service, task)));
     Set<String> replaced =
-        byOutdated.get(true).stream().map(UpdateSupervisor::slotName).collect(Collectors.toSet());
+        byOutdated.get(true).stream()
+            .map(UpdateSupervisor::slotName)
+            .collect(Collectors.toCollection(TreeSet::new));
     return byOutdated.get(false).stream()
         .filter(task -> Tasks.isDesired(task) && replaced.contains(slotName(task)))
         .filter(task -> task.getStatus().getStateValue() < TaskState.RUNNING_VALUE)
         .map(Task::getId)
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static String slotName(Task task) {

@@ -29,7 +29,7 @@ public enum ImportGap {
       "assumed: tasks run where the scheduler would place them now",
       "The import did not show where tasks run, so that is assumed."),
 
-  /** The source had the tasks of only some services. The note continues with the others. */
+  /** The source had the tasks of only some services. The note continues with the other services. */
   SOME_TASKS(
       "assumed: the scheduler places the tasks that the input lacks: ",
       "The import did not show where some tasks run, so that is assumed."),

@@ -177,7 +177,7 @@ final class RecoveryAttempt {
   private String lowPoint(Impact impact) {
     Unknowns unknowns = Unknowns.of(rehearsal.scenario());
     if (unknowns.has(ImportGap.OTHER_NODES)) {
-      return "and whether it has others is unknown";
+      return "and whether it runs on other nodes is unknown";
     }
     return impact.lowPoint()
         + (impact.hasGap() && impact.after() > 0 ? " " + unknowns.startTime(impact.service()) : "");

@@ -69,8 +69,8 @@ final class AttachmentWait {
 
   /**
    * Before Engine 25, a task's container is created on its first network and then connected to the
-   * others, which the host network does not allow (moby, {@code updateNetworkSettings}). The
-   * ingress network comes first.
+   * rest, which the host network does not allow (moby, {@code updateNetworkSettings}). The ingress
+   * network comes first.
    */
   private Optional<String> conflict(Task task) {
     if (!connectsOneByOne || task.getNetworksCount() < 2) {
