@@ -58,14 +58,14 @@ DEPLOY = {
 }
 PORT = Field(
     "8001:80", "8002:80/udp", 80, "8003-8004:80-81", "${PORT:-8005}:443", "127.0.0.1:8006:80",
-    {"target": always(80, 53), "published": Field(8001, 8007, "8008", chance=0.8), "protocol": Field("tcp", "udp"), "mode": Field("host", "ingress")},
+    {"target": always(80, 53), "published": Field(8001, 8007, "8008", chance=0.8), "protocol": Field("tcp", "udp", wrong=["http"]), "mode": Field("host", "ingress", wrong=["mesh"])},
     wrong=["80:http", "70000:80"])
 MOUNT = Field(
-    "data:/data", "data:/backup:ro", "cache:/cache:nocopy", "/anonymous", "/tmp:/host:ro", "/tmp:/shared:ro,rprivate",
+    "data:/data", "data:/backup:ro", "cache:/cache:nocopy", "/anonymous", "/usr/share:/host:ro", "/usr/share:/shared:ro,rprivate",
     *exactly({"type": "volume", "source": "cache", "target": "/long", "volume": {"nocopy": True}},
              {"type": "volume", "source": "data", "target": "/plain", "read_only": False},
-             {"type": "bind", "source": "/tmp", "target": "/bound", "read_only": True, "bind": {}},
-             {"type": "bind", "source": "/tmp", "target": "/cached", "read_only": True, "consistency": "cached"},
+             {"type": "bind", "source": "/usr/share", "target": "/bound", "read_only": True, "bind": {}},
+             {"type": "bind", "source": "/usr/share", "target": "/cached", "read_only": True, "consistency": "cached"},
              {"type": "tmpfs", "target": "/scratch"}, {"type": "tmpfs", "target": "/small", "tmpfs": {"size": 1000000}}),
     wrong=["undefined:/data", "data:relative"])
 
@@ -225,7 +225,7 @@ def plausible(draw, stack, modes):
             for key in ["replicas"] * mode.startswith("global") + ["update_config", "rollback_config"] * mode.endswith("job"):
                 deploy.pop(key, None)
             ports = [] if deploy.get("endpoint_mode") == "dnsrr" else distinct(whole.get("ports", []), r"800\d", published)
-            fixed = {"ports": ports, "volumes": distinct(whole.get("volumes", []), r'(?<=[: "])/(?!tmp)\w+', set())}
+            fixed = {"ports": ports, "volumes": distinct(whole.get("volumes", []), r'(?<=[: "])/(?!usr)\w+', set())}
             fixed |= {kind: [] for kind in ("secrets", "configs") if kind not in stack}
             service |= {key: value for key, value in fixed.items() if value != whole.get(key, [])}
         if deploy != whole.get("deploy", {}):

@@ -38,20 +38,16 @@ final class DeployConverter {
     }
   }
 
-  static UpdateConfig update(Mapping config) throws ComposeException {
+  static UpdateConfig update(Mapping config) {
     var update = UpdateConfig.newBuilder();
     update.setParallelism(config.has("parallelism") ? config.number("parallelism") : 1);
     config.duration("delay").ifPresent(update::setDelay);
     config.duration("monitor").ifPresent(update::setMonitor);
     update.setMaxFailureRatio(Numbers.decimal(config.text("max_failure_ratio")).floatValue());
     switch (config.text("failure_action")) {
-      case "", "pause" -> update.setFailureAction(UpdateConfig.FailureAction.PAUSE);
       case "continue" -> update.setFailureAction(UpdateConfig.FailureAction.CONTINUE);
       case "rollback" -> update.setFailureAction(UpdateConfig.FailureAction.ROLLBACK);
-      default ->
-          throw new ComposeException(
-              config.place(),
-              "unrecognized update failure action " + config.text("failure_action"));
+      default -> update.setFailureAction(UpdateConfig.FailureAction.PAUSE);
     }
     update.setOrder(
         config.text("order").equals("start-first")
@@ -100,15 +96,12 @@ final class DeployConverter {
     Mapping policy = deploy.mapping("restart_policy");
     var restart = RestartPolicy.newBuilder();
     switch (policy.text("condition")) {
-      case "" -> {
-        // The daemon's default.
-      }
       case "none" -> restart.setCondition(RestartPolicy.Condition.NONE);
       case "on-failure" -> restart.setCondition(RestartPolicy.Condition.ON_FAILURE);
       case "any" -> restart.setCondition(RestartPolicy.Condition.ANY);
-      default ->
-          throw new ComposeException(
-              policy.place(), "invalid RestartCondition: \"" + policy.text("condition") + "\"");
+      default -> {
+        // The daemon's default; see DaemonWords for an invalid word.
+      }
     }
     policy.duration("delay").ifPresent(restart::setDelay);
     restart.setMaxAttempts(policy.number("max_attempts"));

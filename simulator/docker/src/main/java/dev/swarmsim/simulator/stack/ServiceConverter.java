@@ -92,15 +92,12 @@ final class ServiceConverter {
     return attachments;
   }
 
-  private static EndpointSpec endpoint(Mapping service, Mapping deploy) throws ComposeException {
+  private static EndpointSpec endpoint(Mapping service, Mapping deploy) {
     var endpoint = EndpointSpec.newBuilder();
-    switch (deploy.text("endpoint_mode").toLowerCase(Locale.ROOT)) {
-      case "", "vip" -> endpoint.setMode(EndpointSpec.Mode.VIP);
-      case "dnsrr" -> endpoint.setMode(EndpointSpec.Mode.DNSRR);
-      default ->
-          throw new ComposeException(
-              deploy.place(), "invalid resolution mode: \"" + deploy.text("endpoint_mode") + "\"");
-    }
+    endpoint.setMode(
+        deploy.text("endpoint_mode").equalsIgnoreCase("dnsrr")
+            ? EndpointSpec.Mode.DNSRR
+            : EndpointSpec.Mode.VIP);
     var ports = new ArrayList<PortConfig>();
     for (ComposeValue item : service.items("ports")) {
       ports.add(port((Mapping) item));
@@ -109,24 +106,21 @@ final class ServiceConverter {
     return endpoint.addAllPorts(ports).build();
   }
 
-  private static PortConfig port(Mapping port) throws ComposeException {
+  private static PortConfig port(Mapping port) {
     var config =
         PortConfig.newBuilder()
             .setTargetPort((int) port.number("target"))
             .setPublishedPort((int) port.number("published"));
+    // dockerd takes any unknown word as the default.
     switch (port.text("protocol").toLowerCase(Locale.ROOT)) {
-      case "", "tcp" -> config.setProtocol(PortConfig.Protocol.TCP);
       case "udp" -> config.setProtocol(PortConfig.Protocol.UDP);
       case "sctp" -> config.setProtocol(PortConfig.Protocol.SCTP);
-      default ->
-          throw new ComposeException(port.place(), "invalid protocol: " + port.text("protocol"));
+      default -> config.setProtocol(PortConfig.Protocol.TCP);
     }
-    switch (port.text("mode").toLowerCase(Locale.ROOT)) {
-      case "", "ingress" -> config.setPublishMode(PortConfig.PublishMode.INGRESS);
-      case "host" -> config.setPublishMode(PortConfig.PublishMode.HOST);
-      default ->
-          throw new ComposeException(port.place(), "invalid publish mode: " + port.text("mode"));
-    }
+    config.setPublishMode(
+        port.text("mode").equalsIgnoreCase("host")
+            ? PortConfig.PublishMode.HOST
+            : PortConfig.PublishMode.INGRESS);
     return config.build();
   }
 }

@@ -172,6 +172,18 @@ public final class StackConverter {
   }
 
   /**
+   * Returns the error with which dockerd rejects a service for a word that its spec cannot hold.
+   *
+   * @param name the service's name in the swarm
+   */
+  public Optional<String> rejection(String name) {
+    return compose.section("services").entrySet().stream()
+        .filter(service -> namespace.scope(service.getKey()).equals(name))
+        .findFirst()
+        .flatMap(service -> DaemonWords.rejection(service.getValue().mapping("deploy")));
+  }
+
+  /**
    * Returns the services to create or update.
    *
    * @param secretIds ids of the swarm's secrets by name

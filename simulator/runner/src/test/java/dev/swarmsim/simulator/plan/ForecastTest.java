@@ -62,6 +62,23 @@ class ForecastTest {
     assertEquals(false, advice.data().get("exact"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "restart_policy: {condition: always}",
+        "update_config: {failure_action: stop}",
+        "endpoint_mode: rr"
+      })
+  void wordThatOnlyTheDaemonRejectsFailsHalfWay(String setting) {
+    Advice advice =
+        deploy(
+            TestSwarms.after("managers: 1", "node ls"),
+            "services: {a: {image: nginx, deploy: {%s}}, b: {image: nginx}}".formatted(setting));
+
+    assertSays("failed to create service s_a: Error response from daemon: ", advice);
+    assertSays("may have changed by then: s_b.", advice);
+  }
+
   @Test
   void portThatMovesBetweenServicesFailsInOneOrder() {
     String stack = "services: {a: {image: nginx, ports: [%s]}, b: {image: nginx, ports: [%s]}}";

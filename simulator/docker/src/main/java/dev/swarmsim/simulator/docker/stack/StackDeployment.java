@@ -253,17 +253,28 @@ final class StackDeployment {
       ids.add(known.getId());
       return withErrorPrefix(
           "failed to update service " + name,
-          prepareImage
-              .apply(keepingImage(spec, known), known.getSpec())
+          prepare(keepingImage(spec, known), known.getSpec())
               .thenCompose(prepared -> daemon.services().update(known, prepared)));
     }
     context.print("Creating service " + name);
     return withErrorPrefix(
         "failed to create service " + name,
-        prepareImage
-            .apply(spec, ServiceSpec.getDefaultInstance())
+        prepare(spec, ServiceSpec.getDefaultInstance())
             .thenCompose(daemon.services()::create)
             .thenAccept(service -> ids.add(service.getId())));
+  }
+
+  private CompletableFuture<ServiceSpec> prepare(ServiceSpec spec, ServiceSpec previous) {
+    return prepareImage
+        .apply(spec, previous)
+        .thenApply(
+            prepared -> {
+              Optional<String> error = converter.rejection(spec.getAnnotations().getName());
+              if (error.isPresent()) {
+                throw DockerException.daemon(error.get());
+              }
+              return prepared;
+            });
   }
 
   /**
