@@ -98,6 +98,10 @@ final class ObservedBehaviours {
     return List.copyOf(notes);
   }
 
+  boolean hasPassed(HealthCheck check) {
+    return check.getTestCount() > 0 && passingChecks.contains(check);
+  }
+
   Optional<String> failure(Service service) {
     return Optional.ofNullable(
             endings.get(new Key(service.getId(), service.getSpec().getTask().getContainer())))
@@ -167,11 +171,10 @@ final class ObservedBehaviours {
             : usual.creation();
     Behaviour.Failure starting = usual.starting();
     List<Behaviour.Exit> exits = usual.exits();
-    // The simulated shell lacks the image's files, so it could fail a check that really passes.
+    // An import lacks standalone containers and the DNS around the swarm, so the simulated shell
+    // could fail a check that really passes.
     Optional<Behaviour.Health> health =
-        spec.getHealthCheck().getTestCount() > 0 && passingChecks.contains(spec.getHealthCheck())
-            ? Optional.of(Behaviour.Health.good())
-            : usual.health();
+        hasPassed(spec.getHealthCheck()) ? Optional.of(Behaviour.Health.good()) : usual.health();
     Ending ending = endings.get(Key.of(task));
     if (ending == null) {
       boolean hidden =

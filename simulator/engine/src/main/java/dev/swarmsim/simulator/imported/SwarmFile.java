@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.imported;
 
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
@@ -224,6 +225,11 @@ public final class SwarmFile implements ImportedCluster {
   /** Returns the error with which a task's container is assumed to keep failing, if it is. */
   public Optional<String> observedFailure(Service service) {
     return behaviours.failure(service);
+  }
+
+  /** Returns whether a running task had this health check, which is then assumed to pass. */
+  public boolean hasPassed(HealthCheck check) {
+    return behaviours.hasPassed(check);
   }
 
   /** Returns a request in which each value that equals a hidden one is its placeholder again. */

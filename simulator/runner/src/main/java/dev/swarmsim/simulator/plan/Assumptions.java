@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.plan;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -28,6 +29,7 @@ final class Assumptions {
       List.of(
           Assumptions::image,
           Assumptions::bindSources,
+          Assumptions::healthCheck,
           Assumptions::observedFailure,
           Assumptions::hiddenValues,
           Assumptions::listedSettings,
@@ -174,6 +176,24 @@ final class Assumptions {
         .filter(mount -> mount.getType() == Mount.Type.BIND)
         .map(Mount::getSource)
         .toList();
+  }
+
+  private Stream<String> healthCheck() {
+    HealthCheck check = container(service).getHealthCheck();
+    // A check that passed in the imported swarm is not run.
+    boolean observed =
+        check.getTestCount() > 1
+            && SwarmFile.of(plan.run()).filter(file -> file.hasPassed(check)).isPresent();
+    return plan
+        .after()
+        .healthAssumption(service)
+        .map(needed -> "its health check passes; it needs " + needed + ", which is not simulated")
+        .or(
+            () ->
+                Optional.of("its health check passes, as it did before the import")
+                    .filter(text -> observed))
+        .filter(text -> startsTasks())
+        .stream();
   }
 
   private Stream<String> observedFailure() {

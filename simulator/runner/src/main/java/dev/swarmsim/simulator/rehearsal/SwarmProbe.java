@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldCapture;
@@ -82,5 +83,13 @@ final class SwarmProbe {
 
   boolean isWritable() {
     return new WorldFacts(world).writable();
+  }
+
+  /** Returns what a task's health check needs and the simulation lacks. */
+  Optional<String> healthAssumption(Task task) {
+    return machine(task.getNodeId())
+        .map(Machine::containers)
+        .flatMap(runtime -> runtime.tasks().of(task.getId()).flatMap(runtime::lifecycleOf))
+        .flatMap(ContainerLifecycle::healthAssumption);
   }
 }

@@ -33,6 +33,7 @@ public final class SwarmState {
   private final Map<String, String> names = new HashMap<>();
   private final Set<String> up = new HashSet<>();
   private final Map<String, List<Task>> running = new HashMap<>();
+  private final Map<String, String> healthAssumptions = new HashMap<>();
   private final Set<String> restarting;
   private final List<Node> managers;
   private final Optional<String> leader;
@@ -63,6 +64,16 @@ public final class SwarmState {
       running.put(
           service.getId(),
           store.tasksOfService(service.getId()).stream().filter(probe::isRunning).toList());
+      running(service).stream()
+          .filter(
+              task ->
+                  task.getSpec()
+                      .getContainer()
+                      .getHealthCheck()
+                      .equals(service.getSpec().getTask().getContainer().getHealthCheck()))
+          .flatMap(task -> probe.healthAssumption(task).stream())
+          .findFirst()
+          .ifPresent(needed -> healthAssumptions.put(service.getId(), needed));
     }
     // After --force-new-cluster, the dropped managers keep their role but have no vote.
     Set<String> members = probe.members();
@@ -191,6 +202,11 @@ public final class SwarmState {
   /** Returns the tasks of a service that run, are healthy and are not being stopped. */
   public List<Task> running(Service service) {
     return running.getOrDefault(service.getId(), List.of());
+  }
+
+  /** Returns what a service's health check needs, if it has passed only by assumption. */
+  public Optional<String> healthAssumption(Service service) {
+    return Optional.ofNullable(healthAssumptions.get(service.getId()));
   }
 
   /** Returns how many tasks a service should run; for jobs, the unfinished ones. */

@@ -47,6 +47,18 @@ class ForecastTest {
   }
 
   @Test
+  void healthCheckThatCannotRunIsAssumedAtItsService() {
+    Advice advice =
+        deploy(
+            TestSwarms.after("managers: 1", "node ls"),
+            "services: {db: {image: postgres, healthcheck: {test: pg_isready}},"
+                + " web: {image: nginx, healthcheck: {test: nslookup db}}}");
+
+    assertSays("assumed: its health check passes; it needs the program pg_isready", advice);
+    assertEquals(2, advice.blocks().toString().split("its health check", -1).length);
+  }
+
+  @Test
   void rejectedDeploymentMayHaveChangedAnyOtherService() {
     String stack = "services: {a: {image: nginx, ports: [%s]}, b: {image: nginx, user: %s}}";
     Rehearsal swarm =

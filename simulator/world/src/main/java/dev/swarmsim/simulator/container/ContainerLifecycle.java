@@ -196,7 +196,7 @@ public final class ContainerLifecycle {
   }
 
   private void started() {
-    Optional<HealthCheck> check = HealthChecks.checkOf(program().healthSpec(), behaviour);
+    Optional<HealthCheck> check = healthCheck().filter(HealthChecks::isRunnable);
     var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
     edit(known -> known.running(host.nowNanos(), health));
     setStarting(false);
@@ -222,7 +222,7 @@ public final class ContainerLifecycle {
     processes.created(
         new ImageProgram(startup.publicImage(), container.get()), host.payloads(task));
     if (startedNanos.isPresent()) {
-      Optional<HealthCheck> check = HealthChecks.checkOf(program().healthSpec(), behaviour);
+      Optional<HealthCheck> check = healthCheck().filter(HealthChecks::isRunnable);
       var health = check.isPresent() ? Container.Health.HEALTHY : Container.Health.NONE;
       edit(known -> known.running(startedNanos.getAsLong(), health));
       processes.begin();
@@ -232,6 +232,18 @@ public final class ContainerLifecycle {
           !behaviour.exits().isEmpty() || behaviour.memory().isPresent());
       beginProbe(check);
     }
+  }
+
+  private Optional<HealthCheck> healthCheck() {
+    return HealthChecks.checkOf(program().healthSpec(), behaviour);
+  }
+
+  /**
+   * Returns what the health check needs and the simulation lacks, such as "the program pg_isready",
+   * if a probe has passed only by assumption.
+   */
+  public Optional<String> healthAssumption() {
+    return probe.flatMap(HealthProbe::assumption);
   }
 
   private void beginProbe(Optional<HealthCheck> check) {
@@ -277,19 +289,19 @@ public final class ContainerLifecycle {
 
   /** Reports the start to the agent, unless the health check has yet to pass. */
   private void reportStarted() {
-    if (container.map(Container::health).orElseThrow() != Container.Health.STARTING) {
-      Container now = container.orElseThrow();
+    Container now = container.orElseThrow();
+    if (now.health() != Container.Health.STARTING
+        && (now.health() != Container.Health.NONE || healthCheck().isEmpty())) {
       host.notifyAgent(new ContainerEvent.Started(task.getId(), now.id(), now.hostPorts()));
     }
   }
 
   private final class HealthListener implements HealthProbe.Listener {
     @Override
-    public HealthLog.Result runCheck(HealthCheck check) {
+    public Optional<CheckProcess> start(HealthCheck check) {
       return behaviour.health().isPresent()
-          ? HealthChecks.PASSED
-          : HealthChecks.run(
-              check, ProcessContexts.ofHealthCheck(program().configured(), processes.files()));
+          ? Optional.empty()
+          : Optional.of(new CheckProcess(processes, host, check.getTestList()));
     }
 
     @Override

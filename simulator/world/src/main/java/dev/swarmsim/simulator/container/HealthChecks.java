@@ -2,19 +2,11 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
-import dev.swarmsim.simulator.container.shell.Printed;
-import dev.swarmsim.simulator.container.shell.ProcessContext;
-import dev.swarmsim.simulator.container.shell.Shell;
-import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** Resolves a container's health check and runs its command. */
+/** Resolves a container's health check. */
 final class HealthChecks {
-  static final HealthLog.Result PASSED = new HealthLog.Result(0, "");
-
   private HealthChecks() {}
 
   /**
@@ -35,26 +27,10 @@ final class HealthChecks {
   }
 
   /**
-   * Runs a check's command in the simulated shell. Unsupported commands succeed.
-   *
-   * @param context the container's files and working directory
+   * Returns whether the daemon runs a check. It ignores one of an unknown type, but the agent still
+   * waits for the container to become healthy.
    */
-  static HealthLog.Result run(HealthCheck check, ProcessContext context) {
-    List<String> words = check.getTestList();
-    if (words.size() < 2) {
-      return PASSED;
-    }
-    List<String> command =
-        words.getFirst().equals("CMD-SHELL")
-            ? List.of("sh", "-c", words.get(1))
-            : words.subList(1, words.size());
-    return CommandModel.of(command, context)
-        .ended()
-        .map(shell -> new HealthLog.Result(shell.status(), printed(shell)))
-        .orElse(PASSED);
-  }
-
-  private static String printed(Shell shell) {
-    return shell.printedAfter(0).stream().map(Printed::text).collect(Collectors.joining());
+  static boolean isRunnable(HealthCheck check) {
+    return check.getTestCount() == 0 || check.getTest(0).matches("CMD(-SHELL)?");
   }
 }

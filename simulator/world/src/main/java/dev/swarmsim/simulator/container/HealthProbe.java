@@ -3,7 +3,8 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.scenario.text.GoDuration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -19,7 +20,9 @@ final class HealthProbe {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long RETRIES = 3;
-  private static final int TIMED_OUT = -1;
+
+  /** The exit code in the log of a probe that timed out or could not start. */
+  static final int NO_EXIT_CODE = -1;
 
   private final HealthCheck check;
   private final ContainerHost host;
@@ -34,11 +37,12 @@ final class HealthProbe {
   private boolean everHealthy;
   private boolean healthy;
   private long failures;
+  private Optional<String> assumption = Optional.empty();
 
   /** Callbacks into the probed container. */
   interface Listener {
-    /** Runs the check's command and returns its result. */
-    HealthLog.Result runCheck(HealthCheck check);
+    /** Starts the check's command; empty if the scenario describes the results instead. */
+    Optional<CheckProcess> start(HealthCheck check);
 
     /** Called after each probe with the number of consecutive failures that count. */
     void probed(HealthLog.Entry entry, long failures);
@@ -89,12 +93,38 @@ final class HealthProbe {
     long timeout = orElse(check.getTimeout(), TIMEOUT_NANOS);
     boolean flaps = model.fails() > 0 && random.nextDouble() < model.fails();
     boolean mayPass = !failing && !flaps && now >= healthyAtNanos && now < unhealthyAtNanos;
-    HealthLog.Result found =
-        takes > timeout
-            ? new HealthLog.Result(
-                TIMED_OUT, "Health check exceeded timeout (" + Durations.format(timeout) + ")")
-            : mayPass ? listener.runCheck(check) : new HealthLog.Result(1, "");
-    next.after(Math.min(takes, timeout), () -> probed(now, found));
+    if (takes > timeout) {
+      next.after(timeout, () -> probed(now, timedOut(timeout)));
+      return;
+    }
+    HealthLog.Result modelled = new HealthLog.Result(mayPass ? 0 : 1, "");
+    (mayPass ? listener.start(check) : Optional.<CheckProcess>empty())
+        .ifPresentOrElse(
+            process -> step(process, now, timeout),
+            () -> next.after(takes, () -> probed(now, modelled)));
+  }
+
+  private void step(CheckProcess process, long probedAtNanos, long timeoutNanos) {
+    Optional<HealthLog.Result> result = process.step();
+    long ageNanos = host.nowNanos() - probedAtNanos;
+    if (result.isPresent()) {
+      assumption = process.assumption().or(() -> assumption);
+      next.after(0, () -> probed(probedAtNanos, result.get()));
+    } else if (process.wakesNanos() < timeoutNanos) {
+      next.after(process.wakesNanos() - ageNanos, () -> step(process, probedAtNanos, timeoutNanos));
+    } else {
+      next.after(timeoutNanos - ageNanos, () -> probed(probedAtNanos, timedOut(timeoutNanos)));
+    }
+  }
+
+  private static HealthLog.Result timedOut(long timeoutNanos) {
+    return new HealthLog.Result(
+        NO_EXIT_CODE, "Health check exceeded timeout (" + GoDuration.format(timeoutNanos) + ")");
+  }
+
+  /** Returns what a probe needed and the simulation lacks, if one has passed only by assumption. */
+  Optional<String> assumption() {
+    return assumption;
   }
 
   private void probed(long probedAtNanos, HealthLog.Result found) {

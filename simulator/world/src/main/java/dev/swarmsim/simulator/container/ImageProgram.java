@@ -85,6 +85,16 @@ public final class ImageProgram {
     return image.origin().map(ImageName::of).flatMap(CatalogEntry::of);
   }
 
+  /** Returns whether the image is, or is based on, a public one that is not well known. */
+  boolean hasUnknownBase() {
+    return image.origin().isPresent() && origin().isEmpty();
+  }
+
+  /** Returns whether the container runs what a well-known image runs by default. */
+  boolean runsWellKnownDefault() {
+    return origin().isPresent() && words().isEmpty();
+  }
+
   private ImageConfig originConfig() {
     return image.isPublic()
         ? image.config()

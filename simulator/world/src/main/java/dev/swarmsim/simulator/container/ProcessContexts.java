@@ -84,17 +84,19 @@ final class ProcessContexts {
         pid);
   }
 
-  /** Returns the context of a health check, in which only files are modelled. */
-  static ProcessContext ofHealthCheck(ContainerSpec spec, Map<String, String> files) {
+  /** Returns the context of a health check. */
+  static ProcessContext ofHealthCheck(
+      Container container, Map<String, String> files, long startedAtNanos) {
+    ContainerSpec spec = container.task().getSpec().getContainer();
     return new ProcessContext(
-        "",
-        Map.of(),
+        host(container),
+        variables(container, spec.getEnvList()),
         files,
-        0,
+        startedAtNanos,
         List.of(),
         StandardInput.NONE,
         false,
-        MountTable.NONE,
+        mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
         FIRST_CHILD_PID);
   }

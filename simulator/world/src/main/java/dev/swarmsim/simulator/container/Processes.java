@@ -239,6 +239,12 @@ final class Processes {
     return commandModel().files(ageNanos());
   }
 
+  /** Returns whether an exec process or another container has deleted a file. */
+  boolean wasDeleted(String path) {
+    return foreignChanges.stream()
+        .anyMatch(change -> change.kind() == FileChange.Kind.DELETE && change.path().equals(path));
+  }
+
   /** Returns the file changes of the main process, oldest first. */
   List<FileChange> mainChanges() {
     return commandModel().changes(ageNanos());

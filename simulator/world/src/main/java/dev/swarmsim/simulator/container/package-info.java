@@ -14,7 +14,8 @@
  *   <li>{@link PlannedExit}: when a container exits, and why running out of memory gives exit code
  *       137.
  *   <li>{@link StopReaction}: the reaction to SIGTERM.
- *   <li>{@link HealthProbe}: health checks.
+ *   <li>{@link HealthProbe}: health checks. {@link CheckProcess} runs one, and {@link
+ *       UnknownInputs} decides whether its failure is certain.
  *   <li>{@link CommandModel}, {@link Logs}: what the command does and prints.
  *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes
  *       share the container's files.

@@ -130,7 +130,10 @@ final class Expansion {
                   .skip(Long.parseLong(variable.name()) - 1)
                   .findFirst()
                   .orElse("");
-          default -> shell.variables().getOrDefault(variable.name(), "");
+          default -> {
+            shell.lookups().ifPresent(all -> all.variables().add(variable.name()));
+            yield shell.variables().getOrDefault(variable.name(), "");
+          }
         };
     return value.isEmpty() && variable.fallback().isPresent()
         ? text(variable.fallback().get())

@@ -51,6 +51,12 @@ final class FileTree {
     return UnixPaths.resolve(directory, path);
   }
 
+  private String lookUp(String path) {
+    String absolute = resolve(path);
+    shell.lookups().ifPresent(all -> all.paths().add(absolute));
+    return absolute;
+  }
+
   String directory() {
     return directory;
   }
@@ -138,16 +144,16 @@ final class FileTree {
   }
 
   Optional<String> text(String path) {
-    return files.text(resolve(path));
+    return files.text(lookUp(path));
   }
 
   boolean exists(String path) {
     return !path.isEmpty()
-        && (resolve(path).equals(directory) || !files.paths(resolve(path)).isEmpty());
+        && (lookUp(path).equals(directory) || !files.paths(resolve(path)).isEmpty());
   }
 
   boolean isFile(String path) {
-    return files.isFile(resolve(path));
+    return files.isFile(lookUp(path));
   }
 
   boolean isDirectory(String path) {
@@ -158,7 +164,10 @@ final class FileTree {
    * Returns whether the model decides if a path exists, rather than the image, which is unknown.
    */
   boolean isKnown(String path) {
-    return context.fullySimulated() || exists(path) || context.mounts().isMounted(resolve(path));
+    return context.fullySimulated()
+        || shell.lookups().isPresent()
+        || exists(path)
+        || context.mounts().isMounted(resolve(path));
   }
 
   /** Returns the sorted names in a directory, without hidden ones. */

@@ -153,6 +153,7 @@ final class Interpreter {
   }
 
   private ControlFlow unknown(List<String> words) {
+    shell.lookups().ifPresent(all -> all.unsupported().add(words.getFirst()));
     if (shell.assume(words.getFirst())) {
       return shell.ended(0);
     }

@@ -63,6 +63,9 @@ public final class Shell {
   /** The unsupported commands that were assumed to succeed; empty unless that is allowed. */
   private Optional<List<String>> assumed = Optional.empty();
 
+  /** Present if the caller judges what the script has looked up. */
+  private Optional<Lookups> lookups = Optional.empty();
+
   private List<String> arguments = List.of();
   private boolean strict;
   private int depth;
@@ -110,6 +113,26 @@ public final class Shell {
     var shell = new Shell(context, network, untilNanos, sigtermNanos);
     shell.start(script);
     return shell;
+  }
+
+  /**
+   * Evaluates a script as if the context had all files and variables, and records its lookups. It
+   * stops at an unsupported command.
+   */
+  public static Shell evaluate(
+      Script script,
+      ProcessContext context,
+      NetworkAccess network,
+      long untilNanos,
+      Lookups lookups) {
+    var shell = new Shell(context, network, untilNanos, Long.MAX_VALUE);
+    shell.lookups = Optional.of(lookups);
+    shell.start(script);
+    return shell;
+  }
+
+  Optional<Lookups> lookups() {
+    return lookups;
   }
 
   /** Evaluates a script to its end. Unsupported commands succeed without output, as in a build. */

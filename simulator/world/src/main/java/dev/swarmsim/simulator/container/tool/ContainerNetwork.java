@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.container.tool;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The network as a process in one container sees it at the current time. */
@@ -21,6 +22,14 @@ public interface ContainerNetwork {
 
   /** Opens a TCP connection. Each call advances the load balancer, if the address has one. */
   Attempt connect(String address, int port);
+
+  /**
+   * Returns this network as a health check uses it: servers that are not modelled respond with
+   * success.
+   *
+   * @param assumed receives a description of each such server
+   */
+  ContainerNetwork assuming(Consumer<String> assumed);
 
   /** The result of a connection attempt. */
   sealed interface Attempt {}

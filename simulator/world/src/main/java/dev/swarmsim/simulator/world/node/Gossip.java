@@ -120,6 +120,7 @@ public final class Gossip {
   private static List<Task> asOf(Machine owner, long nanos) {
     return owner.containers().tasks().all().stream()
         .filter(container -> container.state() != Container.State.CREATED)
+        .filter(container -> container.health() != Container.Health.STARTING)
         .filter(container -> container.startedAtNanos() <= nanos - SPREAD_NANOS)
         .filter(
             container ->
@@ -140,11 +141,25 @@ public final class Gossip {
     var serving = new ArrayList<Task>();
     for (Container container : machine.containers().tasks().all()) {
       Task task = assigned.get(container.task().getId());
-      if (container.state() == Container.State.RUNNING && task != null && serves(task)) {
+      if (container.state() == Container.State.RUNNING
+          && isAnnounced(container)
+          && task != null
+          && serves(task)) {
         serving.add(task);
       }
     }
     return serving;
+  }
+
+  /**
+   * Returns whether a container's health lets it be in DNS and load balancers. A task with a check
+   * enters them when it is healthy, and leaves them before it is stopped as unhealthy (moby, {@code
+   * executor/container/controller.go}).
+   */
+  public static boolean isAnnounced(Container container) {
+    return container.isOwn()
+        || container.health() == Container.Health.NONE
+        || container.health() == Container.Health.HEALTHY;
   }
 
   private static boolean serves(Task task) {

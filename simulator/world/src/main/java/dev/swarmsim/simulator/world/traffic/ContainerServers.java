@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.registry.RegistryRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /** Decides on which ports a container listens, and what it responds. No real server runs. */
 public final class ContainerServers {
@@ -30,6 +31,33 @@ public final class ContainerServers {
    */
   public static boolean listens(Route.Open route) {
     return route.container().runsServer() && route.container().program().mayListenOn(route.port());
+  }
+
+  /**
+   * Returns whether the responses on a port are the real ones: those of a registry, or of a web
+   * server that has the user's files and its default configuration.
+   */
+  static boolean isModelled(Route.Open route) {
+    ContainerLifecycle container = route.container();
+    String root = DOCUMENT_ROOTS.get(container.program().repository());
+    if (root == null) {
+      return RegistryProcess.of(container)
+          .filter(registry -> registry.port() == route.port())
+          .isPresent();
+    }
+    if (route.port() != 80 || container.task().getSpec().getContainer().getMountsCount() > 0) {
+      return false;
+    }
+    SortedMap<String, String> files = container.files().all();
+    SortedMap<String, String> site = FileTrees.moved(files, root, "/");
+    return !site.isEmpty()
+        && site.values().stream().noneMatch(FileContent::isOmitted)
+        && files.keySet().stream()
+            .noneMatch(
+                path ->
+                    path.endsWith(".conf")
+                        ? !path.equals("/etc/resolv.conf")
+                        : path.startsWith("/etc/nginx/"));
   }
 
   /** Returns the response to a request; empty if the container does not speak HTTP. */

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** The names, pings and connections of one container. */
@@ -102,7 +103,24 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
 
   @Override
   public ContainerNetwork.Attempt connect(String address, int port) {
-    return switch (route(address, port)) {
+    return attempt(route(address, port));
+  }
+
+  @Override
+  public ContainerNetwork assuming(Consumer<String> assumed) {
+    return new AssumedServers(this, assumed);
+  }
+
+  /** Returns whether an address is behind the gateway and belongs to no machine. */
+  boolean isBesideSwarm(String address) {
+    return neighbours.hasGateway()
+        && !isSelf(address)
+        && !inOwnSubnet(address)
+        && neighbours.machineAt(address).isEmpty();
+  }
+
+  ContainerNetwork.Attempt attempt(Route route) {
+    return switch (route) {
       case Route.Open open ->
           ContainerServers.listens(open)
               ? new ContainerNetwork.Accepted(
@@ -114,7 +132,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
     };
   }
 
-  private Route route(String address, int port) {
+  Route route(String address, int port) {
     if (isSelf(address)) {
       return neighbours.isOn("host")
           ? toMachine(neighbours.machine(), port)

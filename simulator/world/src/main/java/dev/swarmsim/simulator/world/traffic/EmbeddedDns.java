@@ -68,6 +68,7 @@ record EmbeddedDns(Neighbours neighbours) {
         ? ofService
         : neighbours
             .on(network)
+            .filter(attached -> Gossip.isAnnounced(attached.container()))
             .filter(
                 attached ->
                     names(attached).anyMatch(own -> !own.isEmpty() && own.equalsIgnoreCase(name)))

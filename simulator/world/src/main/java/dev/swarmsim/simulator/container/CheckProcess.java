@@ -1,0 +1,192 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.shell.Lookups;
+import dev.swarmsim.simulator.container.shell.Printed;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.Script;
+import dev.swarmsim.simulator.container.shell.ScriptCommands;
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.container.tool.NetworkTool;
+import dev.swarmsim.simulator.container.tool.ToolStep;
+import dev.swarmsim.simulator.engine.HealthLog;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One run of a health check's command, with the container's environment, files and network.
+ *
+ * <p>A check fails only for a reason that the simulation knows. It is assumed to pass if it reaches
+ * a program that the shell lacks, or if it fails after it has read something unknown: the response
+ * of a server that is not modelled, or one of the {@link UnknownInputs}.
+ */
+final class CheckProcess {
+  static final HealthLog.Result PASSED = new HealthLog.Result(0, "");
+
+  private static final int MAX_OUTPUT = 4096;
+
+  private final Processes processes;
+  private final ContainerHost host;
+  private final List<String> test;
+  private final NetworkLog network;
+  private final Lookups lookups = new Lookups();
+  private final ProcessContext context;
+  private final Optional<Script> script;
+  private Optional<Shell> shell = Optional.empty();
+
+  /** The files as of the latest step, and the number of own changes among them. */
+  private Map<String, String> files;
+
+  private int written;
+  private Optional<String> assumption = Optional.empty();
+
+  /** Whether the latest step of a network tool failed without any assumption. */
+  private boolean networkExplainsFailure;
+
+  /** Creates a process whose start time is now, for a test of the type CMD or CMD-SHELL. */
+  CheckProcess(Processes processes, ContainerHost host, List<String> test) {
+    this.processes = processes;
+    this.host = host;
+    this.test = test;
+    this.network = new NetworkLog(processes, host, this::perform);
+    this.files = processes.files();
+    this.context = ProcessContexts.ofHealthCheck(processes.configured(), files, host.nowNanos());
+    List<String> words = test.subList(1, test.size());
+    this.script =
+        CommandModel.script(
+            isShellForm() && !words.isEmpty() ? List.of("sh", "-c", words.getFirst()) : words);
+  }
+
+  private boolean isShellForm() {
+    return test.getFirst().equals("CMD-SHELL");
+  }
+
+  /** Runs the command up to now, and returns its result once it has ended. */
+  Optional<HealthLog.Result> step() {
+    if (test.size() == 1 && isShellForm()) {
+      return Optional.of(new HealthLog.Result(2, "/bin/sh: -c requires an argument\n"));
+    }
+    String program = test.size() > 1 ? test.get(1) : "";
+    if (!isShellForm() && isNoProgram(program)) {
+      return Optional.of(new HealthLog.Result(HealthProbe.NO_EXIT_CODE, notFound(program)));
+    }
+    Optional<Shell> state = script.map(this::evaluate);
+    if (state.isEmpty() || state.get().unknown()) {
+      assumption =
+          Optional.of(
+              lookups.unsupported().stream()
+                  .findFirst()
+                  .map(UnknownInputs::program)
+                  .or(() -> assumption)
+                  .orElse("shell syntax that is not simulated"));
+      return Optional.of(PASSED);
+    }
+    return state.filter(Shell::ended).map(this::result);
+  }
+
+  /** Recognizes two mistakes in the exec form: a whole command line, and a shell builtin. */
+  private boolean isNoProgram(String word) {
+    return word.contains(" ")
+        ? !word.startsWith("/") || word.matches(".* (-|https?://).*")
+        : word.isEmpty() || (ScriptCommands.isImplemented(word) && !Shell.isProgram(word));
+  }
+
+  private Shell evaluate(Script parsed) {
+    long ageNanos = host.nowNanos() - context.startedAtNanos();
+    shell.ifPresent(this::receiveChanges);
+    if (shell.isEmpty() || !shell.get().resume(ageNanos)) {
+      shell = Optional.of(Shell.evaluate(parsed, context, network.live(), ageNanos, lookups));
+    }
+    publishChanges(shell.get());
+    return shell.get();
+  }
+
+  /** Passes on what other processes have changed while this one waited. */
+  private void receiveChanges(Shell waiting) {
+    Map<String, String> now = processes.files();
+    files.keySet().stream()
+        .filter(path -> !now.containsKey(path))
+        .forEach(
+            path ->
+                waiting.apply(new FileChange(host.nowNanos(), FileChange.Kind.DELETE, path, "")));
+    now.forEach(
+        (path, text) -> {
+          if (!text.equals(files.get(path))) {
+            waiting.apply(new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text));
+          }
+        });
+    files = now;
+  }
+
+  private void publishChanges(Shell state) {
+    List<FileChange> changes = state.changesAfter(written);
+    written += changes.size();
+    if (changes.stream().anyMatch(change -> change.path().startsWith("/dev/tcp/"))) {
+      assumption = Optional.of("/dev/tcp");
+    } else if (!changes.isEmpty()) {
+      // A check that writes the same file each time must not fill the container's history.
+      Map<String, String> after = state.files();
+      if (changes.stream()
+          .map(FileChange::path)
+          .anyMatch(path -> !Objects.equals(files.get(path), after.get(path)))) {
+        processes.filesChanged(changes);
+        files = after;
+      }
+    }
+  }
+
+  private Optional<ToolStep> perform(NetworkTool tool, ContainerNetwork inside) {
+    if (inside.isExternal(tool.host())) {
+      assumption = Optional.of("the host " + tool.host());
+      return Optional.empty();
+    }
+    networkExplainsFailure = true;
+    ToolStep step =
+        tool.step(
+            inside.assuming(
+                server -> {
+                  assumption = Optional.of(server);
+                  networkExplainsFailure = false;
+                }));
+    networkExplainsFailure &= step.status() != 0;
+    return Optional.of(step);
+  }
+
+  private HealthLog.Result result(Shell ended) {
+    if (ended.status() != 0) {
+      assumption =
+          UnknownInputs.among(lookups, processes, context, ended.files())
+              .or(() -> assumption.filter(server -> !networkExplainsFailure));
+    }
+    if (assumption.isPresent()) {
+      return PASSED;
+    }
+    String output = ended.printedAfter(0).stream().map(Printed::text).collect(Collectors.joining());
+    return new HealthLog.Result(
+        ended.status(),
+        output.length() > MAX_OUTPUT ? output.substring(0, MAX_OUTPUT) + "..." : output);
+  }
+
+  /** Returns when the next step is due, since the start; {@code Long.MAX_VALUE} for never. */
+  long wakesNanos() {
+    return shell.orElseThrow().wakesNanos();
+  }
+
+  /** Returns what the check needed and the simulation lacks, if it passed only by assumption. */
+  Optional<String> assumption() {
+    return assumption;
+  }
+
+  private static String notFound(String program) {
+    return "OCI runtime exec failed: exec failed: unable to start container process: exec: \"%s\": %s: unknown"
+        .formatted(
+            program,
+            program.contains("/")
+                ? "stat " + program + ": no such file or directory"
+                : "executable file not found in $PATH");
+  }
+}

@@ -1,0 +1,73 @@
+package dev.swarmsim.simulator.world.traffic;
+
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.container.tool.HttpReply;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * The network of a health check. Names and routes are the real ones, but a server that is not
+ * modelled responds with success on any port: the program of an image, a process of a machine, or a
+ * host in the private network around the swarm.
+ *
+ * @param assumed receives a description of each such server
+ */
+record AssumedServers(ContainerTraffic network, Consumer<String> assumed)
+    implements ContainerNetwork {
+  private static final HttpReply SUCCESS = HttpReply.text(200, "");
+
+  @Override
+  public boolean isExternal(String host) {
+    return network.isExternal(host);
+  }
+
+  @Override
+  public List<String> lookUp(String name) {
+    return network.lookUp(name);
+  }
+
+  @Override
+  public List<String> resolve(String host) {
+    return network.resolve(host);
+  }
+
+  @Override
+  public OptionalLong pingNanos(String address) {
+    if (network.isBesideSwarm(address)) {
+      assumed.accept("the host " + address);
+      return OptionalLong.of(0);
+    }
+    return network.pingNanos(address);
+  }
+
+  @Override
+  public ContainerNetwork.Attempt connect(String address, int port) {
+    Route route = network.route(address, port);
+    if (route instanceof Route.Open open && open.container().runsServer()) {
+      return accepted(open);
+    }
+    if (route instanceof Route.Closed || network.isBesideSwarm(address)) {
+      assumed.accept("a server at " + address + ":" + port);
+      return new ContainerNetwork.Accepted(0, call -> Optional.of(SUCCESS));
+    }
+    return network.attempt(route);
+  }
+
+  private ContainerNetwork.Accepted accepted(Route.Open open) {
+    boolean modelled = ContainerServers.isModelled(open);
+    if (!modelled) {
+      assumed.accept("a server on port " + open.port());
+    }
+    return new ContainerNetwork.Accepted(
+        network.traffic().roundTripNanos(open.node()),
+        call -> modelled ? ContainerServers.respond(open, call) : Optional.of(SUCCESS));
+  }
+
+  @Override
+  public ContainerNetwork assuming(Consumer<String> other) {
+    return new AssumedServers(network, other);
+  }
+}
