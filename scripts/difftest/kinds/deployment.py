@@ -19,8 +19,12 @@ VERSIONS = 4
 STACK_LABELS = re.compile(r'"com\.docker\.stack\.image": "[^"]*"')
 LIVE = ("ready", "running", "complete")
 FAILED = ("failed", "rejected")
+NEWER_WORDS = "failed to create task for container: "
 
-LISTED = [Listed("Of several mistakes in a stack file", "error.order")]
+LISTED = [
+    Listed("Of several mistakes in a stack file", "error.order"),
+    Listed("A plan gives the errors of tasks in the words of 20.10", "reason.wording"),
+]
 
 counts = collections.Counter()
 uncounted = []
@@ -262,7 +266,8 @@ def compare_tasks(real, key, before, after, change):
         yield Difference("ending", [key[1], ending, reason], [endings, tasks["reason"]])
         return
     if ending == tasks["ending"] and not gives_reason(*real.normalize([reason, tasks["reason"]])):
-        yield Difference("reason", [key[1], reason], tasks["reason"])
+        same = gives_reason(*real.normalize([reason.replace(NEWER_WORDS, ""), tasks["reason"]]))
+        yield Difference("reason.wording" if same else "reason", [key[1], reason], tasks["reason"])
     # A task in a restart loop runs for a moment, or not, whenever one looks.
     seen = {} if before.loops(key, before) else {"stopped": len(before.running(key) - after.running(key))}
     seen |= {} if after.loops(key, before) else {"runningAfter": len(after.running(key)), "pending": len(after.pending(key))}

@@ -104,7 +104,7 @@ final class Disturbances {
         switch (random.nextInt(6)) {
           case 0 -> TestCluster.global(name);
           // A job with a concurrency of 0 never completes.
-case 1 -> TestCluster.replicatedJob(name, random.nextInt(5), 1 + random.nextInt(4));
+          case 1 -> TestCluster.replicatedJob(name, random.nextInt(5), 1 + random.nextInt(4));
           case 2 -> TestCluster.globalJob(name);
           default -> TestCluster.replicated(name, random.nextInt(6));
         };

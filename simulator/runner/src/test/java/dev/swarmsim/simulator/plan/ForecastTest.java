@@ -134,6 +134,27 @@ class ForecastTest {
     assertEquals(true, advice.data().get("exact"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"max-size=1m, false", "max-size=much, true"})
+  void onlyVisibleLogOptionsAreChecked(String option, boolean blocked) {
+    String stack =
+        "services: {a: {image: nginx, logging: {driver: json-file, options: {max-size: 1m,"
+            + " max-file: 3, compress: 'true'}}}}";
+    ScenarioRunner live =
+        TestSwarms.live(
+            new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new Observer() {});
+
+    Advice advice =
+        plan(
+            TestSwarms.imported(live),
+            "service update --force --log-driver json-file --log-opt max-file=3 --log-opt"
+                + " compress=true --log-opt "
+                + option
+                + " s_a");
+
+    assertEquals(blocked, advice.data().get("blocked"), advice.verdict());
+  }
+
   @Test
   void hostNetworkWithAnIngressPortIsRejected() {
     assertSays(

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.VolumeInfo;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -63,7 +64,9 @@ final class LocalVolumeRules {
         }
       }
     }
-    Matcher size = SIZE.matcher(options.getOrDefault("size", "0"));
+    // The real Engine has accepted a size that an import has hidden.
+    String quota = options.getOrDefault("size", "0");
+    Matcher size = SIZE.matcher(HiddenValues.isHidden(quota) ? "0" : quota);
     if (!size.matches()) {
       throw error(500, volume, "invalid size: '" + options.get("size") + "'");
     }

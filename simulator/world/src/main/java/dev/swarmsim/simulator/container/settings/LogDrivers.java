@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.dockerd.LogAttributes;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.InstalledPlugin;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -122,7 +124,7 @@ final class LogDrivers {
     if (driver.equals("none")) {
       return;
     }
-    var options = new Options(settings.logOptions(), machine);
+    var options = new Options(withoutHidden(settings.logOptions()), machine);
     common(options);
     Kind kind = KINDS.get(driver);
     if (kind == null) {
@@ -136,7 +138,7 @@ final class LogDrivers {
       // Only this driver checks its address before the names.
       var unused = gelfProtocol(options);
     }
-    for (String name : options.all().keySet()) {
+    for (String name : settings.logOptions().keySet()) {
       if (!name.matches(COMMON) && !name.matches(kind.names())) {
         throw Errors.invalid(kind.unknown(), name, driver);
       }
@@ -150,7 +152,7 @@ final class LogDrivers {
     if (kind == null || !settings.host().has("LogConfig")) {
       return;
     }
-    var options = new Options(settings.logOptions(), HostSetup.STANDARD);
+    var options = new Options(withoutHidden(settings.logOptions()), HostSetup.STANDARD);
     try {
       kind.onStart().accept(options);
       options.ifAny("tag").ifPresent(tag -> LogAttributes.tag(tag, container, image));
@@ -162,6 +164,33 @@ final class LogDrivers {
     } catch (EngineException error) {
       throw Errors.unclassified("failed to initialize logging driver: %s", error.getMessage());
     }
+  }
+
+  /**
+   * Removes the values that an import has hidden, which the real Engine has accepted. Those that
+   * another option or the driver requires get a valid value instead.
+   */
+  private static SortedMap<String, String> withoutHidden(Map<String, String> options) {
+    boolean tcp = options.keySet().stream().anyMatch(name -> name.startsWith("gelf-tcp-"));
+    var known = new TreeMap<String, String>();
+    options.forEach(
+        (name, value) -> {
+          String valid =
+              switch (name) {
+                case "max-size", "max-file", "awslogs-group", "logentries-token", "splunk-token" ->
+                    "2";
+                case "mode" -> "non-blocking";
+                case "gelf-address" -> (tcp ? "tcp" : "udp") + "://localhost:1";
+                case "splunk-url" -> "https://localhost";
+                default -> "";
+              };
+          if (!HiddenValues.isHidden(value)) {
+            known.put(name, value);
+          } else if (!valid.isEmpty()) {
+            known.put(name, valid);
+          }
+        });
+    return known;
   }
 
   private static void common(Options options) {
