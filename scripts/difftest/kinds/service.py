@@ -122,6 +122,7 @@ SPEC = {
 }
 
 LISTED = [
+    Listed("Of several errors in one service spec", r"create|.*\.update", real='^"400 .*conflicting target', served='^"400 .*expanding'),
     Listed("A network that a service names twice has one virtual address", r".*\.Endpoint\.VirtualIPs", real=r"Addr.*Addr", served="Addr"),
 ]
 

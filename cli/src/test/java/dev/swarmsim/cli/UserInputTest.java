@@ -25,8 +25,8 @@ class UserInputTest {
     String steps =
         """
         steps:
-          - {at: 5s, on: m1, docker: "volume create --label a=::group::x --label b=\\e[2J\\e[32m! v"}
-          - {at: 6s, on: m1, docker: 'volume inspect -f {{.Labels.a}}{{.Labels.b}} v'}
+          - {at: 5s, on: m1, docker: "volume create --label a=::group::x --label b=\\e[2J\\e[32m! vol"}
+          - {at: 6s, on: m1, docker: 'volume inspect -f {{.Labels.a}}{{.Labels.b}} vol'}
         """;
     String printed = run(ExitCode.HELD, HEAD + steps, "--color=never");
     assertTrue(printed.contains(" \\u003a:group::x\\u001b[2J\\u001b[32m!"), printed);

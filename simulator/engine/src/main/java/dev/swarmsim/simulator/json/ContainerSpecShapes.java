@@ -13,20 +13,12 @@ import java.util.Map;
 
 /** JSON mapping of a service's container spec. */
 final class ContainerSpecShapes {
-  private static final Shape FILE =
-      Shape.of(
-          "ReferenceFileTarget",
-          FileTarget.getDefaultInstance(),
-          ScalarParts.textAlways("Name", "name"),
-          ScalarParts.textAlways("UID", "uid"),
-          ScalarParts.textAlways("GID", "gid"),
-          ScalarParts.numberAlways("Mode", "mode", "fs.FileMode"));
 
   private static final Shape SECRET =
       Shape.of(
           "SecretReference",
           SecretReference.getDefaultInstance(),
-          NestedParts.object("File", "file", FILE),
+          NestedParts.object("File", "file", file("Secret")),
           ScalarParts.textAlways("SecretID", "secret_id"),
           ScalarParts.textAlways("SecretName", "secret_name"));
 
@@ -34,7 +26,7 @@ final class ContainerSpecShapes {
       Shape.of(
           "ConfigReference",
           ConfigReference.getDefaultInstance(),
-          NestedParts.object("File", "file", FILE),
+          NestedParts.object("File", "file", file("Config")),
           runtimeTarget(),
           ScalarParts.textAlways("ConfigID", "config_id"),
           ScalarParts.textAlways("ConfigName", "config_name"));
@@ -100,6 +92,16 @@ final class ContainerSpecShapes {
           ScalarParts.number("OomScoreAdj", "oom_score_adj", "int64"));
 
   private ContainerSpecShapes() {}
+
+  private static Shape file(String kind) {
+    return Shape.of(
+        kind + "ReferenceFileTarget",
+        FileTarget.getDefaultInstance(),
+        ScalarParts.textAlways("Name", "name"),
+        ScalarParts.textAlways("UID", "uid"),
+        ScalarParts.textAlways("GID", "gid"),
+        ScalarParts.numberAlways("Mode", "mode", "fs.FileMode"));
+  }
 
   /** A config without a file target has a runtime target. */
   private static Part runtimeTarget() {
