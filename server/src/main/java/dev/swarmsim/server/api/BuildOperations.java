@@ -39,15 +39,16 @@ final class BuildOperations {
     Map<String, RegistryLogin> logins = RegistryCredentials.forBuild(http);
     var request =
         new BuildRequest(
-            ArchiveUploads.files(http),
-            dockerfile(http),
-            call.parameters("t"),
-            values(call, "buildargs"),
-            values(call, "labels"),
-            call.parameter("target"),
-            http.flag("nocache"),
-            http.flag("pull"),
-            server -> logins.getOrDefault(server.authority(), RegistryLogin.NONE));
+                ArchiveUploads.files(http),
+                dockerfile(http),
+                call.parameters("t"),
+                values(call, "buildargs"),
+                values(call, "labels"),
+                call.parameter("target"),
+                http.flag("nocache"),
+                http.flag("pull"),
+                server -> logins.getOrDefault(server.authority(), RegistryLogin.NONE))
+            .forPlatform(call.parameter("platform"));
     return call.ask(daemon -> daemon.images().build(request))
         .thenApply(
             build ->

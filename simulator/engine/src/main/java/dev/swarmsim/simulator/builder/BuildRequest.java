@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -24,4 +25,13 @@ public record BuildRequest(
     String target,
     boolean noCache,
     boolean pull,
-    Function<RegistryAddress, RegistryLogin> logins) {}
+    Function<RegistryAddress, RegistryLogin> logins) {
+  /** Returns the request with the value of {@code --platform}, which may be empty. */
+  public BuildRequest forPlatform(String platform) {
+    var all = new TreeMap<>(arguments);
+    if (!platform.isEmpty()) {
+      all.putIfAbsent(Platforms.TARGET, Platforms.completed(platform));
+    }
+    return new BuildRequest(context, dockerfile, tags, all, labels, target, noCache, pull, logins);
+  }
+}

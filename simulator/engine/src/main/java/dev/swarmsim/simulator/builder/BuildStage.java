@@ -58,11 +58,15 @@ final class BuildStage {
     return image.equals(Scratch.IMAGE) ? "" : image.id();
   }
 
-  /** Returns the expansion of variables, in which ENV takes precedence over ARG. */
   UnaryOperator<String> expander(Instruction step) {
+    return WordExpander.of(step, variables());
+  }
+
+  /** Returns the variables, of which ENV takes precedence over ARG. */
+  private Map<String, String> variables() {
     var variables = new TreeMap<>(arguments);
     variables.putAll(settings.config().environment());
-    return WordExpander.of(step, variables);
+    return variables;
   }
 
   CompletableFuture<Void> declare(Instruction step, Map<String, String> values) {
@@ -89,8 +93,7 @@ final class BuildStage {
   }
 
   CompletableFuture<Void> copy(Instruction step, CopyInstruction.CopySource source) {
-    var copy =
-        new CopyInstruction(step, step.list().stream().map(expander(step)).toList(), source, image);
+    var copy = new CopyInstruction(step, variables(), source, image);
     return derive(
         NO_OPERATION + copy.description(),
         () -> {
@@ -99,12 +102,14 @@ final class BuildStage {
         });
   }
 
-  CompletableFuture<Void> run(Instruction step) {
+  /** Runs a command. {@code sources} returns what provides the files of each of its mounts. */
+  CompletableFuture<Void> run(
+      Instruction step,
+      List<RunMount> mounts,
+      Function<RunMount, CopyInstruction.CopySource> sources) {
     ImageConfig config = settings.config();
-    List<String> command = step.command(config);
-    if (command.isEmpty()) {
-      throw new BuildException("No command specified");
-    }
+    var run = new RunInstruction(step, config, mounts, sources);
+    List<String> command = run.command();
     var visible = new TreeMap<>(arguments);
     visible.keySet().removeAll(config.environment().keySet());
     List<String> variables = ConfigInstructions.assignments(visible);
@@ -115,23 +120,28 @@ final class BuildStage {
             .clearCommand()
             .clearArgs()
             .addAllArgs(command)
+            .clearMounts()
+            .addAllMounts(run.readOnlyMounts())
             .addAllEnv(variables);
     return derive(
-        prefix + String.join(" ", command),
-        () -> inContainer(id -> execute(process.setHostname(id).build())));
+        prefix + run.description() + String.join(" ", command),
+        () -> inContainer(id -> execute(step, run, process.setHostname(id).build())));
   }
 
-  private CompletableFuture<SortedMap<String, String>> execute(ContainerSpec process) {
+  private CompletableFuture<SortedMap<String, String>> execute(
+      Instruction step, RunInstruction run, ContainerSpec process) {
+    run.notes().forEach(this::note);
     var before = CopyInstruction.CopySource.of(image);
+    SortedMap<String, String> files = run.mountOver(before.files());
     String program = process.getArgs(0);
     if (before.complete()
-        && before.files().keySet().stream()
+        && files.keySet().stream()
             .noneMatch(path -> path.endsWith("/" + FileTrees.name(program)))) {
       throw new BuildException(
           "failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: \"%1$s\": stat %1$s: no such file or directory: unknown"
               .formatted(program));
     }
-    EngineContent.CommandResult result = node.run(process, before.files());
+    EngineContent.CommandResult result = node.run(process, files);
     String line = String.join(" ", process.getArgsList());
     return node.sleep(result.durationNanos())
         .thenApply(
@@ -144,10 +154,13 @@ final class BuildStage {
                               printed.error()
                                   ? "\u001b[91m" + printed.text() + "\n\u001b[0m"
                                   : printed.text() + "\n"));
-              SortedMap<String, String> changes = Layer.difference(before.files(), result.files());
+              SortedMap<String, String> changes = run.changes(before.files(), result.files());
               if (!result.assumed().isEmpty()) {
                 note(Phrase.BUILD_ASSUMED.with(String.join(", ", result.assumed())));
-                changes.putAll(Layer.unknownFiles(image.id() + line));
+                if (step.flags().getOrDefault("network", "").equals("none")) {
+                  note(Phrase.BUILD_NO_NETWORK.with());
+                }
+                changes.putAll(Layer.unknownFiles(image.id() + run.description() + line));
               }
               if (result.exitCode() != 0) {
                 throw new BuildException(
@@ -159,7 +172,12 @@ final class BuildStage {
   }
 
   private void note(String text) {
-    out.accept(" ---> [Note] " + text + "\n");
+    out.accept(noteLine(text));
+  }
+
+  /** Formats a remark about something that is not simulated. */
+  static String noteLine(String text) {
+    return " ---> [Note] " + text + "\n";
   }
 
   /** Prints the lines that Docker prints around an intermediate container. */

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.SignalNames;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.json.Json;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +40,7 @@ public final class ConfigInstructions {
     try {
       for (String line :
           changes.stream().flatMap(String::lines).filter(line -> !line.isBlank()).toList()) {
-        Instruction change = Instruction.parse(line, '\\');
+        Instruction change = Instruction.parse(line, '\\', Collections.emptyIterator());
         var unused = editor.apply(change, WordExpander.of(change, editor.config.environment()));
       }
     } catch (BuildException invalid) {

@@ -9,10 +9,13 @@ import dev.swarmsim.simulator.image.BaseDirectories;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.Layer;
 import dev.swarmsim.simulator.phrase.Phrase;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Computes the files that one COPY or ADD writes (moby, builder/dockerfile/copy.go). */
@@ -43,23 +46,48 @@ final class CopyInstruction {
     }
   }
 
-  /** Selects the files for an instruction whose expanded arguments are {@code words}. */
-  CopyInstruction(Instruction step, List<String> words, CopySource source, Image into) {
+  /** Selects the files for an instruction, whose words and documents may use the variables. */
+  CopyInstruction(Instruction step, Map<String, String> variables, CopySource source, Image into) {
+    UnaryOperator<String> expand = WordExpander.of(step, variables);
+    List<String> words = step.list();
+    if (!step.documents().isEmpty() && Heredoc.isMarker(words.getLast())) {
+      throw new BuildException(step.keyword() + " cannot accept a heredoc as a destination");
+    }
     this.step = step;
     this.source = source;
-    this.destination = words.getLast();
+    this.destination = expand.apply(words.getLast());
     this.target = FileTrees.resolve(into.config().process().getDir(), destination);
     boolean slash = destination.endsWith("/") || FileTrees.name(destination).equals(".");
     this.intoDirectory =
         slash || BaseDirectories.isDirectory(into, Layer.flatten(into.layers()), target);
-    words.subList(0, words.size() - 1).forEach(this::select);
+    words.subList(0, words.size() - 1).stream()
+        .filter(word -> step.documents().isEmpty() || !Heredoc.isMarker(word))
+        .map(expand)
+        .forEach(this::select);
+    for (Heredoc document : step.documents()) {
+      kinds.add("file");
+      put(
+          FileTrees.resolve("/", document.name()),
+          FileContent.of(
+              WordExpander.expand(document, variables).getBytes(StandardCharsets.UTF_8)));
+    }
+    step.flags().forEach(this::noteFlag);
     if (kinds.isEmpty()) {
       throw failed("no source files were specified");
     }
-    if (kinds.size() > 1 && !destination.endsWith("/")) {
+    // BuildKit needs no slash after a directory.
+    if (kinds.size() > 1 && !intoDirectory) {
       throw new BuildException(
           "When using %s with more than one source file, the destination must be a directory and end with a /"
               .formatted(step.keyword()));
+    }
+  }
+
+  private void noteFlag(String name, String value) {
+    if (name.equals("chmod")) {
+      notes.add(Phrase.BUILD_MODE.with(value));
+    } else if (name.equals("checksum") || name.equals("keep-git-dir")) {
+      notes.add(Phrase.BUILD_REMOTE_FLAG.with(name));
     }
   }
 
@@ -75,17 +103,19 @@ final class CopyInstruction {
   /** Returns the line for the history, which is also the cache key. */
   String description() {
     String owner = step.flags().containsKey("chown") ? "--chown=" + step.flags().get("chown") : "";
+    String mode =
+        step.flags().containsKey("chmod") ? "--chmod=" + step.flags().get("chmod") + " " : "";
     return "%s %s%s:%s in %s "
         .formatted(
             step.keyword(),
-            owner,
+            mode + owner,
             kinds.size() > 1 ? "multi" : kinds.getFirst(),
             Image.hex(FileTrees.digest(files)),
             destination);
   }
 
   private void select(String word) {
-    if (word.matches("https?://.*")) {
+    if (word.matches("(https?://|git://|git@).*")) {
       if (step.keyword() == Instruction.Keyword.COPY) {
         throw failed("source can't be a URL for COPY");
       }

@@ -5,7 +5,10 @@ import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +51,8 @@ final class Dockerfile {
                         "LABEL " + key + "=" + value,
                         new TreeMap<>(),
                         quoted(key) + "=" + quoted(value),
-                        '\\')));
+                        '\\',
+                        List.of())));
     checkCount(steps);
     return steps;
   }
@@ -99,27 +103,28 @@ final class Dockerfile {
   }
 
   private static List<Instruction> parse(String text) {
-    List<String> lines = text.lines().map(String::stripTrailing).toList();
+    List<String> lines = text.lines().toList();
     char escape = escape(lines);
     var instructions = new ArrayList<Instruction>();
     var joined = new StringBuilder();
     int first = 0;
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
+    ListIterator<String> unread = lines.listIterator();
+    while (unread.hasNext()) {
+      String line = unread.next().stripTrailing();
       if (line.isEmpty() || line.stripLeading().startsWith("#")) {
         continue;
       }
-      first = joined.isEmpty() ? i + 1 : first;
+      first = joined.isEmpty() ? unread.nextIndex() : first;
       boolean continues = line.charAt(line.length() - 1) == escape;
       joined.append(line, 0, line.length() - (continues ? 1 : 0));
       if (!continues) {
-        instructions.add(instruction(first, joined.toString(), escape));
+        instructions.add(instruction(first, joined.toString(), escape, unread));
         checkCount(instructions);
         joined.setLength(0);
       }
     }
     if (!joined.toString().isBlank()) {
-      instructions.add(instruction(first, joined.toString(), escape));
+      instructions.add(instruction(first, joined.toString(), escape, unread));
     }
     return instructions;
   }
@@ -130,26 +135,35 @@ final class Dockerfile {
     }
   }
 
-  private static Instruction instruction(int line, String text, char escape) {
+  private static Instruction instruction(
+      int line, String text, char escape, Iterator<String> following) {
     if (text.length() > MAX_LINE) {
       throw invalid("dockerfile line greater than max allowed size of " + MAX_LINE);
     }
     try {
-      return Instruction.parse(text, escape);
+      return Instruction.parse(text, escape, following);
     } catch (BuildException malformed) {
       throw invalid("dockerfile parse error line " + line + ": " + malformed.getMessage());
     }
   }
 
+  /** Returns the frontend that {@code # syntax=} names, unless it is Docker's own. */
+  static Optional<String> otherFrontend(BuildRequest request) {
+    return directive(text(request).lines().toList(), "syntax")
+        .filter(name -> !name.matches("(docker\\.io/)?docker/dockerfile(-upstream)?([:@].*)?"));
+  }
+
+  private static Optional<String> directive(List<String> lines, String name) {
+    return lines.stream()
+        .map(line -> DIRECTIVE.matcher(line.stripTrailing()))
+        .takeWhile(Matcher::matches)
+        .filter(directive -> directive.group(1).equalsIgnoreCase(name))
+        .map(directive -> directive.group(2))
+        .findFirst();
+  }
+
   private static char escape(List<String> lines) {
-    String token =
-        lines.stream()
-            .map(DIRECTIVE::matcher)
-            .takeWhile(Matcher::matches)
-            .filter(directive -> directive.group(1).equalsIgnoreCase("escape"))
-            .map(directive -> directive.group(2))
-            .findFirst()
-            .orElse("\\");
+    String token = directive(lines, "escape").orElse("\\");
     if (!token.equals("\\") && !token.equals("`")) {
       throw invalid(
           "failed to parse Dockerfile: invalid escape token '%s' does not match ` or \\"

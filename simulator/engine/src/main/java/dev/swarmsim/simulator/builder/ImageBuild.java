@@ -10,8 +10,10 @@ import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.Scratch;
+import dev.swarmsim.simulator.phrase.Phrase;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,6 +63,10 @@ public final class ImageBuild {
     this.steps = Dockerfile.read(request);
     this.unusedArguments = new TreeSet<>(request.arguments().keySet());
     unusedArguments.removeIf(PROXY.asMatchPredicate());
+    globalArguments.putAll(Platforms.arguments("BUILD", Platforms.NATIVE));
+    globalArguments.putAll(Platforms.arguments("TARGET", targetPlatform()));
+    globalArguments.replaceAll((name, value) -> request.arguments().getOrDefault(name, value));
+    unusedArguments.removeAll(globalArguments.keySet());
     // Clients apply .dockerignore, but always send these two files.
     var files = new TreeMap<>(request.context());
     var ignore = new DockerIgnore(files.getOrDefault(DockerIgnore.PATH, ""));
@@ -70,12 +76,18 @@ public final class ImageBuild {
     this.context = new CopyInstruction.CopySource(files, true, true);
   }
 
+  private String targetPlatform() {
+    return request.arguments().getOrDefault(Platforms.TARGET, Platforms.NATIVE);
+  }
+
   /**
    * Runs the build once and returns the id of the image. A failed step gives a {@link
    * BuildException}.
    */
   public CompletableFuture<String> run(Consumer<ImageProgress> output) {
     progress = output;
+    Dockerfile.otherFrontend(request)
+        .ifPresent(name -> print(BuildStage.noteLine(Phrase.BUILD_FRONTEND.with(name))));
     CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
     for (int i = 0; i < steps.size(); i++) {
       int index = i;
@@ -118,11 +130,10 @@ public final class ImageBuild {
   }
 
   private CompletableFuture<Void> dispatch(Instruction step) {
-    step.requireClassic();
     BuildStage stage = stages.getLast();
     return switch (step.keyword()) {
       case ARG -> stage.declare(step, arguments(step, stage.expander(step)));
-      case RUN -> stage.run(step);
+      case RUN -> runWithMounts(stage, step);
       case ADD, COPY ->
           step.flags().containsKey("from")
               ? copySource(step.flags().get("from"))
@@ -130,6 +141,20 @@ public final class ImageBuild {
               : stage.copy(step, context);
       default -> stage.configure(step);
     };
+  }
+
+  private CompletableFuture<Void> runWithMounts(BuildStage stage, Instruction step) {
+    List<RunMount> mounts = step.mounts(stage.expander(step));
+    var sources = new TreeMap<String, CopyInstruction.CopySource>();
+    CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
+    for (String from : mounts.stream().flatMap(mount -> mount.from().stream()).toList()) {
+      chain =
+          chain
+              .thenCompose(previous -> copySource(from))
+              .thenAccept(image -> sources.put(from, CopyInstruction.CopySource.of(image)));
+    }
+    return chain.thenCompose(
+        pulled -> stage.run(step, mounts, mount -> mount.from().map(sources::get).orElse(context)));
   }
 
   /**
@@ -162,6 +187,12 @@ public final class ImageBuild {
     if (!step.stageName().isEmpty() && stageNames.contains(step.stageName())) {
       throw new BuildException("duplicate name " + step.stageName());
     }
+    String platform =
+        WordExpander.of(step, globalArguments)
+            .apply(step.flags().getOrDefault("platform", targetPlatform()));
+    if (!Platforms.isNative(platform)) {
+      print(BuildStage.noteLine(Phrase.BUILD_PLATFORM.with(platform)));
+    }
     return stageOrImage(name)
         .thenCompose(
             base -> {
@@ -178,7 +209,9 @@ public final class ImageBuild {
     }
     CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
     for (String line : lines) {
-      chain = chain.thenCompose(previous -> dispatch(Instruction.parse(line, '\\')));
+      Iterator<String> rest = line.lines().iterator();
+      String first = rest.hasNext() ? rest.next() : "";
+      chain = chain.thenCompose(previous -> dispatch(Instruction.parse(first, '\\', rest)));
     }
     return chain;
   }

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.scenario.text.Durations;
 import dev.swarmsim.simulator.scenario.text.Suggestions;
 import dev.swarmsim.simulator.scenario.text.TextException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,15 +26,22 @@ import java.util.stream.Stream;
  * One instruction of a Dockerfile.
  *
  * @param text as written, with continuation lines joined
- * @param flags the leading {@code --name=value} options
+ * @param flags the leading {@code --name=value} options; a line for each {@code --mount}
  * @param rest the text after keyword and flags
  * @param escape the Dockerfile's escape character
+ * @param documents its here-documents, in order
  */
 record Instruction(
-    Keyword keyword, String text, SortedMap<String, String> flags, String rest, char escape) {
+    Keyword keyword,
+    String text,
+    SortedMap<String, String> flags,
+    String rest,
+    char escape,
+    List<Heredoc> documents) {
   private static final Pattern FLAG = Pattern.compile("\\G--([^\\s=]+)(?:=(\\S*))?\\s*");
-  private static final List<String> BUILDKIT_FLAGS =
-      List.of("checksum", "chmod", "keep-git-dir", "link", "mount", "network");
+  private static final List<String> SWITCHES = List.of("keep-git-dir", "link");
+  private static final Pattern MODE =
+      Pattern.compile("0*[0-7]{1,4}|([ugoa]*[-+=][rwxXstugo]*,?){1,9}|.*\\$.*");
 
   /** The instructions, each with its flags. */
   enum Keyword {
@@ -65,9 +74,10 @@ record Instruction(
   /**
    * Parses and validates an instruction.
    *
+   * @param following the next lines, of which it consumes its here-documents
    * @throws BuildException with Docker's message, without the line number
    */
-  static Instruction parse(String line, char escape) {
+  static Instruction parse(String line, char escape, Iterator<String> following) {
     String[] parts = line.strip().split("\\s+", 2);
     String name = parts[0].toUpperCase(Locale.ROOT);
     requireOneOf(
@@ -78,19 +88,45 @@ record Instruction(
     int end = 0;
     for (Matcher flag = FLAG.matcher(arguments); flag.find(); end = flag.end()) {
       requireOneOf(flag.group(1), List.of(keyword.flags.split(" ", -1)), "Unknown flag: ");
-      if (flag.group(2) == null && !BUILDKIT_FLAGS.contains(flag.group(1))) {
+      if (flag.group(2) == null && !SWITCHES.contains(flag.group(1))) {
         throw new BuildException("Missing a value on flag: " + flag.group(1));
       }
-      flags.put(
-          flag.group(1), Objects.requireNonNullElse(flag.group(2), "").replaceAll("[\"']", ""));
+      if (flags.containsKey(flag.group(1)) && !flag.group(1).equals("mount")) {
+        throw new BuildException("Duplicate flag specified: " + flag.group(1));
+      }
+      flags.merge(
+          flag.group(1),
+          Objects.requireNonNullElse(flag.group(2), "true").replaceAll("[\"']", ""),
+          (earlier, next) -> earlier + "\n" + next);
     }
     var instruction =
-        new Instruction(keyword, line.strip(), flags, arguments.substring(end), escape);
+        new Instruction(keyword, line.strip(), flags, arguments.substring(end), escape, List.of())
+            .withDocuments(following);
     instruction.validate();
     return instruction;
   }
 
-  private static void requireOneOf(String word, List<String> known, String error) {
+  private Instruction withDocuments(Iterator<String> lines) {
+    boolean allowed =
+        keyword == Keyword.ONBUILD
+            ? rest.matches("(?is)(ADD|COPY|RUN)\\s.*")
+            : keyword == Keyword.ADD || keyword == Keyword.COPY || keyword == Keyword.RUN;
+    if (!allowed || json().isPresent()) {
+      return this;
+    }
+    var all = new ArrayList<Heredoc>();
+    words().forEach(word -> Heredoc.read(word, lines).ifPresent(all::add));
+    if (keyword != Keyword.ONBUILD) {
+      return new Instruction(keyword, text, flags, rest, escape, all);
+    }
+    // A trigger is stored as text, and parsed again by the next build.
+    var trigger = new StringBuilder(rest);
+    all.forEach(
+        document -> trigger.append('\n').append(document.written()).append(document.name()));
+    return new Instruction(keyword, text, flags, trigger.toString(), escape, List.of());
+  }
+
+  static void requireOneOf(String word, List<String> known, String error) {
     if (!known.contains(word)) {
       throw new BuildException(
           error
@@ -102,7 +138,28 @@ record Instruction(
     }
   }
 
+  private void validateFlag(String name, String value) {
+    switch (name) {
+      case "chmod" -> {
+        if (!MODE.matcher(value).matches()) {
+          throw new BuildException(
+              "invalid chmod parameter: '%s'. it should be octal string and between 0 and 07777"
+                  .formatted(value));
+        }
+      }
+      case "keep-git-dir", "link" ->
+          requireOneOf(
+              value.toLowerCase(Locale.ROOT),
+              List.of("false", "true"),
+              "expecting boolean value for flag " + name + ", not: ");
+      case "network" ->
+          requireOneOf(value, List.of("default", "host", "none"), "invalid network mode ");
+      default -> {}
+    }
+  }
+
   private void validate() {
+    flags.forEach(this::validateFlag);
     switch (keyword) {
       case ADD, COPY ->
           require(
@@ -165,15 +222,13 @@ record Instruction(
     }
   }
 
-  /** Rejects the flags that the classic builder parses but does not implement. */
-  void requireClassic() {
-    for (String flag : flags.keySet()) {
-      if (BUILDKIT_FLAGS.contains(flag)) {
-        throw new BuildException(
-            "the --%s option requires BuildKit. Refer to https://docs.docker.com/go/buildkit/ to learn how to build images with BuildKit enabled"
-                .formatted(flag));
-      }
-    }
+  /** Returns the mounts of RUN. */
+  List<RunMount> mounts(UnaryOperator<String> expand) {
+    return flags
+        .getOrDefault("mount", "")
+        .lines()
+        .map(text -> RunMount.parse(text, expand))
+        .toList();
   }
 
   /** Returns the name after {@code FROM image AS}, in lower case; empty for none. */

@@ -30,6 +30,25 @@ final class WordExpander {
     return word -> new WordExpander(word, instruction.escape(), variables).until(END);
   }
 
+  /** Returns the content of a here-document of COPY or ADD, in which quotes are ordinary text. */
+  static String expand(Heredoc document, Map<String, String> variables) {
+    return document.expands()
+        ? new WordExpander(document.content(), '\\', variables).document()
+        : document.content();
+  }
+
+  private String document() {
+    var text = new StringBuilder();
+    while (peek() != END) {
+      if (text.length() > word.length() + MAX_LENGTH) {
+        throw error("its variables exceed 64 KiB, swarmsim's limit");
+      }
+      char next = word.charAt(position++);
+      text.append(next == '"' || next == '\'' ? String.valueOf(next) : part(next, END));
+    }
+    return text.toString();
+  }
+
   private int peek() {
     return position < word.length() ? word.charAt(position) : END;
   }

@@ -7,6 +7,7 @@
  * variables from {@link WordExpander} and files selected by {@link PathPattern} and {@link
  * DockerIgnore}.
  *
- * <p>RUN is left to the node's simulated shell. BuildKit's features are rejected.
+ * <p>RUN is left to the node's simulated shell. {@link RunInstruction} prepares it. Of BuildKit,
+ * the builder has the syntax: {@link Heredoc}, {@link RunMount} and {@link Platforms}.
  */
 package dev.swarmsim.simulator.builder;

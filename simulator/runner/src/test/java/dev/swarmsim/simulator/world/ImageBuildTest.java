@@ -251,7 +251,13 @@ class ImageBuildTest {
           COPY ../a /x            | forbidden path outside the build context
           COPY a Dockerfile /file | the destination must be a directory
           COPY --from=biuld a /   | invalid from flag value biuld
-          COPY --chmod=755 a /    | the --chmod option requires BuildKit
+          COPY --chmod=999 a /    | invalid chmod parameter: '999'
+          RUN <<EOF               | line 2: unterminated heredoc
+          RUN --network=off true  | invalid network mode off
+          RUN --mount=type=cach x | unsupported mount type cach (did you mean cache?)
+          RUN --mount=type=cache x | invalid mount target
+          RUN --mount=src=b,dst=/b x | "/b": not found
+          RUN --mount=dst=/m touch /m/b | returned a non-zero code: 1
           RUN false               | The command '/bin/sh -c false' returned a non-zero code: 1
           EXPOSE abc              | Invalid containerPort: abc
           STOPSIGNAL FOO          | Invalid signal: FOO
@@ -260,6 +266,124 @@ class ImageBuildTest {
     prepare("FROM alpine\n" + instruction, "a", "");
     swarm.refuses("m1", "build -t app .", message);
     assertEquals("", docker("images -q app"));
+  }
+
+  @Test
+  void heredocOfRunIsAScript() {
+    build(
+        """
+        FROM alpine
+        ARG A=1
+        RUN <<EOF
+        # Only the last command decides.
+        false
+
+        echo $A > /out
+        EOF
+        RUN <<EOT bash
+          B=2; echo $A\\$B >> /out
+        EOT
+        RUN cat <<-'ONE' >> /out && cat <<TWO >> /out
+        \t$A
+        \tONE
+        "$((A + 2))"
+        TWO
+        RUN <<EOF
+        #!/bin/sh
+        echo 4 >> /out
+        EOF
+        """);
+    assertEquals("1\n12\n$A\n\"3\"\n4", docker("run app cat /out"));
+    reportsFailure("RUN <<EOF\nset -e\nfalse\ntrue\nEOF");
+    reportsFailure("RUN <<EOF sh\nexit 1\nEOF");
+  }
+
+  private void reportsFailure(String instruction) {
+    swarm.refuses("m1", "build - <<< 'FROM alpine\n" + instruction + "'", "non-zero code: 1");
+  }
+
+  @Test
+  void heredocOfCopyIsAFile() {
+    build(
+        """
+        FROM alpine
+        ENV A=1
+        COPY <<a <<"b" /d/
+        # '$A' \\$A ä\s
+        a
+        $A
+        b
+        COPY <<EOF /c
+        c
+        EOF
+        """);
+    assertEquals("# '1' $A ä \n$A\nc", docker("run app cat /d/a /d/b /c"));
+  }
+
+  @Test
+  void triggerKeepsItsHeredoc() {
+    build("FROM alpine\nONBUILD RUN <<EOF\necho $((1 + 1))nd\nEOF");
+    swarm.shows("m1", "build - <<< 'FROM app'", "2nd\n");
+  }
+
+  @Test
+  void mountedFilesAreReadButStayOutOfTheImage() {
+    build(
+        """
+        FROM alpine AS one
+        RUN echo stage > /s
+        FROM alpine
+        RUN mkdir /cache && echo kept > /cache/old
+        RUN --mount=source=a,target=/in/a --mount=from=one,target=/one \\
+            --mount=type=cache,target=/cache test ! -e /cache/old && cat /in/a /one/s > /cache/new && cp /cache/new /out
+        """,
+        "a",
+        "context\n");
+    assertEquals(
+        "context\nstage\nold", docker("run app sh -c 'cat /out; ls /cache; ! ls /in/a /one'"));
+  }
+
+  @Test
+  void changeOfABoundFileInvalidatesTheCache() {
+    String file =
+        "FROM alpine AS one\nRUN echo %s > /s\nFROM alpine\nRUN --mount=from=one,dst=/m cp /m/s /s";
+    build(file.formatted("1"));
+    docker("build -t app - <<< '" + file.formatted("2") + "'");
+    assertEquals("2", docker("run app cat /s"));
+  }
+
+  @Test
+  void platformArgumentsAreSet() {
+    prepare(
+        """
+        FROM --platform=$BUILDPLATFORM alpine
+        ARG TARGETARCH BUILDOS
+        RUN echo $BUILDOS-$TARGETARCH.
+        """);
+    swarm.shows("m1", "build .", "linux-amd64.");
+    swarm.shows("m1", "build --platform linux/arm/v7 .", "linux-arm.");
+  }
+
+  @Test
+  void whatIsNotSimulatedGetsANote() {
+    prepare(
+        """
+        # syntax=example/frontend
+        FROM --platform=linux/arm64 alpine
+        COPY --link --chmod=755 a Dockerfile .
+        RUN --network=none --mount=type=secret,id=key --mount=type=cache,target=/c make
+        """,
+        "a",
+        "");
+    swarm.shows(
+        "m1",
+        "build .",
+        "frontend example/frontend",
+        "in place of linux/arm64",
+        "--chmod=755 has no effect",
+        "secret key is not mounted",
+        "written to /c is dropped",
+        "works with --network=none");
   }
 
   @Test

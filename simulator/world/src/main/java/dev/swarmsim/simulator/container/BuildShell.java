@@ -34,7 +34,7 @@ public final class BuildShell {
             List.of(),
             StandardInput.NONE,
             false,
-            MountTable.NONE,
+            MountTable.of(process),
             FileTrees.resolve("/", process.getDir()),
             1);
     return CommandModel.script(process.getArgsList())

@@ -52,6 +52,9 @@ final class BuildCommand extends Subcommand {
   @Option(names = "--target", paramLabel = "STAGE", description = "The last stage to build.")
   private String target = "";
 
+  @Option(names = "--platform", paramLabel = "OS/ARCH", description = "Value of TARGETPLATFORM.")
+  private String platform = "";
+
   @Option(names = "--no-cache", description = "Runs every instruction again.")
   private boolean noCache;
 
@@ -105,15 +108,16 @@ final class BuildCommand extends Subcommand {
             .images()
             .build(
                 new BuildRequest(
-                    files,
-                    file.isEmpty() ? "Dockerfile" : ADDED,
-                    List.copyOf(tags),
-                    SpecEdits.labels(values),
-                    SpecEdits.labels(labels),
-                    target,
-                    noCache,
-                    pull,
-                    context::login));
+                        files,
+                        file.isEmpty() ? "Dockerfile" : ADDED,
+                        List.copyOf(tags),
+                        SpecEdits.labels(values),
+                        SpecEdits.labels(labels),
+                        target,
+                        noCache,
+                        pull,
+                        context::login)
+                    .forPlatform(platform));
     context.whenInterrupted(build::cancel);
     return build
         .run(progress)

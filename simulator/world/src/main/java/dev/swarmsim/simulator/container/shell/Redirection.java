@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container.shell;
 
 /**
- * A redirection of standard output or standard error.
+ * A redirection of standard output or standard error, or a here-document.
  *
- * @param file the file name; ignored unless the kind is a file
+ * @param file the file name, or the text of a here-document
  */
 record Redirection(boolean ofErrors, Kind kind, Word file) {
   /** Type of destination. */
@@ -11,6 +11,7 @@ record Redirection(boolean ofErrors, Kind kind, Word file) {
     STDOUT,
     STDERR,
     FILE,
-    FILE_APPENDED
+    FILE_APPENDED,
+    HERE_DOCUMENT
   }
 }

@@ -68,11 +68,16 @@ final class ShellOutput {
       List<Redirection> redirections, Expansion expansion, Supplier<ControlFlow> command) {
     Consumer<String> out = stdout;
     Consumer<String> err = stderr;
+    Supplier<ControlFlow> redirected = command;
     for (Redirection redirection : redirections) {
       Consumer<String> target =
           switch (redirection.kind()) {
             case STDOUT -> out;
             case STDERR -> err;
+            case HERE_DOCUMENT -> {
+              redirected = () -> withInput(redirection.file(), expansion, command);
+              yield out;
+            }
             case FILE -> open(FileChange.Kind.WRITE, expansion.text(redirection.file()));
             case FILE_APPENDED -> open(FileChange.Kind.APPEND, expansion.text(redirection.file()));
           };
@@ -82,7 +87,14 @@ final class ShellOutput {
         out = target;
       }
     }
-    return with(out, err, command);
+    return with(out, err, redirected);
+  }
+
+  private ControlFlow withInput(Word document, Expansion expansion, Supplier<ControlFlow> command) {
+    var text = new StringBuilder();
+    return shell.ifNext(
+        expansion.expandWhole(document, text::append),
+        () -> shell.stdin().piped(text.toString(), command));
   }
 
   private Consumer<String> open(FileChange.Kind kind, String name) {

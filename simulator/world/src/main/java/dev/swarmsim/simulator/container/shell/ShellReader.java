@@ -25,7 +25,7 @@ public final class ShellReader {
   /**
    * Parses a script.
    *
-   * @throws IllegalArgumentException if it is malformed or uses input redirection, background
+   * @throws IllegalArgumentException if it is malformed or uses input from a file, background
    *     commands, functions or {@code case}
    */
   public static Script read(String text) {
@@ -185,6 +185,10 @@ public final class ShellReader {
   }
 
   private boolean acceptRedirection(List<Redirection> all) {
+    if (in.accept("<<")) {
+      all.add(new Redirection(false, Redirection.Kind.HERE_DOCUMENT, in.hereDocument()));
+      return true;
+    }
     Matcher found = in.here(REDIRECTION);
     if (!found.lookingAt()) {
       return false;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +17,14 @@ final class WordReader {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*|[1-9?$@*#]");
 
-  private final String text;
+  private static final Pattern TERMINATOR = Pattern.compile("(-?)[ \\t]*([^\\s;&|()<>]+)");
+  private static final Pattern LINE_END = Pattern.compile("(?<!\\\\)\n");
+  private static final int MAX_DOCUMENTS = 100;
+
+  /** The script without the here-documents that have been read. */
+  private String text;
+
+  private int documents;
   private int at;
   private int depth;
 
@@ -120,6 +128,29 @@ final class WordReader {
     return new Word(parts);
   }
 
+  /** Reads the rest of a {@code <<} operator, and takes its document from the following lines. */
+  Word hereDocument() {
+    Matcher terminator = here(TERMINATOR);
+    if (!terminator.lookingAt() || ++documents > MAX_DOCUMENTS) {
+      throw syntaxError();
+    }
+    at = terminator.end();
+    String name = terminator.group(2).replaceAll("[\"'\\\\]", "");
+    Matcher lineEnd = here(LINE_END);
+    int start = checked(lineEnd.find() ? lineEnd.end() : -1);
+    String tabs = terminator.group(1).isEmpty() ? "" : "\t*+";
+    Matcher last = Pattern.compile("(?md)^" + tabs + Pattern.quote(name) + "$\n?").matcher(text);
+    int end = checked(last.find(start) ? last.start() : -1);
+    String document = text.substring(start, end).replaceAll("(?md)^" + tabs, "");
+    text = text.substring(0, start) + text.substring(last.end());
+    if (!name.equals(terminator.group(2))) {
+      return Word.literal(document);
+    }
+    var reader = new WordReader(document);
+    reader.depth = depth;
+    return new Word(reader.nested(() -> reader.expandable("\\$`\n", reader::atEnd)));
+  }
+
   private int checked(int place) {
     if (place < 0) {
       throw new IncompleteScriptException(text);
@@ -135,10 +166,18 @@ final class WordReader {
   }
 
   private List<Word.Part> quoted() {
+    at++;
+    List<Word.Part> parts =
+        expandable("\\\"$`\n", () -> text.charAt(checked(atEnd() ? -1 : at)) == '"');
+    at++;
+    return parts;
+  }
+
+  /** Reads text with substitutions, in which a backslash escapes only some characters. */
+  private List<Word.Part> expandable(String escapable, BooleanSupplier ended) {
     List<Word.Part> parts = new ArrayList<>();
     var plain = new StringBuilder();
-    at++;
-    while (checked(at < text.length() ? at : -1) >= 0 && text.charAt(at) != '"') {
+    while (!ended.getAsBoolean()) {
       char next = text.charAt(at);
       if (next == '$') {
         flush(plain, parts);
@@ -147,13 +186,14 @@ final class WordReader {
         throw syntaxError();
       } else {
         boolean escaped =
-            next == '\\' && at + 1 < text.length() && "\\\"$`".indexOf(text.charAt(at + 1)) >= 0;
+            next == '\\' && at + 1 < text.length() && escapable.indexOf(text.charAt(at + 1)) >= 0;
         at += escaped ? 1 : 0;
-        plain.append(text.charAt(at));
+        if (!escaped || text.charAt(at) != '\n') {
+          plain.append(text.charAt(at));
+        }
         at++;
       }
     }
-    at++;
     parts.add(new Word.Literal(plain.toString()));
     return parts;
   }
