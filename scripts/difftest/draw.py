@@ -3,7 +3,6 @@
 In a table, a dict is an object of which some fields are drawn, `Field` is a choice of values, and
 `Items` is a list. Anything else is itself.
 """
-import math
 import random
 
 
@@ -39,15 +38,32 @@ class Draw(random.Random):
     def __init__(self, seed):
         super().__init__(seed)
         self.wrong_chance = self.choice([0, 0, 0.1, 0.25])
-        self.wrong_left = math.inf
+        self.wrong_at = None
 
     def chance(self, probability):
         return self.random() < probability
 
+    def goes_wrong(self, field):
+        if self.wrong_at is None:
+            return self.chance(self.wrong_chance)
+        self.wrong_at -= len(field.wrong)
+        return -len(field.wrong) <= self.wrong_at < 0
+
+    def with_one_wrong(self, table, probability):
+        """Draws a value with at most one wrong part. Each wrong value of its fields is equally likely."""
+        where, wrong = self.random(), self.chance(probability)
+        start, self.wrong_at = self.getstate(), -1
+        value = self.value(table)
+        if wrong:
+            self.wrong_at = int(where * (-1 - self.wrong_at))
+            self.setstate(start)
+            value = self.value(table)
+        self.wrong_at = None
+        return value
+
     def value(self, table):
         if isinstance(table, Field):
-            wrong = table.wrong and (not table.valid or self.wrong_left > 0 and self.chance(self.wrong_chance))
-            self.wrong_left -= bool(wrong)
+            wrong = table.wrong and (not table.valid or self.goes_wrong(table))
             return self.value(self.choice(table.wrong if wrong else table.valid))
         if isinstance(table, Items):
             return [self.value(table.item) for _ in range(self.randint(1, table.most))]

@@ -42,7 +42,7 @@ MOUNT = Field(
      "TmpfsOptions": {"SizeBytes": Field(MIB, 0), "Mode": Field(0o700, 0o1777, wrong=[-1])}})
 CONTAINER = {
     "Image": always("$IMAGE", wrong=["", "BusyBox", "a b", "busybox:", "$IMAGE@sha256:12"]),
-    "Command": always(["sleep"]), "Args": always(["1000"], ["2000"]),
+    "Command": always(["sleep"], wrong=[["nosuch"], ["/tmp"], "sleep"]), "Args": always(["1000"], ["2000"]),
     "StopGracePeriod": always(100 * MS, 100 * MS, 0, wrong=["1s"]),
     "Labels": Field(LABELS, wrong=exactly({"com.docker.swarm.task": "mine"})),
     "Hostname": Field("web", "{{.Service.Name}}-{{.Task.Slot}}", "{{.Node.Hostname}}", "", wrong=["{{.Nothing}}", "{{", "h" * 65, "a_b c"]),
@@ -128,8 +128,7 @@ LISTED = [
 
 
 def generate(draw):
-    draw.wrong_left = 1  # Of several errors in one request, swarmsim may report another one first.
-    spec = draw.value(SPEC)
+    spec = draw.with_one_wrong(SPEC, 0.6)  # Of several errors in one request, swarmsim may report another one first.
     updates = []
     for _ in range(draw.choice([0, 0, 1, 1, 2])):
         if draw.chance(0.25):
@@ -137,8 +136,8 @@ def generate(draw):
             continue
         # One field changes, or is left out; the others stay as they are.
         table, path = draw.choice([(SPEC, []), (TASK, ["TaskTemplate"]), (CONTAINER, ["TaskTemplate", "ContainerSpec"])])
-        key = draw.choice([key for key in table if key not in ("TaskTemplate", "ContainerSpec", "Command")])
-        updates.append({"set": [*path, key], "to": draw.value(table[key]), "from inspect": draw.chance(0.5)})
+        key = draw.choice([key for key in table if key not in ("TaskTemplate", "ContainerSpec")])
+        updates.append({"set": [*path, key], "to": draw.with_one_wrong(table[key], 0.3), "from inspect": draw.chance(0.5)})
     return {"spec": spec, "updates": updates}
 
 
@@ -201,6 +200,20 @@ def inspected(swarm, path):
     return service
 
 
+def first_task(swarm, tasks):
+    """Returns the running task of the lowest slot and its container, without what depends on the node or on timing."""
+    running = [task for task in tasks if task["Status"]["State"] == "running"]
+    if not running:
+        return {}
+    task = min(running, key=lambda one: one.get("Slot", 0))
+    engine = swarm.engines[[info["Swarm"]["NodeID"] for info in swarm.infos].index(task["NodeID"])]
+    container = engine.get(f"/containers/{task['Status']['ContainerStatus']['ContainerID']}/json")
+    config = container["Config"]
+    config["Hostname"] = re.sub("^[0-9a-f]{12}$", "<id>", config["Hostname"]).replace(engine.get("/info")["Name"], "<node>")
+    return {"Spec": task["Spec"], "Message": task["Status"]["Message"], "Config": config, "HostConfig": container["HostConfig"],
+            "Networks": [(one["Network"]["Spec"], len(one.get("Addresses", []))) for one in task.get("NetworksAttachments", [])]}
+
+
 def observe(swarm, case):
     case = create_what_it_names(swarm, case)
     if any("Placement" in update.get("set", []) for update in case.get("updates", [])):
@@ -223,6 +236,7 @@ def observe(swarm, case):
                               for task in new if task["Status"].get("Err")}),
             "running": len(running),
             "kept": len(running & ran),
+            "task": {} if known else first_task(swarm, tasks),
         }
         ran = running
         known.update(task["ID"] for task in tasks)

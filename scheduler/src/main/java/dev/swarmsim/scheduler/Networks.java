@@ -89,7 +89,7 @@ public final class Networks {
             ids,
             NetworkSpec.newBuilder()
                 .setAnnotations(Annotations.newBuilder().setName("ingress"))
-                .setDriver(Driver.newBuilder().setName(OVERLAY))
+                .setDriver(Driver.getDefaultInstance())
                 .setIpam(IpamOptions.newBuilder().setDriver(Driver.getDefaultInstance()))
                 .setIngress(true)),
         predefined(ids, "bridge"),

@@ -154,4 +154,32 @@ class SpecsApiTest {
   void volumeLabelMustBeAString() {
     assertEquals(400, post("/volumes/create", "{'Labels':{'copies':2}}").statusCode());
   }
+
+  @Test
+  void reservationOfANamedResourceFindsNoNode() {
+    post(
+        "/services/create",
+        spec(
+            null,
+            "'Resources':{'Reservations':{'GenericResources':[{'NamedResourceSpec':{'Kind':'gpu','Value':'a'}}]}}",
+            null));
+    swarm.pass(5);
+
+    assertTrue(swarm.get("m1", "/tasks").body().contains("insufficient resources on 1 node"));
+  }
+
+  @Test
+  void slotOfAGlobalTaskIsItsNodeInATemplate() {
+    swarm.type("m1", "service create -d --name web --mode global -e SLOT={{.Task.Slot}} nginx");
+    swarm.pass(20);
+    var task = (Map<?, ?>) ((List<?>) Json.parse(swarm.get("m1", "/tasks").body())).getFirst();
+
+    String name = "web." + task.get("NodeID") + "." + task.get("ID");
+
+    assertTrue(
+        swarm
+            .get("m1", "/containers/" + name + "/json")
+            .body()
+            .contains("SLOT=" + task.get("NodeID")));
+  }
 }

@@ -52,7 +52,11 @@ public final class AvailableResources {
     return (requested.getNanoCpus() == 0 || requested.getNanoCpus() <= nanoCpus)
         && (requested.getMemoryBytes() == 0 || requested.getMemoryBytes() <= memoryBytes)
         && requested.getGenericList().stream()
-            .allMatch(request -> request.getCount() <= generic(request.getKind()));
+            // SwarmKit accepts a reservation by name, but finds no node for it.
+            .allMatch(
+                request ->
+                    request.getName().isEmpty()
+                        && request.getCount() <= generic(request.getKind()));
   }
 
   /**

@@ -63,10 +63,10 @@ final class ServiceShapes {
         UpdateConfig.getDefaultInstance(),
         ScalarParts.numberAlways("Parallelism", "parallelism", "uint64"),
         ScalarParts.number("Delay", "delay", "time.Duration"),
-        EnumParts.word("FailureAction", "failure_action", "unrecognized update  failure action %s"),
+        EnumParts.word("FailureAction", "failure_action", "unrecognized update failure action %s"),
         ScalarParts.numberIfSet("Monitor", "monitor", "time.Duration"),
         ScalarParts.fractionAlways("MaxFailureRatio", "max_failure_ratio"),
-        EnumParts.word("Order", "order", "unrecognized update  order %s"));
+        EnumParts.word("Order", "order", "unrecognized update order %s"));
   }
 
   /** Omits an update status whose state is unknown. */

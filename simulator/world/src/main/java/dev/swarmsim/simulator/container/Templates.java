@@ -46,8 +46,11 @@ final class Templates {
    * no slot.
    */
   static String name(Task task) {
-    String slot = task.getSlot() == 0 ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
-    return task.getServiceAnnotations().getName() + "." + slot + "." + task.getId();
+    return task.getServiceAnnotations().getName() + "." + slot(task) + "." + task.getId();
+  }
+
+  private static String slot(Task task) {
+    return task.getSlot() == 0 ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
   }
 
   private Task filled() {
@@ -120,12 +123,6 @@ final class Templates {
             "Task",
             new Struct(
                 "struct { ID string; Name string; Slot string }",
-                Map.of(
-                    "ID",
-                    task.getId(),
-                    "Name",
-                    name(task),
-                    "Slot",
-                    Long.toUnsignedString(task.getSlot())))));
+                Map.of("ID", task.getId(), "Name", name(task), "Slot", slot(task)))));
   }
 }
