@@ -4,6 +4,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.ContainerBackend;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
+import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -55,12 +56,14 @@ final class ContainerLifecycleOperations {
             "/containers/{}",
             done(
                 (call, engine) ->
-                    engine
-                        .lifecycle()
-                        .remove(
-                            call.argument(),
-                            call.request().flag("force"),
-                            call.request().flag("v"))));
+                    call.request().flag("link")
+                        ? engine.lifecycle().unlink(call.argument())
+                        : engine
+                            .lifecycle()
+                            .remove(
+                                call.argument(),
+                                call.request().flag("force"),
+                                call.request().flag("v"))));
   }
 
   /** Wraps an operation that responds with 204 on completion. */
@@ -73,7 +76,7 @@ final class ContainerLifecycleOperations {
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
-    Object body = call.body();
+    Object body = ContainerCreateJson.ofVersion(call.body(), call.version()::atLeast);
     return call.await(
             daemon ->
                 daemon

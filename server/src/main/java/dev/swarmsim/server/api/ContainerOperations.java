@@ -6,6 +6,8 @@ import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.json.ContainerJson;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,19 +28,23 @@ final class ContainerOperations {
     return call.node()
         .world()
         .submit(
-            stage ->
-                Responses.ok(
-                    call.node().daemon(stage).containers().list(filter, all, limit(call)).stream()
-                        .map(
-                            container ->
-                                call.request().flag("size")
-                                    ? listedWithSize(
-                                        container, call.node().daemon(stage), stage.nowNanos())
-                                    : ContainerJson.listed(
-                                        container,
-                                        call.node().daemon(stage).containers().image(container),
-                                        stage.nowNanos()))
-                        .toList()));
+            stage -> {
+              Dockerd daemon = call.node().daemon(stage);
+              Map<String, List<String>> linkNames = daemon.containers().linkNames();
+              var listed = new ArrayList<Object>();
+              for (Container container : daemon.containers().list(filter, all, limit(call))) {
+                Map<String, Object> json =
+                    call.request().flag("size")
+                        ? listedWithSize(container, daemon, stage.nowNanos())
+                        : ContainerJson.listed(
+                            container, daemon.containers().image(container), stage.nowNanos());
+                var names = new ArrayList<>(List.of("/" + container.name()));
+                names.addAll(linkNames.getOrDefault(container.name(), List.of()));
+                json.put("Names", names);
+                listed.add(json);
+              }
+              return Responses.ok(listed);
+            });
   }
 
   /** Returns the summary of a container with its sizes. A list omits a size of 0. */
@@ -68,8 +74,7 @@ final class ContainerOperations {
     return call.ask(
         daemon -> {
           Container container = daemon.containers().find(call.argument());
-          Map<String, Object> json =
-              ContainerJson.inspected(container, daemon.containers().image(container));
+          Map<String, Object> json = daemon.containers().inspect(container.id());
           if (call.request().flag("size")) {
             addSize(json, container, daemon.diskUsage());
           }

@@ -1,17 +1,23 @@
 package dev.swarmsim.server.api;
 
+import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.Typing;
+import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.json.JsonView;
 import dev.swarmsim.simulator.json.ProcessTable;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -68,12 +74,26 @@ final class ContainerViewOperations {
   }
 
   private static CompletableFuture<HttpResponse> resize(EngineCall call) {
+    requireSize(call);
     return call.node()
         .ask(
             engine -> {
-              var unused = engine.lifecycle().find(call.argument());
+              Container container = engine.lifecycle().find(call.argument());
+              if (!container.state().alive()) {
+                throw ContainerRefusals.notRunning(container);
+              }
               return Responses.done();
             });
+  }
+
+  /** Validates the size of a terminal. */
+  static void requireSize(EngineCall call) {
+    for (String side : List.of("h", "w")) {
+      if (!call.parameter(side).matches("[-+]?\\d{1,18}")) {
+        throw new ApiException(
+            400, "strconv.Atoi: parsing \"%s\": invalid syntax".formatted(call.parameter(side)));
+      }
+    }
   }
 
   // ---- Statistics
@@ -143,40 +163,68 @@ final class ContainerViewOperations {
   // ---- Input and output
 
   /** Attaches to the output and the standard input of a container. */
-  private static HttpResponse typed(EngineCall call, Container container) {
-    boolean terminal = container.task().getSpec().getContainer().getTty();
-    return LogStream.hijacked(
-        call,
-        terminal,
-        outlet ->
-            Responses.ignore(
-                call.node()
-                    .ask(
-                        engine -> {
-                          var reader =
-                              new StreamReader(
-                                  outlet,
-                                  terminal,
-                                  call.request().flag("stdout"),
-                                  call.request().flag("stderr"));
-                          Typing typing = engine.lifecycle().attach(container.id(), reader);
-                          outlet.onInput(new TypedInput(outlet, reader, typing::type, typing::end));
-                          return typing;
-                        })));
+  private static Typing listen(
+      EngineCall call, Engine engine, String id, String keys, HttpResponse.BodyWriter outlet) {
+    JsonView config = ContainerSettings.of(engine.lifecycle().find(id)).config();
+    boolean terminal = config.flag("Tty");
+    var reader =
+        new StreamReader(
+            outlet, terminal, call.request().flag("stdout"), call.request().flag("stderr"));
+    if (call.request().flag("logs")) {
+      engine
+          .logEntries(id)
+          .forEach(entry -> reader.printed(entry.text(terminal), entry.line().error()));
+    }
+    Typing typing = engine.lifecycle().attach(id, reader);
+    // Otherwise the end of the input only detaches the client.
+    boolean closes = config.flag("StdinOnce") && !terminal;
+    outlet.onInput(
+        new TypedInput(
+            outlet,
+            reader,
+            typing::type,
+            closes ? typing::end : outlet::end,
+            Optional.of(new DetachKeys(keys)).filter(unused -> terminal)));
+    return typing;
   }
 
   /** Streams the output of a container over a hijacked connection. */
   private static CompletableFuture<HttpResponse> attach(EngineCall call) {
+    String given = call.parameter("detachKeys");
+    String keys =
+        DetachKeys.parse(given)
+            .orElseThrow(
+                () -> new ApiException(400, "Invalid detach keys (%s) provided".formatted(given)));
     return call.node()
         .ask(
             engine -> {
               Container container = engine.lifecycle().find(call.argument());
-              boolean reads = container.task().getSpec().getContainer().getOpenStdin();
-              if (call.request().flag("stdin") && reads) {
-                return typed(call, container);
+              requireAttachable(container, call.argument());
+              ContainerSpec spec = container.task().getSpec().getContainer();
+              if (call.request().flag("stdin")
+                  && call.request().flag("stream")
+                  && spec.getOpenStdin()) {
+                return LogStream.hijacked(
+                    call,
+                    spec.getTty(),
+                    outlet ->
+                        Responses.ignore(
+                            call.node()
+                                .ask(now -> listen(call, now, container.id(), keys, outlet))));
               }
               engine.lifecycle().reportAttach(container.id());
               return LogStream.attached(call, container, engine.logs(container.id()).size());
             });
+  }
+
+  private static void requireAttachable(Container container, String reference) {
+    if (container.state() == Container.State.PAUSED) {
+      throw new ApiException(
+          409, "container %s is paused, unpause the container before attach".formatted(reference));
+    } else if (container.state() == Container.State.RESTARTING) {
+      throw new ApiException(
+          409,
+          "container %s is restarting, wait until the container is running".formatted(reference));
+    }
   }
 }

@@ -1,23 +1,32 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.Exec;
+import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.json.ContainerJson;
+import dev.swarmsim.simulator.json.ExecJson;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
-import java.util.List;
+import dev.swarmsim.simulator.json.JsonView;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Creates, starts, inspects and resizes exec instances. */
 final class ExecOperations {
   private static final int BAD_REQUEST = 400;
   private static final int CREATED = 201;
+  private static final int SERVER_ERROR = 500;
 
   private ExecOperations() {}
 
@@ -29,95 +38,138 @@ final class ExecOperations {
         .add("POST", "/exec/{}/resize", ExecOperations::resize);
   }
 
-  private static Map<?, ?> body(EngineCall call) {
-    if (call.body() instanceof Map<?, ?> body) {
-      return body;
-    }
-    throw new ApiException(BAD_REQUEST, "invalid JSON: expected an object");
-  }
-
-  private static boolean flag(Map<?, ?> body, String name) {
-    return Boolean.TRUE.equals(body.get(name));
-  }
-
-  private static List<String> words(Object value) {
-    return switch (value) {
-      case List<?> list -> list.stream().map(item -> Objects.toString(item, "")).toList();
-      case String word -> List.of(word);
-      case null, default -> List.of();
-    };
-  }
-
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
-    Map<?, ?> body = body(call);
-    List<String> command = words(body.get("Cmd"));
-    if (command.isEmpty()) {
+    JsonView body = ExecJson.create(call.body());
+    if (body.texts("Cmd").isEmpty()) {
       throw new ApiException(BAD_REQUEST, "No exec command specified");
     }
     var plan =
         new ExecPlan(
-            command,
-            words(body.get("Env")),
-            flag(body, "Tty"),
-            flag(body, "AttachStdin"),
-            flag(body, "AttachStdout"),
-            flag(body, "AttachStderr"),
-            body.get("User") instanceof String user ? user : "",
-            flag(body, "Privileged"));
+            body.texts("Cmd"),
+            body.texts("Env"),
+            body.flag("Tty"),
+            body.flag("AttachStdin"),
+            body.flag("AttachStdout"),
+            body.flag("AttachStderr"),
+            body.text("User"),
+            body.flag("Privileged"));
+    String keys =
+        DetachKeys.parse(body.text("DetachKeys"))
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        SERVER_ERROR,
+                        "Invalid escape keys (%s) provided".formatted(body.text("DetachKeys"))));
+    var options = new ExecOptions(body.text("WorkingDir"), keys);
     return call.node()
-        .await(engine -> engine.execs().create(call.argument(), plan))
+        .await(engine -> engine.execs().create(call.argument(), plan, options))
         .thenApply(id -> HttpResponse.json(CREATED, Json.compact(Map.of("Id", id))));
   }
 
   private static CompletableFuture<HttpResponse> start(EngineCall call) {
-    boolean detached = !call.request().body().isBlank() && flag(body(call), "Detach");
-    if (detached) {
+    JsonView body = ExecJson.start(call.request().body().isBlank() ? Map.of() : call.body());
+    if (body.flag("Detach")) {
       return call.node()
-          .await(engine -> engine.execs().start(call.argument(), ExecReader.DISCARD))
+          .await(engine -> detached(engine.execs(), call.argument()))
           .thenApply(begun -> Responses.done());
     }
+    // As in Docker, this request decides on the framing, not the one that created the exec.
+    boolean raw = body.flag("Tty");
     return call.node()
         .ask(
             engine -> {
               Exec exec = engine.execs().find(call.argument());
-              if (exec.pid() > 0) {
-                throw ContainerRefusals.execBegun(exec.id(), exec.exitCode().isPresent());
-              }
-              return attached(call, exec);
+              requireRunning(engine.lifecycle().find(exec.container()));
+              return LogStream.hijacked(
+                  call,
+                  raw,
+                  outlet ->
+                      Responses.ignore(
+                          call.node().await(now -> begin(now.execs(), exec, outlet, raw))));
             });
   }
 
-  /** Streams the output, over a hijacked connection if the client requests one. */
-  private static HttpResponse attached(EngineCall call, Exec exec) {
-    return LogStream.hijacked(
-        call,
-        exec.plan().terminal(),
-        outlet ->
-            Responses.ignore(call.node().await(engine -> begin(engine.execs(), exec, outlet))));
+  private static void requireRunning(Container container) {
+    if (container.state() == Container.State.PAUSED) {
+      throw ContainerRefusals.entersPaused(container.id());
+    } else if (container.state() == Container.State.RESTARTING) {
+      throw ContainerRefusals.entersRestarting(container);
+    } else if (!container.state().alive()) {
+      throw new ApiException(
+          SERVER_ERROR,
+          "Container %s is not running: %s"
+              .formatted(
+                  container.id(), ContainerJson.status(container, container.endedAtNanos())));
+    }
+  }
+
+  /** Starts an exec without a client; fails if its process cannot start. */
+  private static CompletableFuture<Void> detached(EngineExecs execs, String id) {
+    var started = new CompletableFuture<Void>();
+    return execs
+        .start(
+            id,
+            new ExecReader() {
+              @Override
+              public void printed(String text, boolean error) {}
+
+              @Override
+              public void notStarted(EngineException error, int exitCode) {
+                started.completeExceptionally(error);
+              }
+
+              @Override
+              public void ended(int exitCode) {}
+            })
+        .thenCompose(
+            done -> {
+              started.complete(null);
+              return started;
+            });
   }
 
   private static CompletableFuture<Void> begin(
-      EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet) {
+      EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet, boolean raw) {
     ExecPlan plan = exec.plan();
-    var reader = new StreamReader(outlet, plan.terminal(), plan.output(), plan.errors());
+    var reader = new StreamReader(outlet, raw, plan.output(), plan.errors());
     return execs
         .start(exec.id(), reader)
         .whenComplete(
             (begun, failure) -> {
-              if (failure != null) {
+              if (failure == null) {
+                listen(execs, exec, outlet, reader);
+              } else if ((failure instanceof CompletionException ? failure.getCause() : failure)
+                  instanceof EngineException error) {
+                reader.notStarted(error, 0);
+              } else {
                 outlet.end();
-              } else if (plan.input()) {
-                // The process can receive input only after it has started.
-                listen(execs, exec.id(), outlet, reader);
               }
             });
   }
 
+  /** Forwards input to a process that has started. The end of the input does not close a TTY. */
   private static void listen(
-      EngineExecs execs, String id, HttpResponse.BodyWriter outlet, ExecReader reader) {
-    outlet.onClose(() -> execs.endInput(id));
+      EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet, ExecReader reader) {
+    ExecPlan plan = exec.plan();
+    if (!plan.input()) {
+      if (!plan.output() && !plan.errors()) {
+        outlet.end();
+      }
+      return;
+    }
+    String id = exec.id();
+    Runnable end = plan.terminal() ? outlet::end : () -> execs.endInput(id);
+    if (!plan.terminal()) {
+      outlet.onClose(end);
+    }
     outlet.onInput(
-        new TypedInput(outlet, reader, text -> execs.type(id, text), () -> execs.endInput(id)));
+        new TypedInput(
+            outlet,
+            reader,
+            text -> execs.type(id, text),
+            end,
+            Optional.of(new DetachKeys(execs.options(id).detachKeys()))
+                .filter(keys -> plan.terminal())));
   }
 
   /** Returns the user of the exec, which defaults to the container's user. */
@@ -157,7 +209,15 @@ final class ExecOperations {
                       .put("OpenStdout", plan.output())
                       .put("CanRemove", false)
                       .put("ContainerID", exec.container())
-                      .put("DetachKeys", "")
+                      .put(
+                          "DetachKeys",
+                          Base64.getEncoder()
+                              .encodeToString(
+                                  engine
+                                      .execs()
+                                      .options(exec.id())
+                                      .detachKeys()
+                                      .getBytes(StandardCharsets.UTF_8)))
                       .put("Pid", exec.pid())
                       .build());
             });
@@ -165,17 +225,12 @@ final class ExecOperations {
 
   /** Only validates the request: the terminal size has no effect in a simulation. */
   private static CompletableFuture<HttpResponse> resize(EngineCall call) {
-    for (String side : new String[] {"h", "w"}) {
-      String size = call.request().parameter(side).orElse("");
-      if (!size.matches("\\d{1,5}")) {
-        throw new ApiException(
-            BAD_REQUEST, "strconv.Atoi: parsing \"%s\": invalid syntax".formatted(size));
-      }
-    }
+    ContainerViewOperations.requireSize(call);
     return call.node()
         .ask(
             engine -> {
-              var unused = engine.execs().find(call.argument());
+              requireRunning(
+                  engine.lifecycle().find(engine.execs().find(call.argument()).container()));
               return Responses.done();
             });
   }

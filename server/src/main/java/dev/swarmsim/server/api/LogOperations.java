@@ -33,7 +33,11 @@ final class LogOperations {
 
   private static CompletableFuture<HttpResponse> ofContainer(EngineCall call) {
     requireStream(call, BAD_REQUEST);
-    return call.ask(daemon -> LogStream.of(call, daemon.containers().findLogged(call.argument())));
+    return call.ask(
+        daemon -> {
+          Container container = daemon.containers().findLogged(call.argument());
+          return LogStream.of(call, container, daemon.containers().image(container));
+        });
   }
 
   private static CompletableFuture<HttpResponse> ofService(EngineCall call) {

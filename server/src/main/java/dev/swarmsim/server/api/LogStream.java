@@ -1,9 +1,12 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.dockerd.LogAttributes;
 import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +76,12 @@ final class LogStream {
   }
 
   /** Streams the log of one container; with {@code follow}, until it exits. */
-  static HttpResponse of(EngineCall call, Container container) {
+  static HttpResponse of(EngineCall call, Container container, Image image) {
+    var source =
+        new Source(
+            call.node().node(),
+            container.id(),
+            call.request().flag("details") ? LogAttributes.details(container, image) : "");
     boolean terminal = container.task().getSpec().getContainer().getTty();
     var options =
         new Options(
@@ -81,7 +89,7 @@ final class LogStream {
             call.request().flag("follow"),
             CONTAINER_POLL_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
-    var stream = new LogStream(call, stage -> List.of(source(call, container)), options);
+    var stream = new LogStream(call, stage -> List.of(source), options);
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
@@ -95,7 +103,8 @@ final class LogStream {
     var options =
         new Options(
             !terminal,
-            call.request().flag("stream"),
+            call.request().flag("stream")
+                && (call.request().flag("stdout") || call.request().flag("stderr")),
             CONTAINER_POLL_NANOS,
             // The container may still be waiting for its first or next start.
             stage ->
@@ -157,11 +166,13 @@ final class LogStream {
   private void poll(WorldStage stage, HttpResponse.BodyWriter outlet) {
     boolean over = options.over().test(stage);
     for (Source source : sources.apply(stage)) {
-      List<LogLine> lines =
-          stage.engine(source.node()).map(e -> e.logs(source.container())).orElse(List.of());
-      for (LogLine line : lines.subList(first(source, lines), lines.size())) {
+      List<LogEntry> entries =
+          stage.engine(source.node()).map(e -> e.logEntries(source.container())).orElse(List.of());
+      List<LogLine> lines = entries.stream().map(LogEntry::line).toList();
+      for (LogEntry entry : entries.subList(first(source, lines), lines.size())) {
+        LogLine line = entry.line();
         if (call.request().flag(line.error() ? "stderr" : "stdout") && filter.matches(line)) {
-          outlet.write(piece(source, line));
+          outlet.write(piece(source, entry));
         }
       }
       if (!lines.isEmpty() || read.containsKey(source.container())) {
@@ -180,7 +191,8 @@ final class LogStream {
     return Math.min(read.getOrDefault(source.container(), filter.firstIndex(lines)), lines.size());
   }
 
-  private byte[] piece(Source source, LogLine line) {
+  private byte[] piece(Source source, LogEntry entry) {
+    LogLine line = entry.line();
     var text = new StringBuilder();
     if (call.request().flag("timestamps")) {
       text.append(Rfc3339.fixedWidth(line.timeNanos())).append(' ');
@@ -188,7 +200,7 @@ final class LogStream {
     if (call.request().flag("details")) {
       text.append(source.details()).append(' ');
     }
-    text.append(line.text()).append(options.framed() ? "\n" : "\r\n");
+    text.append(entry.text(!options.framed()));
     return options.framed()
         ? Frames.of(text.toString(), line.error())
         : text.toString().getBytes(StandardCharsets.UTF_8);

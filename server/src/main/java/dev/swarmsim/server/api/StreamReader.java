@@ -1,6 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.nio.charset.StandardCharsets;
 
@@ -19,6 +20,13 @@ record StreamReader(
     if (error ? errors : output) {
       outlet.write(terminal ? text.getBytes(StandardCharsets.UTF_8) : Frames.of(text, error));
     }
+  }
+
+  /** dockerd sends this error even if the client has not attached standard output. */
+  @Override
+  public void notStarted(EngineException error, int exitCode) {
+    new StreamReader(outlet, terminal, true, errors).printed(error.getMessage() + "\r\n", false);
+    outlet.end();
   }
 
   @Override

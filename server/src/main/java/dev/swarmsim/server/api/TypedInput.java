@@ -17,15 +17,22 @@ final class TypedInput implements HttpResponse.InputListener {
   private final ExecReader screen;
   private final Consumer<String> type;
   private final Runnable end;
+  private final Optional<DetachKeys> detach;
   private long taken;
 
   /**
    * @param screen receives the error message when the limit is exceeded
    * @param type sends text to the process
-   * @param end closes its standard input
+   * @param end called at the end of the input
+   * @param detach present for a TTY
    */
   TypedInput(
-      HttpResponse.BodyWriter outlet, ExecReader screen, Consumer<String> type, Runnable end) {
+      HttpResponse.BodyWriter outlet,
+      ExecReader screen,
+      Consumer<String> type,
+      Runnable end,
+      Optional<DetachKeys> detach) {
+    this.detach = detach;
     this.outlet = outlet;
     this.screen = screen;
     this.type = type;
@@ -43,7 +50,10 @@ final class TypedInput implements HttpResponse.InputListener {
   private void type(String text) {
     taken += text.length();
     if (taken <= MAX_CHARACTERS) {
-      type.accept(text);
+      type.accept(detach.map(keys -> keys.filter(text)).orElse(text));
+      if (detach.filter(DetachKeys::detached).isPresent()) {
+        outlet.end();
+      }
       return;
     }
     screen.printed("standard input exceeds the limit of 1 MiB for a simulated process\n", true);

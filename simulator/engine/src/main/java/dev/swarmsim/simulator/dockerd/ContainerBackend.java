@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.dockerd;
 
-import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -8,16 +7,18 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.json.LegacyLink;
 import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -92,7 +93,23 @@ public final class ContainerBackend {
   /** Returns the JSON of {@code docker inspect}. */
   public Map<String, Object> inspect(String reference) {
     Container container = find(reference);
-    return ContainerJson.inspected(container, image(container));
+    Map<String, Object> json = ContainerJson.inspected(container, image(container));
+    List<String> execs = engine.execs().unfinished(container.id());
+    json.put("ExecIDs", execs.isEmpty() ? null : execs);
+    return json;
+  }
+
+  /**
+   * Returns the names that links give to containers, such as {@code /web/db}, by container name.
+   */
+  public Map<String, List<String>> linkNames() {
+    var names = new TreeMap<String, List<String>>();
+    for (Container parent : engine.containers()) {
+      for (LegacyLink link : parent.own().map(LegacyLink::of).orElse(List.of())) {
+        names.computeIfAbsent(link.child(), name -> new ArrayList<>()).add(link.path(parent));
+      }
+    }
+    return names;
   }
 
   /**
@@ -103,22 +120,17 @@ public final class ContainerBackend {
    */
   public CompletableFuture<String> create(String name, Object body) {
     ContainerPlan plan = parsed(() -> ContainerCreateJson.read(body, withoutSlash(name)));
-    ContainerSpec spec = plan.task().getSpec().getContainer();
-    Optional<Image> image = engine.content().image(spec.getImage()).map(LocalImage::image);
-    if (spec.getImage().isEmpty()) {
+    String reference = plan.task().getSpec().getContainer().getImage();
+    if (reference.isEmpty()) {
       throw DaemonErrors.invalid("No command specified");
     }
     return engine
         .lifecycle()
         .create(
-            image
-                .map(
-                    known ->
-                        parsed(
-                            () ->
-                                ContainerCreateJson.read(
-                                    ContainerCreateJson.withImage(body, known.config()),
-                                    plan.name())))
+            engine
+                .content()
+                .image(reference)
+                .map(local -> ContainerCreateJson.withImage(plan, local.image().config()))
                 .orElse(plan));
   }
 

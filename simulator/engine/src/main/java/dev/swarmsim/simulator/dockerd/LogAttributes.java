@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.bounded.GoRegexp;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.json.ContainerJson;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.JsonObject;
@@ -10,7 +12,14 @@ import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.template.GoTemplate;
 import dev.swarmsim.simulator.template.Struct;
 import dev.swarmsim.simulator.template.TemplateException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The attributes that the log options {@code tag}, {@code labels} and {@code env} add to lines. */
@@ -18,11 +27,66 @@ public final class LogAttributes {
   private LogAttributes() {}
 
   /**
+   * Returns what {@code details} puts before each line. Only {@code json-file} keeps attributes.
+   *
+   * @param container with the defaults of its image
+   * @throws EngineException if an option is invalid
+   */
+  public static String details(Container container, Image image) {
+    ContainerSettings settings = ContainerSettings.of(container);
+    SortedMap<String, String> options = settings.logOptions();
+    var attributes = new TreeMap<String, String>();
+    select(ContainerJson.labels(container), options, "labels", attributes);
+    select(
+        ImageConfig.of(container.task().getSpec().getContainer()).environment(),
+        options,
+        "env",
+        attributes);
+    String tag = options.getOrDefault("tag", "");
+    if (!tag.isEmpty()) {
+      attributes.put("tag", tag(tag, container, image));
+    }
+    return attributes.entrySet().stream()
+        .filter(attribute -> settings.logDriver().equals("json-file"))
+        .map(attribute -> escaped(attribute.getKey()) + "=" + escaped(attribute.getValue()))
+        .collect(Collectors.joining(","));
+  }
+
+  private static void select(
+      Map<String, String> all,
+      Map<String, String> options,
+      String option,
+      Map<String, String> selected) {
+    List<String> names = List.of(options.getOrDefault(option, "").split(",", -1));
+    String regex = options.getOrDefault(option + "-regex", "");
+    Predicate<String> matches = regex.isEmpty() ? name -> false : pattern(regex)::occursIn;
+    all.forEach(
+        (name, value) -> {
+          if (names.contains(name) || matches.test(name)) {
+            selected.put(name, value);
+          }
+        });
+  }
+
+  private static GoRegexp pattern(String regex) {
+    try {
+      return GoRegexp.compile(regex)
+          .orElseThrow(() -> DaemonErrors.unclassified("error parsing regexp: `" + regex + "`"));
+    } catch (GoRegexp.TooLargeException large) {
+      throw DaemonErrors.unclassified(large.getMessage());
+    }
+  }
+
+  private static String escaped(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
+  }
+
+  /**
    * Expands the template of the option {@code tag}.
    *
    * @throws EngineException if it is invalid
    */
-  public static String tag(String template, Container container, Image image) {
+  private static String tag(String template, Container container, Image image) {
     ContainerSpec spec = image.config().applyTo(container.task().getSpec().getContainer());
     List<String> words =
         Stream.concat(spec.getCommandList().stream(), spec.getArgsList().stream()).toList();

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
+import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.List;
@@ -118,6 +119,21 @@ public record Container(
     return task.getEndpoint().getPortsList().stream()
         .filter(port -> port.getPublishMode() == PortConfig.PublishMode.HOST)
         .toList();
+  }
+
+  /** Returns whether a standalone container is on a network that can publish ports. */
+  public boolean hasOwnPorts() {
+    return task.getNetworksList().stream()
+        .map(NetworkAttachment::getNetwork)
+        .anyMatch(
+            network ->
+                !network.getSpec().getInternal()
+                    && !network.getDriverState().getName().matches("host|null|macvlan|ipvlan"));
+  }
+
+  /** Returns the addresses on which a host port listens. */
+  public static List<String> addressesOf(PortConfig port) {
+    return port.getHostIp().isEmpty() ? List.of("0.0.0.0", "::") : List.of(port.getHostIp());
   }
 
   /** Returns a copy that started running at the given time. */

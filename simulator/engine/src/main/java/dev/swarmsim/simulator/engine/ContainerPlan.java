@@ -74,6 +74,18 @@ public record ContainerPlan(
     return new ContainerPlan(name, other, networks, restart, autoRemove, config, host);
   }
 
+  /** Returns a copy with other endpoint settings. */
+  public ContainerPlan withNetworks(Map<String, Object> others) {
+    return new ContainerPlan(name, task, others, restart, autoRemove, config, host);
+  }
+
+  /** Returns a copy with another value for one field of {@code HostConfig}. */
+  public ContainerPlan withHost(String field, Object value) {
+    var changed = new LinkedHashMap<>(host);
+    changed.put(field, value);
+    return with(restart, changed);
+  }
+
   /** Returns a copy with another restart policy and {@code HostConfig}. */
   public ContainerPlan with(Restart otherRestart, Map<String, Object> otherHost) {
     return new ContainerPlan(name, task, networks, otherRestart, autoRemove, config, otherHost);

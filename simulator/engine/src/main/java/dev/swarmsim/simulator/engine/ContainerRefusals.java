@@ -105,11 +105,16 @@ public final class ContainerRefusals {
 
   /** The host port is in use by another container. */
   public static EngineException portTaken(Container container, int port) {
+    return notPublished(
+        container, "Bind for 0.0.0.0:" + port + " failed: port is already allocated");
+  }
+
+  /** A port cannot be published. */
+  public static EngineException notPublished(Container container, String reason) {
     return new EngineException(
         SERVER_ERROR,
-        ("driver failed programming external connectivity on endpoint %s (%s): Bind for"
-                + " 0.0.0.0:%s failed: port is already allocated")
-            .formatted(container.name(), container.id(), Integer.toString(port)));
+        "driver failed programming external connectivity on endpoint %s (%s): %s"
+            .formatted(container.name(), container.id(), reason));
   }
 
   /** The overlay network does not allow standalone containers. */

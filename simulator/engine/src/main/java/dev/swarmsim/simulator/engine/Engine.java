@@ -151,6 +151,11 @@ public interface Engine {
    */
   List<LogLine> logs(String containerId);
 
+  /** Returns {@link #logs} with their line ends. */
+  default List<LogEntry> logEntries(String containerId) {
+    return logs(containerId).stream().map(line -> new LogEntry(line, true)).toList();
+  }
+
   /** Returns the log of a task on any node; empty if that node is unreachable. */
   List<LogLine> taskLogs(Task task);
 }

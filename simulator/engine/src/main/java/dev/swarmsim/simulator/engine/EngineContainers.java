@@ -67,6 +67,11 @@ public interface EngineContainers {
    */
   CompletableFuture<Void> remove(String reference, boolean force, boolean volumes);
 
+  /** Removes a link, given the name that it gives to its container, such as {@code /web/db}. */
+  default CompletableFuture<Void> unlink(String name) {
+    return CompletableFuture.failedFuture(Refusals.noSuchContainer(name));
+  }
+
   /** Removes all stopped containers and returns their ids. */
   default CompletableFuture<List<String>> prune() {
     return prune(any -> true);

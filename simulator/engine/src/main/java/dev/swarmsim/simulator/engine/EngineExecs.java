@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -9,6 +10,24 @@ import java.util.concurrent.CompletableFuture;
 public interface EngineExecs {
   /** Creates an exec in a running container and returns its id. */
   CompletableFuture<String> create(String container, ExecPlan plan);
+
+  /** Creates an exec with further options, and returns its id. */
+  default CompletableFuture<String> create(String container, ExecPlan plan, ExecOptions options) {
+    return options.equals(ExecOptions.NONE)
+        ? create(container, plan)
+        : CompletableFuture.failedFuture(
+            ContainerRefusals.unsimulated("apply these options of an exec", "leave them out"));
+  }
+
+  /** Returns the options that an exec was created with. */
+  default ExecOptions options(String id) {
+    return ExecOptions.NONE;
+  }
+
+  /** Returns the ids of a container's execs that have not exited. */
+  default List<String> unfinished(String containerId) {
+    return List.of();
+  }
 
   /**
    * Finds an exec.

@@ -11,7 +11,7 @@ import java.util.List;
  * @param input whether to attach standard input
  * @param output whether to attach standard output
  * @param errors whether to attach standard error
- * @param user stored, but has no effect
+ * @param user checked against the image, but files have no owners
  * @param privileged stored, but has no effect
  */
 public record ExecPlan(

@@ -22,6 +22,12 @@ public interface ExecReader {
   /** Receives output, which may be a partial line. */
   void printed(String text, boolean error);
 
+  /** Called instead of the other methods if the process cannot start. */
+  default void notStarted(EngineException error, int exitCode) {
+    printed(error.getMessage() + "\r\n", false);
+    ended(exitCode);
+  }
+
   /** Called when the process exits. */
   void ended(int exitCode);
 }

@@ -17,10 +17,17 @@ public final class ImageDefaults {
 
   /** Returns the container as {@code docker ps} and {@code inspect} show it. */
   public static Container apply(Container container, Image image) {
-    if (image.config().equals(ImageConfig.EMPTY)) {
+    if (image.config().equals(ImageConfig.EMPTY) && !container.isOwn()) {
       return container;
     }
-    ContainerSpec given = container.task().getSpec().getContainer();
+    ContainerSpec running = container.task().getSpec().getContainer();
+    // The variables of links are not part of the configuration.
+    ContainerSpec given =
+        container
+            .own()
+            .map(plan -> plan.task().getSpec().getContainer().getEnvList())
+            .map(variables -> running.toBuilder().clearEnv().addAllEnv(variables).build())
+            .orElse(running);
     ContainerSpec spec = image.config().applyTo(given);
     boolean sameCommand =
         spec.getCommandList().equals(given.getCommandList())

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.image.Image;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** JSON of a container's {@code Config} and {@code HostConfig}, with the daemon's defaults. */
 final class ContainerConfigJson {
@@ -34,8 +34,7 @@ final class ContainerConfigJson {
   static Map<String, Object> config(Container container, Image image) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     JsonView given = ContainerSettings.of(container).config();
-    var ports = new TreeSet<>(given.map("ExposedPorts").keySet());
-    ports.addAll(image.config().ports());
+
     Map<String, Object> config = given.copy();
     config.putAll(
         new JsonObject()
@@ -43,10 +42,10 @@ final class ContainerConfigJson {
                 "Hostname",
                 spec.getHostname().isEmpty() ? Image.shortId(container.id()) : spec.getHostname())
             .put("User", spec.getUser())
-            .put("ExposedPorts", ImageDocuments.set(List.copyOf(ports)))
+            .put("ExposedPorts", ImageDocuments.set(ContainerJson.exposedKeys(container, image)))
             .put("Env", orNull(spec.getEnvList()))
             .put("Cmd", orNull(spec.getArgsList()))
-            .put("Healthcheck", ContainerSpecShapes.CONTAINER.write(spec).get("Healthcheck"))
+            .put("Healthcheck", ContainerCreateJson.healthCheck(spec))
             .put("Volumes", given.map("Volumes").isEmpty() ? null : given.fields().get("Volumes"))
             .put("WorkingDir", spec.getDir().isEmpty() ? "" : FileTrees.resolve("/", spec.getDir()))
             .put("Labels", ContainerJson.labels(container))
@@ -88,6 +87,21 @@ final class ContainerConfigJson {
       host.remove("PidsLimit");
     }
     host.putIfAbsent("OomKillDisable", false);
+    host.put(
+        "Links",
+        orNull(
+            container.own().map(LegacyLink::of).orElse(List.of()).stream()
+                .map(link -> "/" + link.child() + ":" + link.path(container))
+                .toList()));
+    List<String> security = given.texts("SecurityOpt");
+    boolean unconfined =
+        given.flag("Privileged")
+            || given.text("IpcMode").equals("host")
+            || given.text("PidMode").equals("host");
+    if (unconfined && security.stream().noneMatch(option -> option.matches("label(=.*)?"))) {
+      host.put(
+          "SecurityOpt", Stream.concat(security.stream(), Stream.of("label=disable")).toList());
+    }
     if (!given.flag("Privileged")) {
       host.putIfAbsent("MaskedPaths", MASKED);
       host.putIfAbsent("ReadonlyPaths", READ_ONLY);

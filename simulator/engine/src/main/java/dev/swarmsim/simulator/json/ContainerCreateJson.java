@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /**
  * Parses {@code POST /containers/create}. Simulated settings go into the task and the restart
@@ -34,14 +37,44 @@ public final class ContainerCreateJson {
     var request = new JsonView(ContainerTypes.REQUEST.read(body));
     JsonView host = request.object("HostConfig");
 
+    var settings = new ContainerSettings(new JsonView(config), host);
     return new ContainerPlan(
         name,
-        task(new ContainerSettings(new JsonView(config), host)),
-        networks(host, request.object("NetworkingConfig").object("EndpointsConfig")),
+        task(settings),
+        networks(settings, request.object("NetworkingConfig").object("EndpointsConfig")),
         restart(host.object("RestartPolicy").fields()),
         host.flag("AutoRemove"),
         config,
         host.copy());
+  }
+
+  /**
+   * Applies the rules of an API version to a request body.
+   *
+   * @param atLeast tests the minor version
+   * @throws JsonException if the body is invalid in that version
+   */
+  public static Object ofVersion(Object body, IntPredicate atLeast) {
+    if (atLeast.test(44) || !(body instanceof Map<?, ?> given)) {
+      return body;
+    }
+    var request = new TreeMap<String, Object>(String.CASE_INSENSITIVE_ORDER);
+    given.forEach((key, value) -> request.put(key.toString(), value));
+    Set<String> networks =
+        JsonView.of(request.get("NetworkingConfig")).map("EndpointsConfig").keySet();
+    if (networks.size() > 1) {
+      throw new JsonException(
+          "Container cannot be connected to network endpoints: " + String.join(", ", networks));
+    }
+    JsonView host = JsonView.of(request.get("HostConfig"));
+    if (!atLeast.test(40)
+        && request.get("HostConfig") instanceof Map
+        && host.text("IpcMode").isEmpty()) {
+      Map<String, Object> changed = host.copy();
+      changed.put("IpcMode", "shareable");
+      request.put("HostConfig", changed);
+    }
+    return request;
   }
 
   /**
@@ -77,15 +110,32 @@ public final class ContainerCreateJson {
     };
   }
 
-  /** Returns the network of {@code NetworkMode}, followed by those of {@code EndpointsConfig}. */
-  private static Map<String, Object> networks(JsonView host, JsonView endpoints) {
+  /** Returns the networks of {@code EndpointsConfig}, or else that of {@code NetworkMode}. */
+  private static Map<String, Object> networks(ContainerSettings settings, JsonView endpoints) {
     Map<String, Object> networks = new LinkedHashMap<>();
-    networks.put(networkName(host.text("NetworkMode")), Map.of());
+    if (settings.config().flag("NetworkDisabled")
+        || settings.sharedWith("NetworkMode").isPresent()) {
+      return networks;
+    }
+    String main = networkName(settings.host().text("NetworkMode"));
+    if (endpoints.fields().size() != 1) {
+      networks.put(main, endpoint(null));
+    }
     endpoints.copy().forEach((name, endpoint) -> networks.put(networkName(name), endpoint));
     return networks;
   }
 
-  private static String networkName(String mode) {
+  /**
+   * Parses the settings of an endpoint.
+   *
+   * @throws JsonException if a field has the wrong type
+   */
+  public static Map<String, Object> endpoint(Object json) {
+    return ContainerTypes.ENDPOINT.read(json);
+  }
+
+  /** Returns the name of the network that a value of {@code NetworkMode} stands for. */
+  public static String networkName(String mode) {
     return mode.isEmpty() || mode.equals("default") ? "bridge" : mode;
   }
 
@@ -104,6 +154,13 @@ public final class ContainerCreateJson {
         .setReadOnly(host.flag("ReadonlyRootfs"))
         .addAllCapabilityAdd(host.texts("CapAdd"))
         .addAllCapabilityDrop(host.texts("CapDrop"));
+    for (String entry : host.texts("ExtraHosts")) {
+      spec.addHosts(entry.replaceFirst("^([^:]*):(.*)", "$2 $1"));
+    }
+    spec.getDnsBuilder()
+        .addAllNameservers(host.texts("Dns"))
+        .addAllSearch(host.texts("DnsSearch"))
+        .addAllOptions(host.texts("DnsOptions"));
     if (config.has("StopTimeout")) {
       spec.setStopGracePeriod(TimeUnit.SECONDS.toNanos(config.number("StopTimeout")));
     }
@@ -134,17 +191,37 @@ public final class ContainerCreateJson {
     return spec;
   }
 
-  /** Returns a request body with the exposed ports and the volumes of its image added. */
-  public static Object withImage(Object body, ImageConfig image) {
+  /** Returns a request with the exposed ports and the volumes of its image added. */
+  public static ContainerPlan withImage(ContainerPlan plan, ImageConfig image) {
     ImageConfig all =
-        ImageDocuments.readConfig(body).plusPorts(image.ports()).plusVolumes(image.volumes());
-    Map<String, Object> config = JsonView.of(body).copy();
-    config.putAll(
-        new JsonObject()
-            .putIfAny("ExposedPorts", ImageDocuments.set(all.ports()))
-            .putIfAny("Volumes", ImageDocuments.set(all.volumes()))
-            .build());
-    return config;
+        ImageDocuments.readConfig(plan.config())
+            .plusPorts(image.ports())
+            .plusVolumes(image.volumes());
+    var config = new LinkedHashMap<>(plan.config());
+    config.put("Volumes", ImageDocuments.set(all.volumes()));
+    config.put("ExposedPorts", ImageDocuments.set(all.ports()));
+    Task.Builder task =
+        task(new ContainerSettings(new JsonView(config), new JsonView(plan.host()))).toBuilder();
+    if (List.of().equals(config.get("Entrypoint")) && image.process().getCommandCount() > 0) {
+      // An empty list discards the image's entrypoint, and keeps its command.
+      ContainerSpec.Builder spec = task.getSpecBuilder().getContainerBuilder().addCommand("");
+      spec.addAllArgs(spec.getArgsCount() == 0 ? image.process().getArgsList() : List.of());
+    }
+    // Only the client's own ports conflict with a shared network, so its Config keeps just those.
+    config.compute("ExposedPorts", (key, both) -> plan.config().get(key));
+    return new ContainerPlan(
+        plan.name(),
+        task.build(),
+        plan.networks(),
+        plan.restart(),
+        plan.autoRemove(),
+        config,
+        plan.host());
+  }
+
+  /** Returns the {@code Healthcheck} of a spec; null if it has none. */
+  public static Object healthCheck(ContainerSpec spec) {
+    return ContainerSpecShapes.CONTAINER.write(spec).get("Healthcheck");
   }
 
   /** Parses a command, given as an array or as a single string. */

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.json;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.image.Image;
 import java.util.ArrayList;
@@ -11,7 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * JSON of containers, for {@code GET /containers/json} and {@code /containers/{id}/json}. Paths,
@@ -62,10 +63,14 @@ public final class ContainerJson {
         .put("Args", words.isEmpty() ? List.of() : words.subList(1, words.size()))
         .put("State", fullState(container))
         .put("Image", image.id())
-        .put("ResolvConfPath", directory(container) + "/resolv.conf")
-        .put("HostnamePath", directory(container) + "/hostname")
-        .put("HostsPath", directory(container) + "/hosts")
-        .put("LogPath", "%s/%s-json.log".formatted(directory(container), container.id()))
+        .put("ResolvConfPath", file(container, "resolv.conf"))
+        .put("HostnamePath", file(container, "hostname"))
+        .put("HostsPath", file(container, "hosts"))
+        .put(
+            "LogPath",
+            ContainerSettings.of(container).logDriver().equals("json-file")
+                ? file(container, container.id() + "-json.log")
+                : "")
         .put("Name", "/" + container.name())
         .put("RestartCount", container.restarts())
         .put("Driver", "overlay2")
@@ -78,28 +83,36 @@ public final class ContainerJson {
         .put("GraphDriver", layers(container, image))
         .put("Mounts", ContainerMounts.of(container))
         .put("Config", ContainerConfigJson.config(container, image))
-        .put("NetworkSettings", ContainerNetworkJson.settings(container))
+        .put(
+            "NetworkSettings",
+            ContainerNetworkJson.settings(container, unpublishedPorts(container, image)))
         .build();
+  }
+
+  /** Returns the ports that a container or its image exposes, such as {@code 80/tcp}. */
+  static SortedSet<String> exposedKeys(Container container, Image image) {
+    var ports =
+        new TreeSet<>(ContainerSettings.of(container).config().map("ExposedPorts").keySet());
+    ports.addAll(image.config().ports());
+    return ports;
+  }
+
+  /** Returns the valid ports that a container or its image exposes, by number. */
+  public static List<PortConfig> exposedPorts(Container container, Image image) {
+    return exposedKeys(container, image).stream()
+        .flatMap(key -> PortBindingParser.port(key).stream())
+        .sorted(Comparator.comparingInt(PortConfig::getTargetPort))
+        .toList();
   }
 
   /** Returns the ports that a container exposes but does not publish on its host. */
   public static List<PortConfig> unpublishedPorts(Container container, Image image) {
-    return PortBindingParser.exposed(
-            container
-                .own()
-                .map(ContainerPlan::config)
-                .orElseGet(
-                    () -> Map.of("ExposedPorts", ImageDocuments.set(image.config().ports()))))
-        .stream()
-        .filter(
-            port ->
-                container.hostPorts().stream()
-                    .noneMatch(
-                        bound ->
-                            bound.getTargetPort() == port.getTargetPort()
-                                && bound.getProtocol() == port.getProtocol()))
-        .sorted(Comparator.comparingInt(PortConfig::getTargetPort))
-        .toList();
+    List<String> published = container.hostPorts().stream().map(PortBindingParser::key).toList();
+    return container.isOwn() && !container.hasOwnPorts()
+        ? List.of()
+        : exposedPorts(container, image).stream()
+            .filter(port -> !published.contains(PortBindingParser.key(port)))
+            .toList();
   }
 
   /** Returns where the host has the container's root file system. */
@@ -125,8 +138,11 @@ public final class ContainerJson {
     return new JsonObject().put("Data", data).put("Name", "overlay2").build();
   }
 
-  private static String directory(Container container) {
-    return "/var/lib/docker/containers/" + container.id();
+  /** Returns the path of a file that the daemon creates at the first start. */
+  private static String file(Container container, String name) {
+    return container.startedAtNanos() == 0
+        ? ""
+        : "/var/lib/docker/containers/" + container.id() + "/" + name;
   }
 
   private static ContainerSpec spec(Container container) {

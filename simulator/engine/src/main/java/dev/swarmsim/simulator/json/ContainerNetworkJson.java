@@ -1,14 +1,19 @@
 package dev.swarmsim.simulator.json;
 
+import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.IpLiterals;
+import dev.swarmsim.simulator.engine.IpRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** JSON of a container's networks and published ports. */
 final class ContainerNetworkJson {
@@ -20,7 +25,7 @@ final class ContainerNetworkJson {
    * Returns {@code NetworkSettings}. The bridge address is repeated at the top level for old
    * clients.
    */
-  static Map<String, Object> settings(Container container) {
+  static Map<String, Object> settings(Container container, List<PortConfig> unpublished) {
     Map<String, Object> networks = networks(container);
     Map<?, ?> bridge = networks.get("bridge") instanceof Map<?, ?> map ? map : Map.of();
     return new JsonObject()
@@ -29,7 +34,7 @@ final class ContainerNetworkJson {
         .put("HairpinMode", false)
         .put("LinkLocalIPv6Address", "")
         .put("LinkLocalIPv6PrefixLen", 0)
-        .put("Ports", container.state().alive() ? bindings(container) : Map.of())
+        .put("Ports", container.state().alive() ? bindings(container, unpublished) : Map.of())
         .put("SandboxKey", container.state().alive() ? sandbox(container) : "")
         .put("SecondaryIPAddresses", null)
         .put("SecondaryIPv6Addresses", null)
@@ -53,24 +58,18 @@ final class ContainerNetworkJson {
     return endpoint.isEmpty() ? "" : endpoint.get(key);
   }
 
-  private static Map<String, Object> bindings(Container container) {
-    Map<String, Object> bindings = new LinkedHashMap<>();
-    if (container.own().map(own -> own.config().get("ExposedPorts")).orElse(null)
-        instanceof Map<?, ?> exposed) {
-      exposed.keySet().forEach(port -> bindings.put(String.valueOf(port), null));
-    }
+  private static Map<String, Object> bindings(Container container, List<PortConfig> unpublished) {
+    var bindings = new TreeMap<String, List<Object>>();
+    unpublished.forEach(port -> bindings.put(PortBindingParser.key(port), null));
     for (PortConfig port : container.hostPorts()) {
       String published = Integer.toString(port.getPublishedPort());
-      bindings.put(
-          "%s/%s"
-              .formatted(
-                  Integer.toString(port.getTargetPort()),
-                  port.getProtocol().name().toLowerCase(Locale.ROOT)),
-          List.of(
-              new JsonObject().put("HostIp", "0.0.0.0").put("HostPort", published).build(),
-              new JsonObject().put("HostIp", "::").put("HostPort", published).build()));
+      for (String address : Container.addressesOf(port)) {
+        bindings
+            .computeIfAbsent(PortBindingParser.key(port), key -> new ArrayList<>())
+            .add(new JsonObject().put("HostIp", address).put("HostPort", published).build());
+      }
     }
-    return bindings;
+    return new TreeMap<>(bindings);
   }
 
   static List<Object> ports(Container container, List<PortConfig> unpublished) {
@@ -83,7 +82,7 @@ final class ContainerNetworkJson {
               .build());
     }
     for (PortConfig port : container.hostPorts()) {
-      for (String address : new String[] {"0.0.0.0", "::"}) {
+      for (String address : Container.addressesOf(port)) {
         ports.add(
             new JsonObject()
                 .put("IP", address)
@@ -99,41 +98,64 @@ final class ContainerNetworkJson {
   static Map<String, Object> networks(Container container) {
     Map<String, Object> networks = new LinkedHashMap<>();
     for (NetworkAttachment attachment : container.task().getNetworksList()) {
-      String name = attachment.getNetwork().getSpec().getAnnotations().getName();
-      networks.put(name, endpoint(container, attachment));
+      networks.put(name(attachment), endpoint(container, attachment));
     }
     return networks;
   }
 
+  /** Returns the client's settings of an endpoint, and its addresses while the container runs. */
   private static Map<String, Object> endpoint(Container container, NetworkAttachment attachment) {
-    String[] address =
-        attachment.getAddressesCount() == 0 || !attachment.getAddresses(0).contains("/")
-            ? new String[] {"", "0"}
-            : attachment.getAddresses(0).split("/", 2);
-    boolean runs = container.state().alive();
-    boolean byEngine = container.isOwn() || isBridge(attachment);
+    Map<String, Object> json = settingsOf(container, attachment);
+    if (container.state().alive()) {
+      String[] address = address(attachment, false);
+      String[] ipv6 = address(attachment, true);
+      boolean routes =
+          container.isOwn()
+              ? !attachment.getNetwork().getDriverState().getName().equals(Networks.OVERLAY)
+              : isBridge(attachment);
+      json.put("EndpointID", endpointId(container, attachment));
+      json.put("Gateway", routes ? gateway(attachment, address[0]) : "");
+      json.put("IPAddress", address[0]);
+      json.put("IPPrefixLen", Long.parseLong(address[1]));
+      json.put("IPv6Gateway", routes ? gateway(attachment, ipv6[0]) : "");
+      json.put("GlobalIPv6Address", ipv6[0]);
+      json.put("GlobalIPv6PrefixLen", Long.parseLong(ipv6[1]));
+      json.put("MacAddress", macAddress(container, attachment, address[0]));
+    }
+    return ContainerTypes.ENDPOINT.read(json);
+  }
+
+  private static Map<String, Object> settingsOf(Container container, NetworkAttachment attachment) {
+    if (container.isOwn()) {
+      return JsonView.of(container.own().orElseThrow().networks().get(name(attachment))).copy();
+    }
+    String address = address(attachment, false)[0];
     return new JsonObject()
-        .put(
+        .putIfAny(
             "IPAMConfig",
-            byEngine || address[0].isEmpty() ? null : Map.of("IPv4Address", address[0]))
-        .put("Links", null)
+            isBridge(attachment) || address.isEmpty() ? null : Map.of("IPv4Address", address))
         .put("Aliases", aliases(container, attachment))
         .put("NetworkID", attachment.getNetwork().getId())
-        .put("EndpointID", runs ? endpointId(container, attachment) : "")
-        .put("Gateway", byEngine && runs ? gateway(attachment) : "")
-        .put("IPAddress", runs ? address[0] : "")
-        .put("IPPrefixLen", runs ? Integer.parseInt(address[1]) : 0)
-        .put("IPv6Gateway", "")
-        .put("GlobalIPv6Address", "")
-        .put("GlobalIPv6PrefixLen", 0)
-        .put("MacAddress", runs && !address[0].isEmpty() ? macAddress(address[0]) : "")
-        .put("DriverOpts", null)
+        .putIfAny("DriverOpts", attachment.getDriverOptionsMap())
         .build();
+  }
+
+  /** Returns the address and its prefix length. */
+  private static String[] address(NetworkAttachment attachment, boolean ipv6) {
+    return attachment.getAddressesList().stream()
+        .filter(address -> address.contains("/") && address.contains(":") == ipv6)
+        .findFirst()
+        .orElse("/0")
+        .split("/", 2);
+  }
+
+  private static String name(NetworkAttachment attachment) {
+    return attachment.getNetwork().getSpec().getAnnotations().getName();
   }
 
   /** Returns whether this is the default bridge, which has no DNS names. */
   private static boolean isBridge(NetworkAttachment attachment) {
-    return attachment.getNetwork().getSpec().getAnnotations().getName().equals("bridge");
+    return name(attachment).equals("bridge");
   }
 
   /** Returns the same endpoint id as network inspect. */
@@ -144,32 +166,39 @@ final class ContainerNetworkJson {
 
   private static List<String> aliases(Container container, NetworkAttachment attachment) {
     var aliases = new ArrayList<>(attachment.getAliasesList());
-    boolean named = !container.isOwn() && !isBridge(attachment);
-    if (container.state().alive() && (named || !aliases.isEmpty())) {
+    if (container.state().alive() && !isBridge(attachment)) {
       aliases.add(container.id().substring(0, SHORT_ID));
     }
     return aliases.isEmpty() ? null : aliases;
   }
 
-  /** Returns the gateway, which defaults to the first address of the subnet. */
-  private static String gateway(NetworkAttachment attachment) {
-    if (attachment.getNetwork().getIpam().getConfigsCount() == 0) {
-      return "";
+  /** Returns the gateway for an address, by default the first address of its subnet. */
+  private static String gateway(NetworkAttachment attachment, String address) {
+    for (IpamConfig config : attachment.getNetwork().getIpam().getConfigsList()) {
+      Optional<IpRange> subnet = IpRange.parse(config.getSubnet());
+      if (subnet.isPresent() && subnet.get().contains(address)) {
+        return config.getGateway().isEmpty()
+            ? IpRange.parse(config.getRange())
+                .orElse(subnet.get())
+                .usable(subnet.get())
+                .findFirst()
+                .orElse("")
+            : config.getGateway().split("/", 2)[0];
+      }
     }
-    IpamConfig ipam = attachment.getNetwork().getIpam().getConfigs(0);
-    String subnet = ipam.getSubnet().replaceFirst("/.*", "");
-    int last = subnet.lastIndexOf('.') + 1;
-    return !ipam.getGateway().isEmpty() || last == 0
-        ? ipam.getGateway()
-        : subnet.substring(0, last) + (Integer.parseInt(subnet.substring(last)) + 1);
+    return "";
   }
 
-  /** Derives a MAC address from an IP address, as the overlay driver does. */
-  private static String macAddress(String address) {
-    var mac = new StringBuilder("02:42");
-    for (String part : address.split("\\.", -1)) {
-      mac.append(part.isEmpty() ? "" : ":%02x".formatted(Integer.parseInt(part)));
+  /** Returns the requested MAC address, or one that is derived from the IP address. */
+  private static String macAddress(
+      Container container, NetworkAttachment attachment, String address) {
+    if (address.isEmpty()) {
+      return "";
     }
-    return mac.toString();
+    return container
+        .own()
+        .flatMap(
+            plan -> IpLiterals.mac(ContainerSettings.macAddress(plan, attachment.getNetwork())))
+        .orElseGet(() -> NodeNetworkJson.mac(address));
   }
 }

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Driver;
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Privileges;
 import dev.swarmsim.scheduler.model.Resources;
@@ -108,6 +109,14 @@ public record ContainerSettings(JsonView config, JsonView host) {
   /** Returns the limit of memory and swap together, by default twice that of memory. */
   public static long swapBytes(JsonView host) {
     return host.number("MemorySwap") == 0 ? 2 * host.number("Memory") : host.number("MemorySwap");
+  }
+
+  /** Returns the MAC address that was requested for a network; empty for none. */
+  public static String macAddress(ContainerPlan plan, Network network) {
+    String name = network.getSpec().getAnnotations().getName();
+    String own = JsonView.of(plan.networks().get(name)).text("MacAddress");
+    String main = ContainerCreateJson.networkName(of(plan).host().text("NetworkMode"));
+    return own.isEmpty() && main.equals(name) ? of(plan).config().text("MacAddress") : own;
   }
 
   /** Returns the container named by a setting such as {@code NetworkMode: container:db}. */

@@ -101,7 +101,7 @@ public final class NodeNetworkJson {
   }
 
   /** Returns 02:42 followed by the IP address, as the overlay driver does. */
-  private static String mac(String address) {
+  static String mac(String address) {
     if (address.isEmpty()) {
       return "";
     }

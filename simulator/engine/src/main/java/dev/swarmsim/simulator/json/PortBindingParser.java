@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.simulator.engine.IpLiterals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,12 +37,6 @@ final class PortBindingParser {
     return ports;
   }
 
-  /** Returns the valid entries of {@code ExposedPorts} in a container's {@code Config}. */
-  static List<PortConfig> exposed(Map<String, Object> config) {
-    return new JsonView(config)
-        .map("ExposedPorts").keySet().stream().flatMap(key -> port(key).stream()).toList();
-  }
-
   /** Returns the container's side of a port, such as {@code 80/tcp}. */
   static String key(PortConfig port) {
     return Integer.toUnsignedString(port.getTargetPort())
@@ -50,14 +44,21 @@ final class PortBindingParser {
         + port.getProtocol().name().toLowerCase(Locale.ROOT);
   }
 
+  /** As in Docker, a malformed address means all addresses. */
   private static PortConfig bound(PortConfig port, JsonView binding) {
+    PortConfig.Builder bound = port.toBuilder();
+    if (IpLiterals.isIp(binding.text("HostIp"))) {
+      bound.setHostIp(binding.text("HostIp"));
+    }
     Matcher host = PUBLISHED.matcher(binding.text("HostPort"));
-    return host.matches()
-        ? port.toBuilder().setPublishedPort(Integer.parseInt(host.group(1))).build()
-        : port;
+    if (host.matches()) {
+      bound.setPublishedPort(Integer.parseInt(host.group(1)));
+      bound.setLastPublishedPort(host.group(2) == null ? 0 : Integer.parseInt(host.group(2)));
+    }
+    return bound.build();
   }
 
-  private static Optional<PortConfig> port(String text) {
+  static Optional<PortConfig> port(String text) {
     Matcher port = PORT.matcher(text);
     if (!port.matches() || Integer.parseInt(port.group(1)) > LAST_PORT) {
       return Optional.empty();

@@ -58,7 +58,13 @@ final class EndpointConflicts {
 
   private static List<String> ports(Container container) {
     return container.hostPorts().stream()
-        .map(port -> "host port " + port.getPublishedPort() + "/" + port.getProtocol())
+        .map(
+            port ->
+                "host port "
+                    + (port.getHostIp().isEmpty() ? "" : port.getHostIp() + ":")
+                    + port.getPublishedPort()
+                    + "/"
+                    + port.getProtocol())
         .toList();
   }
 

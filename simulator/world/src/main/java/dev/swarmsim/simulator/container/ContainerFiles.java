@@ -107,11 +107,11 @@ public final class ContainerFiles {
   }
 
   /** Returns whether a command names a text file, directly or on the {@code PATH}. */
-  public boolean hasScript(String command) {
+  public boolean hasScript(String command, String workingDirectory) {
     ContainerSpec spec = processes.program().configured();
     String directories =
         command.contains("/")
-            ? spec.getDir()
+            ? FileTrees.resolve(spec.getDir(), workingDirectory)
             : ImageConfig.of(spec).withDefaultPath().environment().get("PATH");
     SortedMap<String, String> files = all();
     return Stream.of(directories.split(":", -1))

@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.HealthLog;
-import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
@@ -277,9 +277,13 @@ public final class ContainerLifecycle {
     }
   }
 
-  /** Runs a command in the container ({@code docker exec}), which must be running. */
-  public ExecProcess exec(ExecPlan plan, ExecReader reader) {
-    return processes.exec(plan, reader);
+  /**
+   * Runs a command in the container ({@code docker exec}), which must be running.
+   *
+   * @param directory the working directory; empty for that of the container
+   */
+  public ExecProcess exec(ExecPlan plan, String directory, ExecReader reader) {
+    return processes.exec(plan, directory, reader);
   }
 
   /** Attaches a client to the main process's future output and returns its standard input. */
@@ -511,7 +515,7 @@ public final class ContainerLifecycle {
   }
 
   /** Returns the container's log lines. */
-  public List<LogLine> logs() {
+  public List<LogEntry> logs() {
     return container
         .map(
             known ->

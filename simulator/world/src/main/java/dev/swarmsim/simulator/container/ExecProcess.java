@@ -23,6 +23,10 @@ public final class ExecProcess implements ProcessStdin {
   private final Processes processes;
   private final ContainerHost host;
   private final ExecPlan plan;
+
+  /** The working directory; empty for that of the container. */
+  private final String directory;
+
   private final ExecReader reader;
   private final OneShotTimer timer;
   private final Script script;
@@ -46,7 +50,14 @@ public final class ExecProcess implements ProcessStdin {
   private OptionalInt exitCode = OptionalInt.empty();
 
   /** Creates a process whose start time is now. The first {@link #step} runs it. */
-  ExecProcess(Processes processes, ContainerHost host, ExecPlan plan, ExecReader reader, int pid) {
+  ExecProcess(
+      Processes processes,
+      ContainerHost host,
+      ExecPlan plan,
+      String directory,
+      ExecReader reader,
+      int pid) {
+    this.directory = directory;
     this.pid = pid;
     this.initialMainChanges = processes.mainChanges().size();
     this.processes = processes;
@@ -150,7 +161,8 @@ public final class ExecProcess implements ProcessStdin {
     var context =
         ProcessContexts.ofExec(
             processes.configured(),
-            plan.environment(),
+            plan,
+            directory,
             initialFiles,
             startedAtNanos,
             changes,

@@ -1,12 +1,16 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.container.shell.Printed;
+import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
@@ -27,7 +31,7 @@ final class Logs {
    * @param nowNanos time of the request
    * @param random creates a fresh random stream for each log pattern, by index
    */
-  static List<LogLine> of(
+  static List<LogEntry> of(
       Container container,
       CommandModel commandModel,
       List<String> startupLines,
@@ -43,14 +47,26 @@ final class Logs {
     if (behaviour.logs().isEmpty()) {
       startupLines.forEach(line -> lines.add(new LogLine(start, line, false)));
     }
-    for (Printed line : commandModel.prints(end - start)) {
-      lines.add(new LogLine(start + line.afterNanos(), line.text(), line.error()));
-    }
+    boolean terminal = container.task().getSpec().getContainer().getTty();
+    Optional<Shell> shell = commandModel.evaluate(end - start);
+    Function<Printed, LogLine> logged =
+        line -> new LogLine(start + line.afterNanos(), line.text(), line.error() && !terminal);
+    List<Printed> printed = shell.map(Shell::lines).orElse(List.of());
+    int terminated = printed.size() - shell.map(Shell::openLines).orElse(0);
+    printed.subList(0, terminated).forEach(line -> lines.add(logged.apply(line)));
     for (int i = 0; i < behaviour.logs().size(); i++) {
       print(behaviour.logs().get(i), start, end, random.apply(i), lines);
     }
     lines.sort(Comparator.comparingLong(LogLine::timeNanos));
-    return List.copyOf(lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
+    var entries = new ArrayList<LogEntry>();
+    lines.forEach(line -> entries.add(new LogEntry(line, true)));
+    if (!container.state().alive()) {
+      // Docker logs a line when it ends, or when the process exits.
+      printed
+          .subList(terminated, printed.size())
+          .forEach(line -> entries.add(new LogEntry(logged.apply(line), false)));
+    }
+    return List.copyOf(entries.subList(Math.max(0, entries.size() - MAX_LINES), entries.size()));
   }
 
   private static void print(

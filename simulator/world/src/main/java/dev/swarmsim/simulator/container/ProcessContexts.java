@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.DnsConfig;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.container.files.FileChange;
@@ -9,6 +10,8 @@ import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ExecPlan;
+import dev.swarmsim.simulator.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +44,7 @@ final class ProcessContexts {
     ContainerSpec spec = container.task().getSpec().getContainer();
     return new ProcessContext(
         host(container),
-        variables(container, spec.getEnvList()),
+        variables(container, spec.getEnvList(), spec.getTty()),
         files(container, files),
         container.startedAtNanos(),
         changes,
@@ -62,7 +65,8 @@ final class ProcessContexts {
   /** Returns the context of a {@code docker exec} process. */
   static ProcessContext ofExec(
       Container container,
-      List<String> environment,
+      ExecPlan plan,
+      String directory,
       Map<String, String> files,
       long startedAtNanos,
       List<FileChange> changes,
@@ -70,17 +74,17 @@ final class ProcessContexts {
       int pid) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     var all = new ArrayList<>(spec.getEnvList());
-    all.addAll(environment);
+    all.addAll(plan.environment());
     return new ProcessContext(
         host(container),
-        variables(container, all),
+        variables(container, all, plan.terminal()),
         files,
         startedAtNanos,
         changes,
         input,
         true,
         mounts(container),
-        UnixPaths.resolve("/", spec.getDir()),
+        UnixPaths.resolve("/", directory.isEmpty() ? spec.getDir() : directory),
         pid);
   }
 
@@ -124,15 +128,21 @@ final class ProcessContexts {
     return configured.isEmpty() ? container.id().substring(0, SHORT_ID) : configured;
   }
 
-  private static Map<String, String> variables(Container container, List<String> environment) {
+  private static Map<String, String> variables(
+      Container container, List<String> environment, boolean terminal) {
     var variables = new TreeMap<String, String>();
     variables.put("HOME", "/root");
     variables.put("HOSTNAME", host(container));
     variables.put("PATH", PATH);
+    if (terminal) {
+      variables.put("TERM", "xterm");
+    }
     for (String entry : environment) {
       int sign = entry.indexOf('=');
       if (sign > 0) {
         variables.put(entry.substring(0, sign), entry.substring(sign + 1));
+      } else {
+        variables.remove(entry);
       }
     }
     return variables;
@@ -145,7 +155,7 @@ final class ProcessContexts {
         "/etc/hosts",
         hosts(container),
         "/etc/resolv.conf",
-        "nameserver 127.0.0.11\noptions ndots:0\n");
+        resolver(container));
   }
 
   /**
@@ -156,21 +166,44 @@ final class ProcessContexts {
     var text =
         new StringBuilder("127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n");
     for (String entry : container.task().getSpec().getContainer().getHostsList()) {
-      text.append(entry.replaceFirst(" +", "\t")).append('\n');
+      text.append(entry.replaceFirst(" +", "\t").replace("host-gateway\t", "172.17.0.1\t"));
+      text.append('\n');
     }
-    if (container.own().map(plan -> plan.host().get("ExtraHosts")).orElse(null)
-        instanceof List<?> extra) {
-      for (Object entry : extra) {
-        String line = String.valueOf(entry).replaceFirst("^([^:=]*)[:=](.*)", "$2\t$1");
-        text.append(line.replace("host-gateway\t", "172.17.0.1\t")).append('\n');
-      }
-    }
+    String domain =
+        container.own().map(plan -> new JsonView(plan.config()).text("Domainname")).orElse("");
+    String names = (domain.isEmpty() ? "" : host(container) + "." + domain + " ") + host(container);
     for (NetworkAttachment attachment : container.task().getNetworksList()) {
       for (String address : attachment.getAddressesList()) {
-        text.append(address.replaceFirst("/.*", "")).append('\t').append(host(container));
-        text.append('\n');
+        text.append(address.replaceFirst("/.*", "")).append('\t').append(names).append('\n');
       }
     }
     return text.toString();
+  }
+
+  /**
+   * Builds {@code /etc/resolv.conf}. On a user-defined network, the embedded resolver forwards to
+   * the configured servers.
+   */
+  private static String resolver(Container container) {
+    DnsConfig dns = container.task().getSpec().getContainer().getDns();
+    boolean embedded =
+        dns.getNameserversCount() == 0
+            || container.task().getNetworksList().stream()
+                .map(attachment -> attachment.getNetwork().getSpec().getAnnotations().getName())
+                .anyMatch(name -> !name.matches("bridge|host|none"));
+    var text = new StringBuilder();
+    if (dns.getSearchCount() > 0 && !dns.getSearchList().equals(List.of("."))) {
+      text.append("search ").append(String.join(" ", dns.getSearchList())).append('\n');
+    }
+    for (String server : embedded ? List.of("127.0.0.11") : dns.getNameserversList()) {
+      text.append("nameserver ").append(server).append('\n');
+    }
+    var options = new ArrayList<>(dns.getOptionsList());
+    if (embedded && options.stream().noneMatch(option -> option.startsWith("ndots:"))) {
+      options.add("ndots:0");
+    }
+    return options.isEmpty()
+        ? text.toString()
+        : text + "options " + String.join(" ", options) + "\n";
   }
 }

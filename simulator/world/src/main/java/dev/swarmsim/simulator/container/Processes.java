@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
@@ -194,7 +195,10 @@ final class Processes {
 
   /** Returns the container as its image configures it. */
   Container configured() {
-    return ImageDefaults.apply(container.get().orElseThrow(), program.image());
+    Container now = container.get().orElseThrow();
+    Task.Builder task = now.task().toBuilder();
+    task.getSpecBuilder().setContainer(program.configured());
+    return now.with(task.build());
   }
 
   /**
@@ -221,7 +225,10 @@ final class Processes {
   /** Returns the command lines of the main process and of the child that it waits for. */
   List<String> commands() {
     List<String> words = CommandModel.words(container().task().getSpec().getContainer());
-    String own = words.isEmpty() ? configured().command() : String.join(" ", words);
+    String own =
+        words.isEmpty()
+            ? ImageDefaults.apply(container.get().orElseThrow(), program.image()).command()
+            : String.join(" ", words);
     var commands = new ArrayList<String>(List.of(own));
     evaluate().flatMap(Shell::child).filter(child -> !child.equals(own)).ifPresent(commands::add);
     return commands;
@@ -266,12 +273,13 @@ final class Processes {
   }
 
   /** Starts an exec process. */
-  ExecProcess exec(ExecPlan plan, ExecReader reader) {
+  ExecProcess exec(ExecPlan plan, String directory, ExecReader reader) {
     execs.removeIf(ExecProcess::exited);
     stepped.ifPresent(SteppedProcess::step);
     execCount++;
     var process =
-        new ExecProcess(this, host, plan, reader, ProcessContexts.FIRST_CHILD_PID + execCount);
+        new ExecProcess(
+            this, host, plan, directory, reader, ProcessContexts.FIRST_CHILD_PID + execCount);
     execs.add(process);
     process.step();
     return process;
@@ -331,6 +339,10 @@ final class Processes {
 
   /** Starts the main process, with the files of its previous run if this is a restart. */
   void begin() {
+    if (container.get().orElseThrow().isOwn()) {
+      // Links and shared networks change the spec at each start.
+      program = new ImageProgram(program.image(), container.get().orElseThrow());
+    }
     execs.clear();
     foreignChanges.clear();
     network.clear();
@@ -340,6 +352,8 @@ final class Processes {
           sent.clear();
           files.clear();
           files.putAll(last);
+          // The daemon writes the hosts file again.
+          files.remove("/etc/hosts");
         });
     filesAtExit = Optional.empty();
     mount();

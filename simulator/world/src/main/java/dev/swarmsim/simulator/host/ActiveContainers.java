@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.model.NetworkAttachment;
+import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 
 /**
  * Index of starting, running and paused containers, so that starting one costs the same however
@@ -105,8 +107,14 @@ public final class ActiveContainers {
         });
   }
 
-  boolean holds(HostModePort port) {
-    return byHostPort.containsKey(port);
+  /** Returns the bindings that have this number and protocol. */
+  public Stream<PortConfig> bindings(HostModePort port) {
+    return byHostPort.getOrDefault(port, List.of()).stream()
+        .flatMap(holder -> indexed.get(holder).hostPorts().stream())
+        .filter(
+            bound ->
+                bound.getPublishedPort() == port.number()
+                    && bound.getProtocol() == port.protocol());
   }
 
   /** Passes each network id and address, without prefix length. */

@@ -1,8 +1,11 @@
 package dev.swarmsim.simulator.host;
 
-import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.engine.IpRange;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -14,50 +17,57 @@ import java.util.function.Predicate;
  * tasks.
  */
 public final class AddressAllocator {
-  /** The offset after the network address and the gateway, even if none is configured. */
+  /** The offset after the network address and the gateway of the default bridge. */
   static final int FIRST_OFFSET = 2;
 
   private AddressAllocator() {}
 
   /**
-   * Returns a free address with prefix length, such as {@code 172.17.0.2/16}, or an empty string if
-   * the network has no subnet.
+   * Returns a free address with prefix length, such as {@code 172.17.0.2/16}; empty if the network
+   * has no subnet of that IP version.
    *
    * @param taken whether an address, without prefix length, is in use
    * @param requested the requested address; empty for any
-   * @return empty if the subnet is exhausted or the requested address is unavailable
+   * @throws EngineException if the subnets are exhausted or the requested address is unavailable
    */
   public static Optional<String> next(
-      Network network, Predicate<String> taken, String requested, boolean overlay) {
-    if (network.getIpam().getConfigsCount() == 0) {
-      return Optional.of("");
-    }
-    IpamConfig config = network.getIpam().getConfigs(0);
-    Optional<Subnet> subnet = Subnet.parse(config.getSubnet());
-    if (subnet.isEmpty()) {
-      return Optional.of("");
+      Network network, boolean ipv6, Predicate<String> taken, String requested) {
+    boolean overlay = Networks.OVERLAY.equals(network.getDriverState().getName());
+    boolean exhausted = false;
+    for (IpamConfig config : network.getIpam().getConfigsList()) {
+      IpRange subnet = IpRange.parse(config.getSubnet()).orElse(null);
+      if (subnet == null || (subnet.bits() > 32) != ipv6) {
+        continue;
+      }
+      IpRange range = IpRange.parse(config.getRange()).orElse(subnet);
+      String gateway =
+          config.getGateway().isEmpty()
+              ? range.usable(subnet).findFirst().orElse("")
+              : config.getGateway().split("/", 2)[0];
+      Predicate<String> free = address -> !address.equals(gateway) && !taken.test(address);
+      Optional<String> found = Optional.empty();
+      if (requested.isEmpty()) {
+        exhausted = true;
+        found =
+            (overlay ? range.usableFromTop(subnet) : range.usable(subnet)).filter(free).findFirst();
+      } else if (subnet.contains(requested)) {
+        found = Optional.of(subnet.canonical(requested)).filter(free);
+        if (found.isEmpty()) {
+          throw new EngineException(403, "Address already in use");
+        }
+      }
+      if (found.isPresent()) {
+        return found.map(address -> address + "/" + subnet.prefix());
+      }
     }
     if (!requested.isEmpty()) {
-      boolean free = subnet.get().contains(requested) && !taken.test(requested);
-      return free ? Optional.of(requested + "/" + subnet.get().prefix()) : Optional.empty();
-    }
-    return search(subnet.get(), config, taken, overlay);
-  }
-
-  private static Optional<String> search(
-      Subnet subnet, IpamConfig config, Predicate<String> taken, boolean overlay) {
-    Subnet range = Subnet.parse(config.getRange()).filter(subnet::contains).orElse(subnet);
-    long first =
-        Math.max(range.base() - subnet.base(), config.getGateway().isEmpty() ? FIRST_OFFSET : 1);
-    long last = Math.min(range.base() - subnet.base() + range.size() - 1, subnet.size() - 2);
-    for (long step = 0; step <= last - first; step++) {
-      String address = subnet.address(overlay ? last - step : first + step);
-      String bare = address.substring(0, address.indexOf('/'));
-      if (!taken.test(bare)
-          && !bare.equals(config.getGateway())
-          && !config.getReservedMap().containsValue(bare)) {
-        return Optional.of(address);
-      }
+      throw new EngineException(
+          400,
+          "Invalid address %s: It does not belong to any of this network's subnets"
+              .formatted(requested));
+    } else if (exhausted) {
+      throw ContainerRefusals.noAddress(
+          network.getSpec().getAnnotations().getName() + " (" + network.getId() + ")");
     }
     return Optional.empty();
   }

@@ -92,7 +92,8 @@ public final class ContainerRuntime {
 
   /** Returns an allocator of the host ports that are free. */
   public HostPorts hostPorts() {
-    return new HostPorts(port -> tasks.active().holds(port) || standalone.active().holds(port));
+    return new HostPorts(
+        port -> Stream.concat(tasks.active().bindings(port), standalone.active().bindings(port)));
   }
 
   /** Returns views of the addresses in use on a network, without prefix length; none is empty. */

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.engine.LogEntry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,5 +23,5 @@ public sealed interface HostContainer permits StandaloneContainer, TaskContainer
   void kill();
 
   /** Returns the container's output, oldest line first. */
-  List<LogLine> logs();
+  List<LogEntry> logs();
 }

@@ -6,24 +6,26 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Allocates the ports of one machine, separately for each protocol. A request for port 0 gets the
- * first free ephemeral port.
+ * Allocates the ports of one machine, separately for each protocol and address. A request for port
+ * 0 gets the first free ephemeral port.
  */
 public final class HostPorts {
   private static final int FIRST_FREE = 32_768;
   private static final int LAST = 65_535;
 
-  private final Predicate<HostModePort> inUse;
-  private final TreeSet<HostModePort> allocated = new TreeSet<>();
+  private final Function<HostModePort, Stream<PortConfig>> inUse;
+  private final Map<HostModePort, List<PortConfig>> allocated = new TreeMap<>();
 
-  /** Creates an allocator for one container, given the ports that are in use. */
-  HostPorts(Predicate<HostModePort> inUse) {
+  /** Creates an allocator for one container, given the bindings of other containers. */
+  HostPorts(Function<HostModePort, Stream<PortConfig>> inUse) {
     this.inUse = inUse;
   }
 
@@ -34,38 +36,61 @@ public final class HostPorts {
    */
   public List<PortConfig> allocateAll(Container container, List<PortConfig> requested) {
     var ports = new ArrayList<>(requested);
-    UnaryOperator<PortConfig> allocate =
-        port ->
-            port.getPublishMode() != PortConfig.PublishMode.HOST
-                ? port
-                : allocate(port)
-                    .orElseThrow(
-                        () -> ContainerRefusals.portTaken(container, port.getPublishedPort()));
-    ports.replaceAll(port -> port.getPublishedPort() == 0 ? port : allocate.apply(port));
-    ports.replaceAll(port -> port.getPublishedPort() == 0 ? allocate.apply(port) : port);
+    ports.replaceAll(port -> port.getPublishedPort() == 0 ? port : allocate(container, port));
+    ports.replaceAll(port -> port.getPublishedPort() == 0 ? allocate(container, port) : port);
     return ports;
   }
 
-  /** Allocates a port and returns it with its number; empty if it is in use. */
-  private Optional<PortConfig> allocate(PortConfig requested) {
-    HostModePort given = new HostModePort(requested.getProtocol(), requested.getPublishedPort());
-    if (given.number() == 0) {
-      given = free(requested.getProtocol());
+  private PortConfig allocate(Container container, PortConfig requested) {
+    if (requested.getPublishMode() != PortConfig.PublishMode.HOST) {
+      return requested;
     }
-    return !inUse.test(given) && allocated.add(given)
-        ? Optional.of(requested.toBuilder().setPublishedPort(given.number()).build())
-        : Optional.empty();
+    int first = requested.getPublishedPort();
+    int last = first == 0 ? LAST : Math.max(first, requested.getLastPublishedPort());
+    String reason = "all ports are allocated";
+    for (int number = first == 0 ? FIRST_FREE : first; number <= last; number++) {
+      var key = new HostModePort(requested.getProtocol(), number);
+      Optional<String> conflict = conflict(requested, key);
+      if (conflict.isEmpty()) {
+        PortConfig port =
+            requested.toBuilder().setPublishedPort(number).clearLastPublishedPort().build();
+        allocated.computeIfAbsent(key, unused -> new ArrayList<>()).add(port);
+        return port;
+      } else if (first == last) {
+        reason = conflict.get();
+      }
+    }
+    throw ContainerRefusals.notPublished(container, reason);
   }
 
-  private HostModePort free(PortConfig.Protocol protocol) {
-    int number = FIRST_FREE;
-    while (number < LAST && isTaken(new HostModePort(protocol, number))) {
-      number++;
+  /** Docker keeps track of each address, and leaves a conflict with a wildcard to the kernel. */
+  private Optional<String> conflict(PortConfig requested, HostModePort key) {
+    List<String> used =
+        Stream.concat(inUse.apply(key), allocated.getOrDefault(key, List.of()).stream())
+            .flatMap(port -> Container.addressesOf(port).stream())
+            .toList();
+    for (String address : Container.addressesOf(requested)) {
+      String wildcard = address.contains(":") ? "::" : "0.0.0.0";
+      if (used.contains(address)) {
+        return Optional.of(
+            "Bind for " + address + ":" + key.number() + " failed: port is already allocated");
+      } else if (used.contains(wildcard)
+          || (address.equals(wildcard)
+              && used.stream().anyMatch(other -> other.contains(":") == address.contains(":")))) {
+        return Optional.of(listenError(key, address, "address already in use"));
+      }
     }
-    return new HostModePort(protocol, number);
+    return Optional.empty();
   }
 
-  private boolean isTaken(HostModePort port) {
-    return inUse.test(port) || allocated.contains(port);
+  /** Returns the error of the process that listens for a published port. */
+  public static String listenError(HostModePort port, String address, String reason) {
+    return "Error starting userland proxy: listen "
+        + port.protocol().name().toLowerCase(Locale.ROOT)
+        + (address.contains(":") ? "6 [" + address + "]" : "4 " + address)
+        + ":"
+        + port.number()
+        + ": bind: "
+        + reason;
   }
 }

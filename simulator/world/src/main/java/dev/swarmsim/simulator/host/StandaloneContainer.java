@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.container.RegistryProcess;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ public final class StandaloneContainer implements HostContainer {
   private final ContainerPlatform platform;
   private final ContainerLifecycle lifecycle;
   private final StandaloneContainers.Listener listener;
-  private final List<LogLine> earlierLines = new ArrayList<>();
+  private final List<LogEntry> earlierLines = new ArrayList<>();
   private final CompletableFuture<Void> created = new CompletableFuture<>();
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private CompletableFuture<Void> starting = new CompletableFuture<>();
@@ -80,7 +80,7 @@ public final class StandaloneContainer implements HostContainer {
 
   /** Allocates addresses and ports and starts the container; completes when its process runs. */
   public CompletableFuture<Void> start() {
-    if (lifecycle.isActive()) {
+    if (lifecycle.isActive() || removed.isDone()) {
       return starting;
     }
     starting = new CompletableFuture<>();
@@ -137,7 +137,7 @@ public final class StandaloneContainer implements HostContainer {
 
   /** Returns the output of all runs of the container, oldest line first. */
   @Override
-  public List<LogLine> logs() {
+  public List<LogEntry> logs() {
     var lines = new ArrayList<>(earlierLines);
     lines.addAll(lifecycle.logs());
     return lines;

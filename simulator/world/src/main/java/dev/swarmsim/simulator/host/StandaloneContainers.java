@@ -144,7 +144,8 @@ public final class StandaloneContainers {
     return Optional.ofNullable(byName.get(name));
   }
 
-  ActiveContainers active() {
+  /** Returns the index of the containers that are starting, running or paused. */
+  public ActiveContainers active() {
     return active;
   }
 

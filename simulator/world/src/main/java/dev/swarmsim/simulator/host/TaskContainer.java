@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.engine.LogEntry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +26,7 @@ public record TaskContainer(ContainerLifecycle lifecycle) implements HostContain
   }
 
   @Override
-  public List<LogLine> logs() {
+  public List<LogEntry> logs() {
     return lifecycle.logs();
   }
 }

@@ -48,7 +48,10 @@ public final class Mesh {
    * @param node the machine's name; it is reachable as long as it has power
    */
   public Answer request(String node, PortConfig.Protocol protocol, int port) {
-    Route route = route(node, protocol, port);
+    Route route =
+        IngressRouter.isLoopbackOnly(machines.named(node), protocol, port)
+            ? new Route.Closed()
+            : route(node, protocol, port);
     if (route instanceof Route.Open open) {
       Container container = open.container().container().orElseThrow();
       return new Answer.Served(
@@ -103,7 +106,8 @@ public final class Mesh {
 
   /** Returns whether a request to this port is served now, whichever backend is chosen. */
   public boolean answers(String node, PortConfig.Protocol protocol, int port) {
-    return router.serves(machines.named(node), protocol, port);
+    return !IngressRouter.isLoopbackOnly(machines.named(node), protocol, port)
+        && router.serves(machines.named(node), protocol, port);
   }
 
   /**

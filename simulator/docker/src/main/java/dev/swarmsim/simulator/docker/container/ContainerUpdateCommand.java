@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Changes the limits or the restart policy of containers. */
@@ -20,26 +20,7 @@ final class ContainerUpdateCommand extends EachContainerCommand {
       description = "no, on-failure[:N], always or unless-stopped.")
   private String restart = "";
 
-  @Option(
-      names = {"-m", "--memory"},
-      paramLabel = "BYTES",
-      converter = Converters.Bytes.class,
-      description = "Memory limit.")
-  private Long memoryBytes;
-
-  @Option(
-      names = "--cpus",
-      paramLabel = "N",
-      converter = Converters.Cpus.class,
-      description = "CPU limit.")
-  private Long nanoCpus;
-
-  @Option(
-      names = "--memory-swap",
-      paramLabel = "BYTES",
-      converter = Converters.SwapBytes.class,
-      description = "Limit of memory and swap together; -1 for none.")
-  private Long swapBytes;
+  @Mixin private LimitOptions limits;
 
   @Override
   public void check() {
@@ -50,12 +31,8 @@ final class ContainerUpdateCommand extends EachContainerCommand {
 
   @Override
   CompletableFuture<?> act(CommandContext context, String reference) {
-    var body =
-        new JsonObject()
-            .put("Memory", memoryBytes)
-            .put("MemorySwap", swapBytes)
-            .put("NanoCpus", nanoCpus)
-            .put("RestartPolicy", RestartFlag.json(restart));
+    JsonObject body =
+        limits.addTo(new JsonObject()).put("RestartPolicy", RestartFlag.json(restart));
     return context.daemon().containers().update(reference, body.build());
   }
 }

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.engine.EngineExecs;
+import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.ArrayList;
@@ -43,11 +44,17 @@ final class ExecCommand extends Subcommand {
   @Option(
       names = {"-u", "--user"},
       paramLabel = "USER",
-      description = "Stored, but has no effect.")
+      description = "User; files have no owners, so only its name is checked.")
   private String user = "";
 
   @Option(names = "--privileged", description = "Stored, but has no effect.")
   private boolean privileged;
+
+  @Option(
+      names = {"-w", "--workdir"},
+      paramLabel = "DIRECTORY",
+      description = "Working directory.")
+  private String directory = "";
 
   @Override
   public ArgumentCount argumentCount() {
@@ -70,7 +77,7 @@ final class ExecCommand extends Subcommand {
             command, environment, terminal, interactive, !detach, !detach, user, privileged);
     EngineExecs execs = context.engine().execs();
     return execs
-        .create(arguments().getFirst(), plan)
+        .create(arguments().getFirst(), plan, new ExecOptions(directory, ""))
         .thenCompose(id -> detach ? execs.start(id, ExecReader.DISCARD) : watched(context, id));
   }
 

@@ -36,8 +36,10 @@ final class PortCommand extends Subcommand {
       String target = port.getTargetPort() + "/" + Ports.protocol(port);
       if (only.isEmpty() || target.equals(only) || target.equals(only + "/tcp")) {
         String prefix = only.isEmpty() ? target + " -> " : "";
-        lines.add(prefix + "0.0.0.0:" + port.getPublishedPort());
-        lines.add(prefix + "[::]:" + port.getPublishedPort());
+        for (String address : Container.addressesOf(port)) {
+          String host = address.contains(":") ? "[" + address + "]" : address;
+          lines.add(prefix + host + ":" + port.getPublishedPort());
+        }
       }
     }
     if (lines.isEmpty() && !only.isEmpty()) {

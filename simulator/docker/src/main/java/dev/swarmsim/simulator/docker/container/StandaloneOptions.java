@@ -1,20 +1,19 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
-import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.EnvironmentOptions;
+import dev.swarmsim.simulator.docker.flag.HealthOptions;
 import dev.swarmsim.simulator.docker.flag.MountSpec;
-import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.json.ImageDocuments;
+import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.json.MountJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -35,19 +34,6 @@ final class StandaloneOptions {
   private List<String> labels = new ArrayList<>();
 
   @Option(
-      names = {"--network", "--net"},
-      paramLabel = "NETWORK",
-      description = "Network it is on (default bridge).")
-  private List<String> networks = new ArrayList<>();
-
-  @Option(
-      names = {"-p", "--publish"},
-      paramLabel = "HOST:PORT",
-      converter = PortSpec.OfContainer.class,
-      description = "Port of the host that leads to one of its own.")
-  private List<PortSpec.Ports> ports = new ArrayList<>();
-
-  @Option(
       names = {"-v", "--volume"},
       paramLabel = "SOURCE:TARGET",
       description = "Volume or directory that is mounted.")
@@ -65,20 +51,6 @@ final class StandaloneOptions {
       paramLabel = "POLICY",
       description = "no, on-failure[:N], always or unless-stopped.")
   private String restart = "no";
-
-  @Option(
-      names = {"-m", "--memory"},
-      paramLabel = "BYTES",
-      converter = Converters.Bytes.class,
-      description = "Most memory.")
-  private Long memory;
-
-  @Option(
-      names = "--cpus",
-      paramLabel = "N",
-      converter = Converters.Cpus.class,
-      description = "Most processor time.")
-  private Long nanoCpus;
 
   @Option(
       names = {"-h", "--hostname"},
@@ -112,7 +84,7 @@ final class StandaloneOptions {
 
   @Option(
       names = {"-t", "--tty"},
-      description = "Shown again; nothing depends on it.")
+      description = "Gives it a terminal.")
   private boolean tty;
 
   @Option(
@@ -120,28 +92,28 @@ final class StandaloneOptions {
       description = "Forwards standard input.")
   private boolean interactive;
 
-  @Option(
-      names = {"-P", "--publish-all"},
-      description = "Publishes all exposed ports on free ports of the host.")
-  private boolean publishAll;
-
-  @Option(names = "--expose", paramLabel = "PORT", description = "Exposes a port.")
-  private List<String> exposed = new ArrayList<>();
-
-  @Option(names = "--add-host", paramLabel = "NAME:ADDRESS", description = "Line for /etc/hosts.")
-  private List<String> hosts = new ArrayList<>();
+  @Option(names = "--tmpfs", paramLabel = "PATH[:OPTIONS]", description = "Mounts a tmpfs.")
+  private List<String> tmpfs = new ArrayList<>();
 
   @Option(
-      names = "--link",
-      paramLabel = "CONTAINER[:ALIAS]",
-      description = "Container that it can reach by name.")
-  private List<String> links = new ArrayList<>();
+      names = "--volumes-from",
+      paramLabel = "CONTAINER[:MODE]",
+      description = "Mounts the volumes of a container.")
+  private List<String> volumesFrom = new ArrayList<>();
 
-  @Option(names = "--log-driver", paramLabel = "DRIVER", description = "Log driver.")
-  private String logDriver = "";
+  @Option(names = "--volume-driver", paramLabel = "DRIVER", description = "Driver of new volumes.")
+  private String volumeDriver = "";
 
-  @Option(names = "--log-opt", paramLabel = "NAME=VALUE", description = "Option of the log driver.")
-  private List<String> logOptions = new ArrayList<>();
+  @Option(names = "--domainname", paramLabel = "NAME", description = "Its domain name.")
+  private String domain = "";
+
+  @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal that stops it.")
+  private String stopSignal = "";
+
+  @Mixin private HealthOptions health;
+  @Mixin private NetworkOptions network;
+  @Mixin private LimitOptions limits;
+  @Mixin private HostOptions runtime;
 
   String name() {
     return name;
@@ -162,77 +134,50 @@ final class StandaloneOptions {
         new JsonObject()
             .put("Image", words.getFirst())
             .put("Cmd", words.subList(1, words.size()))
+            .put("Entrypoint", entrypoint == null ? null : List.of(entrypoint))
             .put("Env", environment.read(context))
             .put("Labels", SpecEdits.labels(labels))
             .put("Hostname", hostname)
+            .put("Domainname", domain)
             .put("WorkingDir", directory)
             .put("User", user)
-            .putIfAny("AttachStdout", attached)
-            .putIfAny("AttachStderr", attached)
-            .putIfAny(
-                "ExposedPorts",
-                ImageDocuments.set(
-                    Stream.concat(exposed.stream(), bindings().keySet().stream())
-                        .map(port -> port.contains("/") ? port : port + "/tcp")
-                        .toList()))
+            .put("AttachStdin", attached && interactive)
+            .put("AttachStdout", attached)
+            .put("AttachStderr", attached)
             .put("Tty", tty)
             .put("OpenStdin", interactive)
-            .put("HostConfig", host());
-    if (entrypoint != null) {
-      config.put("Entrypoint", List.of(entrypoint));
-    }
-    if (stopTimeout != null) {
-      config.put("StopTimeout", (long) stopTimeout);
-    }
-    if (networks.size() > 1) {
-      Map<String, Object> endpoints = new LinkedHashMap<>();
-      networks.forEach(network -> endpoints.put(network, Map.of()));
-      config.put("NetworkingConfig", Map.of("EndpointsConfig", endpoints));
-    }
-    return config.build();
+            .put("StdinOnce", attached && interactive)
+            .put("Healthcheck", healthJson())
+            .put("StopSignal", stopSignal)
+            .put("StopTimeout", stopTimeout);
+    JsonObject host = host();
+    network.addTo(config, host);
+    return config.put("HostConfig", host.build()).build();
   }
 
-  private Map<String, Object> host() {
-
+  private JsonObject host() {
+    var temporary = new TreeMap<String, String>();
+    tmpfs.stream()
+        .map(flag -> flag.split(":", 2))
+        .forEach(parts -> temporary.put(parts[0], parts.length > 1 ? parts[1] : ""));
     var host =
         new JsonObject()
-            .put("Binds", volumes.stream().map(MountSpec::source).toList())
-            .put("NetworkMode", networks.isEmpty() ? "default" : networks.getFirst())
-            .put("PortBindings", bindings())
+            .putIfAny("Binds", volumes.stream().map(MountSpec::source).toList())
+            .put("Mounts", mounts.stream().map(StandaloneOptions::mountJson).toList())
+            .put("Tmpfs", temporary)
+            .putIfAny("VolumesFrom", volumesFrom)
+            .put("VolumeDriver", volumeDriver)
             .put("RestartPolicy", RestartFlag.json(restart))
             .put("AutoRemove", remove)
-            .put("LogConfig", Map.of("Type", logDriver, "Config", SpecEdits.labels(logOptions)))
-            .putIfAny("PublishAllPorts", publishAll)
-            .putIfAny("ExtraHosts", List.copyOf(hosts))
-            .putIfAny("Links", List.copyOf(links))
-            .put("Memory", memory == null ? 0L : memory)
-            .put("NanoCpus", nanoCpus == null ? 0L : nanoCpus);
-    if (!mounts.isEmpty()) {
-      host.put("Mounts", mounts.stream().map(StandaloneOptions::mountJson).toList());
-    }
-    if (init) {
-      host.put("Init", true);
-    }
-    return host.build();
+            .putIfAny("Init", init);
+    runtime.addTo(limits.addTo(host));
+    return host;
   }
 
-  private Map<String, Object> bindings() {
-    Map<String, Object> bindings = new LinkedHashMap<>();
-    for (PortSpec.Ports given : ports) {
-      given
-          .list()
-          .forEach(
-              port ->
-                  bindings.put(
-                      port.getTargetPort() + "/" + DisplayText.lower(port.getProtocol()),
-                      List.of(
-                          Map.of(
-                              "HostPort",
-                              port.getPublishedPort() == 0
-                                  ? ""
-                                  : Integer.toString(port.getPublishedPort())))));
-    }
-    return bindings;
+  private Object healthJson() {
+    ContainerSpec.Builder spec = ContainerSpec.newBuilder();
+    health.applyTo(spec);
+    return ContainerCreateJson.healthCheck(spec.build());
   }
 
   private static Map<String, Object> mountJson(MountSpec.Given given) {

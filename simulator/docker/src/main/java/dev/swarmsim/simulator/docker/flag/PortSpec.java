@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.scheduler.model.PortConfig;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.engine.IpLiterals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,12 +16,25 @@ import picocli.CommandLine.ITypeConverter;
 public class PortSpec implements ITypeConverter<PortSpec.Ports> {
   /** Ports of a standalone container, which can be bound to a single address. */
   public static final class OfContainer extends PortSpec {
+    private static final Pattern WITH_ADDRESS = Pattern.compile("\\[?(.*?)]?:([^:]*:[^:]*)");
+
     @Override
     public Ports convert(String text) {
-      if (text.split(":", -1).length > 2) {
-        throw new IllegalArgumentException(Phrase.PORT_ON_ONE_ADDRESS.with());
+      Matcher parts = WITH_ADDRESS.matcher(text);
+      String address = parts.matches() ? parts.group(1) : "";
+      if (!address.isEmpty() && !IpLiterals.isIp(address)) {
+        throw new IllegalArgumentException("invalid IP address: " + address);
       }
-      return super.convert(text);
+      List<PortConfig> ports = super.convert(parts.matches() ? parts.group(2) : text).list();
+      PortConfig last = ports.getLast();
+      if (ports.size() > 1 && ports.getFirst().getTargetPort() == last.getTargetPort()) {
+        // One port of the container takes the first free one of the range.
+        ports =
+            List.of(
+                ports.getFirst().toBuilder().setLastPublishedPort(last.getPublishedPort()).build());
+      }
+      return new Ports(
+          ports.stream().map(port -> port.toBuilder().setHostIp(address).build()).toList());
     }
   }
 

@@ -3,12 +3,14 @@ package dev.swarmsim.simulator.docker.network;
 import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.EndpointOptions;
+import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Connects a container to a network. */
@@ -20,11 +22,10 @@ final class NetworkConnectCommand extends Subcommand {
   @Option(names = "--alias", paramLabel = "NAME", description = "Another name on this network.")
   private List<String> aliases = new ArrayList<>();
 
-  @Option(
-      names = "--ip",
-      paramLabel = "IP",
-      description = "IPv4 address (default: the next free one).")
-  private String address = "";
+  @Option(names = "--driver-opt", paramLabel = "NAME=VALUE", description = "Option of the driver.")
+  private List<String> driverOptions = new ArrayList<>();
+
+  @Mixin private EndpointOptions options;
 
   @Override
   public ArgumentCount argumentCount() {
@@ -33,10 +34,11 @@ final class NetworkConnectCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    var endpoint = new JsonObject().putIfAny("Aliases", List.copyOf(aliases));
-    if (!address.isEmpty()) {
-      endpoint.put("IPAMConfig", Map.of("IPv4Address", address));
-    }
+    JsonObject endpoint =
+        options
+            .json(aliases)
+            .putIfAny("Links", options.links())
+            .putIfAny("DriverOpts", SpecEdits.labels(driverOptions));
     return context
         .engine()
         .lifecycle()

@@ -97,8 +97,7 @@ public final class Ports {
               port.getPublishedPort(),
               port.getTargetPort(),
               protocol(port));
-      ports.add("0.0.0.0:" + text);
-      ports.add(":::" + text);
+      Container.addressesOf(port).forEach(address -> ports.add(address + ":" + text));
     }
     return String.join(", ", ports);
   }

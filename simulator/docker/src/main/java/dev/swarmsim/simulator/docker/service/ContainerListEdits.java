@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.DnsConfig;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Ulimit;
+import dev.swarmsim.simulator.docker.flag.ContainerValues;
 import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.opts.CapabilityLists;

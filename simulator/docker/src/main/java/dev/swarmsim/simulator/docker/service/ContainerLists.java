@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.scheduler.model.NetworkAttachmentConfig;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.Ulimit;
+import dev.swarmsim.simulator.docker.flag.ContainerValues;
 import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.opts.CapabilityLists;

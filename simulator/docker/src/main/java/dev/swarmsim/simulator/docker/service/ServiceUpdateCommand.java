@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.docker.command.ServiceImages;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.docker.flag.Converters;
+import dev.swarmsim.simulator.docker.flag.HealthOptions;
 import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.docker.progress.Convergence;

@@ -23,7 +23,7 @@ public final class MountTable {
    * @param source the path on the machine; empty if the files last only while the container runs,
    *     as in a tmpfs or the anonymous volume of a task
    */
-  private record Entry(String target, Optional<String> source, boolean readOnly) {}
+  private record Entry(String target, Optional<String> source, boolean readOnly, boolean bind) {}
 
   /** Deepest first. */
   private final List<Entry> entries;
@@ -52,7 +52,11 @@ public final class MountTable {
     } else if (mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty()) {
       source = Optional.of(HostFiles.volumePath(mount.getSource()));
     }
-    return new Entry(UnixPaths.resolve("/", mount.getTarget()), source, mount.getReadOnly());
+    return new Entry(
+        UnixPaths.resolve("/", mount.getTarget()),
+        source,
+        mount.getReadOnly(),
+        mount.getType() == Mount.Type.BIND);
   }
 
   private Optional<Entry> mountOf(String path) {
@@ -67,6 +71,11 @@ public final class MountTable {
   /** Returns whether a path is in a mount rather than in the root file system. */
   public boolean isMounted(String path) {
     return mountOf(path).isPresent();
+  }
+
+  /** Returns whether a path is in a volume or tmpfs, all of whose files are simulated. */
+  public boolean startsEmpty(String path) {
+    return mountOf(path).filter(entry -> !entry.bind()).isPresent();
   }
 
   /** Returns whether a path is the target of a mount. */

@@ -14,6 +14,8 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -43,23 +45,25 @@ public final class CreateChecks {
   private final ContainerSpec spec;
   private final NodePlan machine;
   private final boolean standalone;
+  private final Map<String, Object> endpoints;
 
-  private CreateChecks(
-      ContainerSettings settings, Task task, NodePlan machine, boolean standalone) {
-    this.settings = settings;
+  private CreateChecks(Task task, Optional<ContainerPlan> plan, NodePlan machine) {
+    this.settings =
+        plan.isPresent() ? ContainerSettings.of(plan.get()) : ContainerSettings.of(task);
     this.config = settings.config();
     this.host = settings.host();
     this.spec = task.getSpec().getContainer();
     this.machine = machine;
-    this.standalone = standalone;
+    this.standalone = plan.isPresent();
+    this.endpoints = standalone ? plan.get().networks() : Map.of();
   }
 
   public static CreateChecks of(Task task, NodePlan machine) {
-    return new CreateChecks(ContainerSettings.of(task), task, machine, false);
+    return new CreateChecks(task, Optional.empty(), machine);
   }
 
   public static CreateChecks of(ContainerPlan plan, NodePlan machine) {
-    return new CreateChecks(ContainerSettings.of(plan), plan.task(), machine, true);
+    return new CreateChecks(plan.task(), Optional.of(plan), machine);
   }
 
   /** Runs the checks that precede the lookup of the image. */
@@ -93,6 +97,7 @@ public final class CreateChecks {
     if (!cgroups.isEmpty() && !cgroups.equals("host") && !cgroups.equals("private")) {
       throw Errors.invalid("invalid cgroup namespace mode: %s", cgroups);
     }
+    endpoints.forEach(CreateChecks::endpoint);
   }
 
   /** Runs the checks that follow the lookup of the image. */
@@ -126,6 +131,19 @@ public final class CreateChecks {
               .formatted(OLD_RUNTIME));
     }
     return warnings;
+  }
+
+  private static void endpoint(String network, Object settings) {
+    if (settings == null) {
+      throw Errors.invalid("no EndpointSettings for %s", network);
+    }
+    String ipv4 = JsonView.of(settings).object("IPAMConfig").text("IPv4Address");
+    String ipv6 = JsonView.of(settings).object("IPAMConfig").text("IPv6Address");
+    if (!ipv4.isEmpty() && !IpLiterals.isIpv4(ipv4)) {
+      throw Errors.invalid("invalid IPv4 address: %s", ipv4);
+    } else if (!ipv6.isEmpty() && !IpLiterals.isIpv6(ipv6)) {
+      throw Errors.invalid("invalid IPv6 address: %s", ipv6);
+    }
   }
 
   private void networkMode() {

@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
 import java.util.List;
@@ -27,8 +26,7 @@ final class ImageChecks {
   /** Empty if the image has unknown files. */
   private final Optional<SortedMap<String, String>> files;
 
-  ImageChecks(Container container, Image image, Supplier<SortedMap<String, String>> files) {
-    ContainerSpec given = container.task().getSpec().getContainer();
+  ImageChecks(ContainerSpec given, Image image, Supplier<SortedMap<String, String>> files) {
     this.spec = image.isPublic() ? given : image.config().applyTo(given);
     this.files = isKnown(image) ? Optional.of(files.get()) : Optional.empty();
   }
@@ -106,29 +104,46 @@ final class ImageChecks {
         .isPresent();
   }
 
-  /** Checks that the program exists. With {@code Init}, runc starts another one. */
-  void executable() {
+  /** Returns runc's error if the program does not exist. */
+  Optional<String> programError() {
     List<String> words = spec.getCommandCount() > 0 ? spec.getCommandList() : spec.getArgsList();
-    if (files.isEmpty() || words.isEmpty() || spec.getInit()) {
-      return;
+    if (files.isEmpty() || words.isEmpty()) {
+      return Optional.empty();
     }
     String program = words.getFirst();
-    String error = "unable to start container process: exec: \"%s\": ";
-    if (!program.contains("/")) {
-      String path = ImageConfig.of(spec).withDefaultPath().environment().get("PATH");
-      if (program.isEmpty()
-          || Stream.of(path.split(":", -1))
-              .noneMatch(directory -> mayBeFile(FileTrees.resolve(directory, program)))) {
-        throw Errors.ofRunc(error + "executable file not found in $PATH", program);
-      }
-      return;
-    }
     String path = FileTrees.resolve(spec.getDir(), program);
-    if (FileTrees.isDirectory(files.get(), path) || GENERATED.contains(path)) {
-      throw Errors.ofRunc(error + "permission denied", program);
-    } else if (!mayBeFile(path)) {
-      throw Errors.ofRunc(error + "stat %1$s: no such file or directory", program);
+    if (!program.contains("/")) {
+      String search = ImageConfig.of(spec).withDefaultPath().environment().get("PATH");
+      boolean found =
+          !program.isEmpty()
+              && Stream.of(search.split(":", -1))
+                  .anyMatch(directory -> mayBeFile(FileTrees.resolve(directory, program)));
+      return found ? Optional.empty() : Optional.of(notFound(program));
+    } else if (FileTrees.isDirectory(files.get(), path) || GENERATED.contains(path)) {
+      return Optional.of(programError(program, "permission denied"));
     }
+    return mayBeFile(path) ? Optional.empty() : Optional.of(notFound(program));
+  }
+
+  private static String programError(String program, String reason) {
+    return "unable to start container process: exec: \"" + program + "\": " + reason;
+  }
+
+  static String notFound(String program) {
+    return programError(
+        program,
+        program.contains("/")
+            ? "stat " + program + ": no such file or directory"
+            : "executable file not found in $PATH");
+  }
+
+  /** Returns whether a directory is known not to exist. */
+  boolean lacksDirectory(String given) {
+    String path = FileTrees.resolve("/", given);
+    return files.isPresent()
+        && !FileTrees.isDirectory(files.get(), path)
+        && !mayBeFile(path)
+        && !path.matches("/(dev|proc|sys)(/.*)?");
   }
 
   /** A link or a mount on the way may lead to a file that is not known. */

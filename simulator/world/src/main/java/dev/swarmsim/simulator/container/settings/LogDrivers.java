@@ -155,7 +155,7 @@ final class LogDrivers {
     var options = new Options(withoutHidden(settings.logOptions()), HostSetup.STANDARD);
     try {
       kind.onStart().accept(options);
-      options.ifAny("tag").ifPresent(tag -> LogAttributes.tag(tag, container, image));
+      var unused = LogAttributes.details(container, image);
       if (settings.keepsLog() && !driver.matches("json-file|local|journald")) {
         GoValues.wrapping(
             "error setting up local container log cache: error initializing local log cache driver",

@@ -39,7 +39,7 @@ public final class StartChecks {
       Function<String, Optional<VolumeInfo>> volumes) {
     ContainerSettings settings = ContainerSettings.of(container);
     JsonView host = settings.host();
-    var inImage = new ImageChecks(container, image, files);
+    var inImage = new ImageChecks(container.task().getSpec().getContainer(), image, files);
     ResourceChecks.limits(host, machine.host());
     ResourceChecks.devices(host, machine.host());
     inImage.user(host.texts("GroupAdd"));
@@ -59,7 +59,15 @@ public final class StartChecks {
     KernelChecks.environment(container.task().getSpec().getContainer().getEnvList());
     MountChecks.mounting(host, container);
     KernelChecks.values(settings);
-    inImage.executable();
+    if (!host.flag("Init")) {
+      // With an init process, runc starts another program.
+      inImage
+          .programError()
+          .ifPresent(
+              error -> {
+                throw Errors.ofRunc("%s", error);
+              });
+    }
   }
 
   /** Returns the exit code of a container whose start failed with this error. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,7 +97,20 @@ final class FileCommands {
   }
 
   ControlFlow mkdir(List<String> words) {
-    paths(words).forEach(shell.tree()::makeDirectory);
+    boolean parents = words.stream().anyMatch(word -> word.matches("-[a-z]*p[a-z]*|--parents"));
+    var operands = new ArrayList<>(words);
+    if (operands.contains("-m") && !operands.getLast().equals("-m")) {
+      operands.remove(operands.indexOf("-m") + 1);
+    }
+    for (String path : paths(operands)) {
+      String error = "mkdir: can't create directory '" + path + "': ";
+      if (shell.tree().isFile(path) || (!parents && shell.tree().wasCreated(path))) {
+        throw new FileAccessException(error + "File exists");
+      } else if (!parents && shell.tree().lacksParent(path)) {
+        throw new FileAccessException(error + "No such file or directory");
+      }
+      shell.tree().makeDirectory(path);
+    }
     return shell.ended(0);
   }
 

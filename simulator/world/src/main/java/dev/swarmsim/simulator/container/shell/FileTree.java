@@ -170,6 +170,20 @@ final class FileTree {
         || context.mounts().isMounted(resolve(path));
   }
 
+  /** Returns whether a path has an entry of its own or content. */
+  boolean wasCreated(String path) {
+    return !files.paths(resolve(path)).isEmpty();
+  }
+
+  /**
+   * Returns whether the parent of a path is known to be missing. That is so only in a volume or
+   * tmpfs: an image or a bind source may have directories that the model lacks.
+   */
+  boolean lacksParent(String path) {
+    String parent = UnixPaths.resolve(resolve(path), "..");
+    return context.mounts().startsEmpty(parent) && !isDirectory(parent);
+  }
+
   /** Returns the sorted names in a directory, without hidden ones. */
   List<String> list(String path) {
     String prefix = UnixPaths.asDirectory(resolve(path));

@@ -292,6 +292,11 @@ public final class Shell {
     return outputs.lines();
   }
 
+  /** Returns how many of the last {@link #lines} are unterminated: at most one per stream. */
+  public int openLines() {
+    return outputs.openLines();
+  }
+
   /** Returns the raw output chunks after the first {@code count}. */
   public List<Printed> printedAfter(long count) {
     return outputs.after(count);

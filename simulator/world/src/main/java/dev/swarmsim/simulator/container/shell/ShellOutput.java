@@ -47,6 +47,12 @@ final class ShellOutput {
     return lines;
   }
 
+  int openLines() {
+    var open = new boolean[STREAMS];
+    pieces.forEach(piece -> open[piece.error() ? 1 : 0] = !piece.text().endsWith("\n"));
+    return (open[0] ? 1 : 0) + (open[1] ? 1 : 0);
+  }
+
   /** Returns the number of chunks printed. */
   long count() {
     return printed;

@@ -31,6 +31,11 @@ final class DaemonEngineHost implements EngineHost {
   }
 
   @Override
+  public boolean hasAddress(String address) {
+    return daemon.machine().ip().has(address);
+  }
+
+  @Override
   public long nowNanos() {
     return daemon.nowNanos();
   }

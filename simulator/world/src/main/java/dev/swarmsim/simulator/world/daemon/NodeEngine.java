@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.engine.EngineNetworks;
 import dev.swarmsim.simulator.engine.EngineRegistries;
 import dev.swarmsim.simulator.engine.EngineVolumes;
+import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmInit;
@@ -239,6 +240,15 @@ final class NodeEngine implements Engine {
   }
 
   private static List<LogLine> logs(Machine machine, String containerId) {
+    return entries(machine, containerId).stream().map(LogEntry::line).toList();
+  }
+
+  @Override
+  public List<LogEntry> logEntries(String containerId) {
+    return entries(daemon.machine(), containerId);
+  }
+
+  private static List<LogEntry> entries(Machine machine, String containerId) {
     return machine.containers().withId(containerId).map(HostContainer::logs).orElse(List.of());
   }
 

@@ -9,16 +9,22 @@ import dev.swarmsim.simulator.host.TaskContainer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Removes containers and their anonymous volumes. */
 final class ContainerRemoval {
   private final ContainerRuntime containers;
   private final NodeVolumes nodeVolumes;
+  private final ContainerPeers peers;
   private final ContainerEventPublisher events;
 
   ContainerRemoval(
-      ContainerRuntime containers, NodeVolumes nodeVolumes, ContainerEventPublisher events) {
+      ContainerRuntime containers,
+      NodeVolumes nodeVolumes,
+      ContainerPeers peers,
+      ContainerEventPublisher events) {
+    this.peers = peers;
     this.nodeVolumes = nodeVolumes;
     this.containers = containers;
     this.events = events;
@@ -57,6 +63,7 @@ final class ContainerRemoval {
     }
     Container gone = own.container();
     containers.standalone().remove(own);
+    peers.relink(gone.name(), Optional.empty());
     if (volumes) {
       nodeVolumes.removeAnonymous(gone);
     }

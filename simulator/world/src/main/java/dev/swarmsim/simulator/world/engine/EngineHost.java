@@ -15,6 +15,9 @@ public interface EngineHost {
   /** Returns the machine's host name. */
   String hostname();
 
+  /** Returns whether the machine has this IP address. */
+  boolean hasAddress(String address);
+
   /** Returns the time on the machine's clock. */
   long nowNanos();
 

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.world.engine;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.settings.CreateChecks;
 import dev.swarmsim.simulator.container.settings.UpdateChecks;
@@ -12,9 +14,11 @@ import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.Typing;
+import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.Signal;
@@ -23,6 +27,7 @@ import dev.swarmsim.simulator.host.StandaloneContainers;
 import dev.swarmsim.simulator.host.TaskContainer;
 import dev.swarmsim.simulator.host.Terminal;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.JsonView;
 import java.util.LinkedHashMap;
@@ -41,6 +46,8 @@ public final class NodeContainers implements EngineContainers {
 
   private final EngineHost host;
   private final ContainerEndpoints endpoints;
+  private final ContainerPeers peers;
+  private final NodeVolumes volumes;
   private final ContainerEventPublisher events;
   private final ContainerRemoval removal;
   private final OperationQueue operations;
@@ -52,9 +59,11 @@ public final class NodeContainers implements EngineContainers {
   public NodeContainers(
       EngineHost host, NodeNetworks networks, NodeVolumes volumes, OperationQueue operations) {
     this.host = host;
-    this.endpoints = new ContainerEndpoints(host, networks, volumes);
+    this.endpoints = new ContainerEndpoints(host, networks);
+    this.peers = new ContainerPeers(host);
+    this.volumes = volumes;
     this.events = new ContainerEventPublisher(host);
-    this.removal = new ContainerRemoval(host.containers(), volumes, events);
+    this.removal = new ContainerRemoval(host.containers(), volumes, peers, events);
     this.bridge = new TaskBridge(host);
     this.operations = operations;
   }
@@ -68,6 +77,7 @@ public final class NodeContainers implements EngineContainers {
               @Override
               public void allocateEndpoints(StandaloneContainer container) {
                 endpoints.take(container);
+                peers.join(container);
               }
 
               @Override
@@ -133,16 +143,39 @@ public final class NodeContainers implements EngineContainers {
           }
           var checks = CreateChecks.of(named, containers().platform().plan());
           checks.beforeImage();
+          ContainerPlan shared = peers.withNamespaces(named);
           checks.withImage(image(named.task().getSpec().getContainer().getImage()));
           checkName(named.name());
           CompletableFuture<String> created =
               endpoints
-                  .planned(named)
+                  .planned(completed(peers.withLinks(peers.withVolumesFrom(shared))))
                   .thenCompose(own()::create)
                   .thenApply(made -> made.container().id());
           creating.put(named.name(), created);
           return created;
         });
+  }
+
+  /** Creates the volumes of a plan, names the anonymous ones, and sets the default host name. */
+  private ContainerPlan completed(ContainerPlan plan) {
+    Task.Builder task = plan.task().toBuilder();
+    ContainerSpec.Builder spec = task.getSpecBuilder().getContainerBuilder();
+    for (Mount.Builder mount : spec.getMountsBuilderList()) {
+      if (mount.getType() == Mount.Type.VOLUME) {
+        Mount.VolumeOptions options = mount.getVolume();
+        VolumeInfo volume =
+            volumes.create(
+                mount.getSource(),
+                options.getDriver().getName(),
+                options.getLabelsMap(),
+                options.getDriver().getOptionsMap());
+        mount.setSource(volume.name());
+      }
+    }
+    if (spec.getHostname().isEmpty() && "host".equals(plan.host().get("NetworkMode"))) {
+      spec.setHostname(host.hostname());
+    }
+    return plan.with(task.build());
   }
 
   @Override
@@ -180,7 +213,11 @@ public final class NodeContainers implements EngineContainers {
           return switch (container.container().state()) {
             case RUNNING -> CompletableFuture.completedFuture(false);
             case PAUSED -> CompletableFuture.failedFuture(ContainerRefusals.startsPaused());
-            case CREATED, RESTARTING, EXITED -> container.start().thenApply(done -> true);
+            case CREATED, RESTARTING, EXITED ->
+                endpoints
+                    .refresh(container)
+                    .thenCompose(found -> container.start())
+                    .thenApply(done -> true);
           };
         });
   }
@@ -199,7 +236,7 @@ public final class NodeContainers implements EngineContainers {
           long grace =
               graceNanos.orElse(
                   Defaults.stopGracePeriodNanos(before.task().getSpec().getContainer()));
-          events.publish(before, "kill", Map.of("signal", "15"));
+          events.publish(before, "kill", Map.of("signal", stopSignal(found)));
           return found
               .stop(grace)
               .thenApply(
@@ -208,6 +245,12 @@ public final class NodeContainers implements EngineContainers {
                     return true;
                   });
         });
+  }
+
+  private static String stopSignal(HostContainer found) {
+    Container shown = ImageDefaults.apply(found.container(), found.lifecycle().program().image());
+    String name = shown.task().getSpec().getContainer().getStopSignal();
+    return Signal.of(name.isEmpty() ? "TERM" : name).map(Signal::number).orElse(15).toString();
   }
 
   @Override
@@ -280,6 +323,15 @@ public final class NodeContainers implements EngineContainers {
   }
 
   @Override
+  public CompletableFuture<Void> unlink(String name) {
+    return operations.submit(
+        () -> {
+          peers.unlink(name);
+          return null;
+        });
+  }
+
+  @Override
   public CompletableFuture<List<String>> prune(Predicate<Container> filter) {
     return operations.submit(() -> removal.prune(filter));
   }
@@ -343,6 +395,7 @@ public final class NodeContainers implements EngineContainers {
           checkName(name);
           String before = container.container().name();
           own().rename(container, name);
+          peers.relink(before, Optional.of(name));
           events.publish(container.container(), "rename", Map.of("oldName", "/" + before));
           return null;
         });
@@ -378,12 +431,14 @@ public final class NodeContainers implements EngineContainers {
   public CompletableFuture<Void> connect(
       String network, String reference, Map<String, Object> endpoint) {
     return operations.submitAsync(
-        () -> endpoints.connect(network, own(reference, "connect"), endpoint));
+        () ->
+            endpoints.connect(
+                network, own(reference, "connect"), ContainerCreateJson.endpoint(endpoint)));
   }
 
   @Override
   public CompletableFuture<Void> disconnect(String network, String reference, boolean force) {
     return operations.submitAsync(
-        () -> endpoints.disconnect(network, own(reference, "disconnect")));
+        () -> endpoints.disconnect(network, own(reference, "disconnect"), force));
   }
 }

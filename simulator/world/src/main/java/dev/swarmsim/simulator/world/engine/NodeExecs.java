@@ -1,15 +1,20 @@
 package dev.swarmsim.simulator.world.engine;
 
+import dev.swarmsim.simulator.container.ContainerFiles;
 import dev.swarmsim.simulator.container.ExecProcess;
+import dev.swarmsim.simulator.container.settings.ExecChecks;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.Exec;
+import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.Terminal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,12 +45,14 @@ public final class NodeExecs implements EngineExecs {
     private final String id;
     private final String container;
     private final ExecPlan plan;
+    private final ExecOptions options;
     private Optional<Terminal> terminal = Optional.empty();
     private OptionalInt exitCode = OptionalInt.empty();
     private long pid;
     private long endedAtNanos;
 
-    private Entry(String id, String container, ExecPlan plan) {
+    private Entry(String id, String container, ExecPlan plan, ExecOptions options) {
+      this.options = options;
       this.id = id;
       this.container = container;
       this.plan = plan;
@@ -65,6 +72,11 @@ public final class NodeExecs implements EngineExecs {
 
   @Override
   public CompletableFuture<String> create(String container, ExecPlan plan) {
+    return create(container, plan, ExecOptions.NONE);
+  }
+
+  @Override
+  public CompletableFuture<String> create(String container, ExecPlan plan, ExecOptions options) {
     return operations.submit(
         () -> {
           Container found = running(container).container();
@@ -81,7 +93,7 @@ public final class NodeExecs implements EngineExecs {
                   ids.nextLong(),
                   ids.nextLong(),
                   ids.nextLong());
-          entries.put(id, new Entry(id, found.id(), plan));
+          entries.put(id, new Entry(id, found.id(), plan, options));
           publish(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
           return id;
         });
@@ -106,6 +118,19 @@ public final class NodeExecs implements EngineExecs {
 
   private Entry entry(String id) {
     return Optional.ofNullable(entries.get(id)).orElseThrow(() -> ContainerRefusals.noSuchExec(id));
+  }
+
+  @Override
+  public ExecOptions options(String id) {
+    return entry(id).options;
+  }
+
+  @Override
+  public List<String> unfinished(String containerId) {
+    return entries.values().stream()
+        .filter(entry -> entry.container.equals(containerId) && entry.exitCode.isEmpty())
+        .map(entry -> entry.id)
+        .toList();
   }
 
   @Override
@@ -142,15 +167,21 @@ public final class NodeExecs implements EngineExecs {
   }
 
   private void begin(Entry entry, HostContainer container, ExecReader reader) {
-    String program = entry.plan.command().getFirst();
-    if (!Shell.isProgram(program) && !container.lifecycle().files().hasScript(program)) {
+    try {
+      ContainerFiles files = container.lifecycle().files();
+      ExecChecks.run(
+          container.container(),
+          container.lifecycle().program().image(),
+          files::all,
+          entry.plan,
+          entry.options.directory());
+      String program = entry.plan.command().getFirst();
+      if (!Shell.isProgram(program) && !files.hasScript(program, entry.options.directory())) {
+        throw ExecChecks.notFound(program);
+      }
+    } catch (EngineException error) {
       ended(entry, CANNOT_START);
-      reader.printed(
-          ("OCI runtime exec failed: exec failed: unable to start container process: exec: \"%s\":"
-                  + " executable file not found in $PATH: unknown\r\n")
-              .formatted(program),
-          false);
-      reader.ended(CANNOT_START);
+      reader.notStarted(error, CANNOT_START);
       return;
     }
     var output = entry.plan.terminal() ? Terminal.output(reader) : reader;
@@ -172,7 +203,8 @@ public final class NodeExecs implements EngineExecs {
             output.ended(exitCode);
           }
         };
-    ExecProcess process = container.lifecycle().exec(entry.plan, watching);
+    ExecProcess process =
+        container.lifecycle().exec(entry.plan, entry.options.directory(), watching);
     entry.terminal = Optional.of(new Terminal(process, entry.plan.terminal(), reader));
   }
 

@@ -181,7 +181,7 @@ public final class NodeNetworks implements EngineNetworks {
     return new NetworkInfo.Attachment(
         "ingress-sbox",
         "gateway_ingress-sbox",
-        AddressAllocator.next(bridge, address -> false, "", false).orElse(""));
+        AddressAllocator.next(bridge, false, address -> false, "").orElse(""));
   }
 
   /**

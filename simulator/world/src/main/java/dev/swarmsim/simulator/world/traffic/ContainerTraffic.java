@@ -135,7 +135,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
   Route route(String address, int port) {
     if (isSelf(address)) {
       return neighbours.isOn("host")
-          ? toMachine(neighbours.machine(), port)
+          ? toMachine(neighbours.machine(), port, traffic.connect(neighbours.machine(), port))
           : IngressRouter.to(neighbours.machine(), neighbours.client(), port);
     }
     List<Gossip.Known> backends = neighbours.behind(address);
@@ -145,13 +145,18 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
     return neighbours
         .containerAt(address)
         .map(found -> IngressRouter.to(found.owner(), found.container(), port))
-        .or(() -> neighbours.machineAt(address).map(machine -> toMachine(machine, port)))
+        .or(
+            () ->
+                neighbours
+                    .machineAt(address)
+                    .map(
+                        machine ->
+                            toMachine(machine, port, traffic.connectFromOutside(machine, port))))
         .orElseGet(Route.UnknownHost::new);
   }
 
   /** Connects to a published port, or else to a container on the machine's host network. */
-  private Route toMachine(Machine machine, int port) {
-    Route published = traffic.connect(machine, port);
+  private Route toMachine(Machine machine, int port, Route published) {
     if (!(published instanceof Route.Closed)) {
       return published;
     }

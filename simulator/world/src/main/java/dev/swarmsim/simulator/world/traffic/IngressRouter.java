@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.mesh.Dns;
 import dev.swarmsim.scheduler.mesh.RoutingMesh;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.StandaloneContainer;
@@ -61,6 +62,21 @@ public final class IngressRouter {
                                     .stream())
                         .toList());
     return !routes.isEmpty() && routes.stream().allMatch(Route.Open.class::isInstance);
+  }
+
+  /** Returns whether a port is published only on the loopback interface of a machine. */
+  public static boolean isLoopbackOnly(Machine entry, PortConfig.Protocol protocol, int port) {
+    List<String> addresses =
+        entry
+            .containers()
+            .standalone()
+            .active()
+            .bindings(new HostModePort(protocol, port))
+            .map(PortConfig::getHostIp)
+            .toList();
+    return !addresses.isEmpty()
+        && addresses.stream()
+            .allMatch(address -> address.startsWith("127.") || address.equals("::1"));
   }
 
   /** Returns the route if the machine decides it without the routing mesh. */

@@ -5,6 +5,8 @@ import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.HostContainer;
+import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -37,11 +39,23 @@ public final class MachineTraffic implements MachineNetwork {
 
   @Override
   public Route connect(String host, int port) {
-    Optional<Machine> target =
-        host.equals("localhost") || host.startsWith("127.")
-            ? Optional.of(machine)
-            : world.machines().resolve(host);
-    return target.map(entry -> connect(entry, port)).orElseGet(Route.UnknownHost::new);
+    if (host.equals("localhost") || host.startsWith("127.")) {
+      return connect(machine, port);
+    }
+    return world
+        .machines()
+        .resolve(host)
+        .map(entry -> connectFromOutside(entry, port))
+        .orElseGet(Route.UnknownHost::new);
+  }
+
+  /** Connects to an address of a machine other than its loopback address. */
+  Route connectFromOutside(Machine entry, int port) {
+    Route route = connect(entry, port);
+    return route instanceof Route.Open
+            && IngressRouter.isLoopbackOnly(entry, PortConfig.Protocol.TCP, port)
+        ? new Route.Closed()
+        : route;
   }
 
   Route connect(Machine entry, int port) {
@@ -52,7 +66,14 @@ public final class MachineTraffic implements MachineNetwork {
 
   @Override
   public ContainerNetwork inside(Container container, String hostsFile) {
-    return new ContainerTraffic(this, new Neighbours(world, machine, container), hostsFile);
+    Container owner =
+        container
+            .own()
+            .flatMap(plan -> ContainerSettings.of(plan).sharedWith("NetworkMode"))
+            .flatMap(machine.containers()::withId)
+            .map(HostContainer::container)
+            .orElse(container);
+    return new ContainerTraffic(this, new Neighbours(world, machine, owner), hostsFile);
   }
 
   /** Connects to the next task behind a virtual address. */

@@ -37,7 +37,7 @@ record Neighbours(Environment world, Machine machine, Container client) {
   /** Returns whether the client has a route out of its networks. */
   boolean hasGateway() {
     return !isOn("none")
-        && (client.task().getNetworksCount() == 0
+        && ((client.task().getNetworksCount() == 0 && !client.isOwn())
             || client.task().getNetworksList().stream()
                 .anyMatch(attachment -> !attachment.getNetwork().getSpec().getInternal()));
   }
@@ -71,12 +71,14 @@ record Neighbours(Environment world, Machine machine, Container client) {
                     at.getAliasesList()));
   }
 
-  /** Returns the address of the container that {@code --link NAME:ALIAS} gave this name. */
+  /**
+   * Returns the address of the container that {@code --link NAME:ALIAS} gave this name on a
+   * user-defined network.
+   */
   List<String> linked(String alias) {
     List<String> names =
         client.own().stream()
-            .flatMap(
-                plan -> Stream.concat(Stream.of(plan.host()), plan.networks().values().stream()))
+            .flatMap(plan -> plan.networks().values().stream())
             .flatMap(Neighbours::links)
             .filter(link -> link.contains(alias))
             .map(List::getFirst)

@@ -1,14 +1,13 @@
-package dev.swarmsim.simulator.docker.service;
+package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.docker.flag.Converters;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Health check flags. */
-final class HealthOptions {
+public final class HealthOptions {
   @Option(names = "--health-cmd", paramLabel = "COMMAND", description = "Health check command.")
   private String command;
 
@@ -51,7 +50,7 @@ final class HealthOptions {
   private boolean none;
 
   /** Applies the given flags to a spec, keeping its other settings. */
-  void applyTo(ContainerSpec.Builder container) {
+  public void applyTo(ContainerSpec.Builder container) {
     boolean given =
         command != null
             || interval != null

@@ -1,21 +1,17 @@
-package dev.swarmsim.simulator.docker.service;
+package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.scheduler.model.Ulimit;
-import dev.swarmsim.simulator.docker.flag.Values;
+import dev.swarmsim.simulator.engine.IpLiterals;
 import dev.swarmsim.simulator.opts.ExtraHost;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 
 /** Value parsers for container flags. */
-final class ContainerValues {
-  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-  private static final String ADDRESS =
-      "[0-9a-fA-F:]*:[0-9a-fA-F:.]*|" + OCTET + "(\\." + OCTET + "){3}";
-
+public final class ContainerValues {
   private ContainerValues() {}
 
   /** Parses {@code --host} into a line of a hosts file. */
-  static final class Host implements ITypeConverter<String> {
+  public static final class Host implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       ExtraHost host =
@@ -24,7 +20,7 @@ final class ContainerValues {
               .orElseThrow(
                   () -> new IllegalArgumentException("bad format for add-host: \"" + text + "\""));
       String address = host.address();
-      if (!address.matches(ADDRESS) && !address.equals("host-gateway")) {
+      if (!IpLiterals.isIp(address) && !address.equals("host-gateway")) {
         throw new IllegalArgumentException("invalid IP address in add-host: \"" + address + "\"");
       }
       return host.line();
@@ -32,10 +28,10 @@ final class ContainerValues {
   }
 
   /** Parses {@code --dns}. */
-  static final class Address implements ITypeConverter<String> {
+  public static final class Address implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      if (!text.strip().matches(ADDRESS)) {
+      if (!IpLiterals.isIp(text.strip())) {
         throw new IllegalArgumentException("IP address is not correctly formatted: " + text);
       }
       return text.strip();
@@ -43,7 +39,7 @@ final class ContainerValues {
   }
 
   /** Parses {@code --ulimit}: {@code NAME=SOFT[:HARD]}. */
-  static final class Limit implements ITypeConverter<Ulimit> {
+  public static final class Limit implements ITypeConverter<Ulimit> {
     private static final List<String> NAMES =
         List.of(
             "core",
