@@ -18,6 +18,8 @@ KINDS = [
     "service",
     "network",
     "volume",
+    "container",
+    "stream",
     "deployment",
 ]
 

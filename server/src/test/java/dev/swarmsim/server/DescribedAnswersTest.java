@@ -81,6 +81,8 @@ class DescribedAnswersTest {
     }
     // There are no plugins to be found.
     statuses.remove("GET /plugins/{}/json");
+    // The tour's client cannot upgrade a connection; OwnContainersApiTest does.
+    statuses.remove("GET /containers/{}/attach/ws");
 
     refusals.forEach(refused -> assertEquals(Set.of(501), statuses.remove(refused), refused));
     statuses.forEach(

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,104 @@ class OwnContainersApiTest {
 
     assertEquals("www", userOf(id, "{\"Cmd\":[\"true\"]}"));
     assertEquals("root", userOf(id, "{\"Cmd\":[\"true\"],\"User\":\"root\"}"));
+  }
+
+  @Test
+  void theStartOfAnExecDecidesOnFrames() {
+    String id = create("framed", ",'Cmd':['sleep','1d']");
+    swarm.post("n1", "/containers/" + id + "/start", "");
+    String request = "{'Cmd':['pwd'],'WorkingDir':'/srv','Tty':true,'AttachStdout':true}";
+    Object exec =
+        object(swarm.post("n1", "/containers/" + id + "/exec", request.replace('\'', '"')))
+            .get("Id");
+
+    assertEquals(
+        List.of(exec), object(swarm.get("n1", "/containers/" + id + "/json")).get("ExecIDs"));
+    assertEquals(
+        "\1\0\0\0\0\0\0\6/srv\r\n", swarm.post("n1", "/exec/" + exec + "/start", "{}").body());
+    swarm.post("n1", "/containers/" + id + "/kill", "");
+  }
+
+  @Test
+  void detachKeysEndTheConnectionAndNotTheProcess() throws IOException {
+    String id = create("detached", ",'Cmd':['cat'],'Tty':true,'OpenStdin':true");
+    swarm.post("n1", "/containers/" + id + "/start", "");
+    try (var attached =
+        new Raw(
+            "POST /containers/" + id + "/attach?stream=1&stdin=1&stdout=1&detachKeys=a,ctrl-b",
+            "Connection: Upgrade",
+            "Upgrade: tcp")) {
+      var unused = attached.head();
+
+      attached.send("ab\na\2lost\n");
+
+      assertEquals("ab\r\nab\r\n", attached.rest(), "the echo and the output of cat");
+    }
+    assertEquals(204, swarm.post("n1", "/containers/" + id + "/kill", "").statusCode());
+  }
+
+  @Test
+  void endOfInputOnlyDetachesWithoutStdinOnce() throws IOException {
+    String id = create("reopened", ",'Cmd':['cat'],'OpenStdin':true");
+    swarm.post("n1", "/containers/" + id + "/start", "");
+    try (var attached =
+        new Raw(
+            "POST /containers/" + id + "/attach?stream=1&stdin=1",
+            "Connection: Upgrade",
+            "Upgrade: tcp")) {
+      var unused = attached.head();
+      attached.closeOutput();
+      assertEquals("", attached.rest());
+    }
+
+    assertEquals(
+        true, at(object(swarm.get("n1", "/containers/" + id + "/json")), "State", "Running"));
+    swarm.post("n1", "/containers/" + id + "/kill", "");
+  }
+
+  @Test
+  void aWebSocketCarriesInputAndOutput() throws IOException {
+    String id = create("socket", ",'Cmd':['sh','-c','read a; printf $a$a'],'OpenStdin':true");
+    swarm.post("n1", "/containers/" + id + "/start", "");
+    // The key and its digest are the example of RFC 6455.
+    try (var attached =
+        new Raw(
+            "GET /containers/" + id + "/attach/ws?stream=1",
+            "Connection: Upgrade",
+            "Upgrade: websocket",
+            "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==")) {
+      assertTrue(attached.head().contains("s3pPLMBiTxaQ9kYGzzhZRbK+xOo="));
+
+      attached.socket.getOutputStream().write(HexFormat.of().parseHex("818200000000780a"));
+
+      assertEquals("820278788800", HexFormat.of().formatHex(attached.in.readAllBytes()));
+    }
+  }
+
+  @Test
+  void logsKeepAnOpenLineAndTheirAttributes() {
+    String id =
+        create(
+            "detailed",
+            ",'Cmd':['printf','end'],'Labels':{'team':'a"
+                + " b'},'HostConfig':{'LogConfig':{'Config':{'labels':'team','tag':'{{.Name}}'}}}");
+    swarm.post("n1", "/containers/" + id + "/start", "");
+    swarm.post("n1", "/containers/" + id + "/wait", "");
+    String logs = "/containers/" + id + "/logs?stdout=1";
+
+    assertEquals(
+        "tag=detailed,team=a+b end", swarm.get("n1", logs + "&details=1").body().substring(8));
+    assertEquals("", swarm.get("n1", logs + "&until=1").body());
+  }
+
+  @Test
+  void severalNetworksAtCreateNeedApi144() {
+    String body =
+        "{'Image':'alpine','NetworkingConfig':{'EndpointsConfig':{'a':{},'b':{}}}}"
+            .replace('\'', '"');
+
+    assertEquals(400, swarm.post("n1", "/v1.43/containers/create", body).statusCode());
+    assertEquals(201, swarm.post("n1", "/v1.44/containers/create", body).statusCode());
   }
 
   private static Object userOf(String container, String exec) {
@@ -170,7 +269,9 @@ class OwnContainersApiTest {
   void aScriptReadsItsInputToTheEndAndGoesOn() throws IOException {
     String id =
         create(
-            "filtered", ",'Cmd':['sh','-c','read a; echo 1 $a; cat; echo bye'],'OpenStdin':true");
+            "filtered",
+            ",'Cmd':['sh','-c','read a; echo 1 $a; cat; echo"
+                + " bye'],'OpenStdin':true,'StdinOnce':true");
     try (var attached =
         new Raw(
             "POST /containers/" + id + "/attach?stream=1&stdin=1&stdout=1&stderr=1",
@@ -209,7 +310,9 @@ class OwnContainersApiTest {
     Map<?, ?> ended = object(swarm.get("n1", exec + "/json"));
     assertEquals(3L, ended.get("ExitCode"));
     assertEquals(false, ended.get("Running"));
-    assertEquals(409, swarm.post("n1", exec + "/start", "{}").statusCode());
+    assertEquals(409, swarm.post("n1", exec + "/start", "{\"Detach\":true}").statusCode());
+    // dockerd has sent the status of an attached start before it looks at the exec.
+    assertTrue(swarm.post("n1", exec + "/start", "{}").body().contains("has already run"));
   }
 
   @Test
@@ -274,7 +377,7 @@ class OwnContainersApiTest {
       assertEquals(501, refused.statusCode(), path);
       assertTrue(refused.body().startsWith("{\"message\":\"swarmsim cannot "), refused.body());
     }
-    assertEquals(501, swarm.get("n1", "/containers/limits/attach/ws").statusCode());
+    assertEquals(400, swarm.get("n1", "/containers/limits/attach/ws").statusCode());
   }
 
   @Test

@@ -63,7 +63,15 @@ class RecordedAnswersTest {
   @Test
   void settingsThatNoSwarmCanHaveAreAnErrorOfTheEngine() {
     assertEquals(500, begin("{\"DataPathPort\":80}"));
-    assertEquals(500, begin("{\"SubnetSize\":33}"));
+    // dockerd looks at the size only if there is a list of pools.
+    assertEquals(500, begin("{\"DefaultAddrPool\":[],\"SubnetSize\":33}"));
+  }
+
+  @Test
+  void aSwarmWithoutAListOfPoolsStoresTheDefaultOne() {
+    assertEquals(200, begin("{}"));
+
+    assertEquals("10.0.0.0/8", get("n1", "/swarm", "DefaultAddrPool", 0));
   }
 
   private int begin(String body) {

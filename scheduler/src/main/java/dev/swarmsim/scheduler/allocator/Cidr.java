@@ -6,10 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * An IPv4 or IPv6 subnet, or a single address, for validation and display. Addresses for tasks and
- * containers come from a {@link Subnet}.
+ * An IPv4 or IPv6 subnet, or a single address, for validation and for standalone containers.
+ * Addresses for tasks come from a {@link Subnet}.
  *
  * @param base its first address, as a number
  * @param prefix how many leading bits its addresses share
@@ -88,6 +89,28 @@ public record Cidr(boolean ipv6, BigInteger base, int prefix) {
   public String firstHost(Cidr range) {
     return format(
         contains(range) ? range.base.max(base.add(BigInteger.ONE)) : base.add(BigInteger.ONE));
+  }
+
+  /** Returns the addresses of a range within this subnet that a host can have, in either order. */
+  public Stream<String> hosts(Cidr range, boolean descending) {
+    Cidr within = contains(range) ? range : this;
+    BigInteger first = within.base.max(base.add(BigInteger.ONE));
+    BigInteger last = within.last().min(last().subtract(BigInteger.ONE));
+    return Stream.iterate(
+            descending ? last : first,
+            at -> at.compareTo(first) >= 0 && at.compareTo(last) <= 0,
+            at -> at.add(BigInteger.valueOf(descending ? -1 : 1)))
+        .map(this::format);
+  }
+
+  private BigInteger last() {
+    int hostBits = (ipv6 ? GROUPS * GROUP_BITS : Integer.SIZE) - prefix;
+    return base.add(BigInteger.ONE.shiftLeft(hostBits)).subtract(BigInteger.ONE);
+  }
+
+  /** Returns the first address in its shortest form. */
+  public String firstAddress() {
+    return format(base);
   }
 
   /**

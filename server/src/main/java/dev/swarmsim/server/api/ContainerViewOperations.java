@@ -1,23 +1,17 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
-import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.engine.Typing;
-import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.JsonObject;
-import dev.swarmsim.simulator.json.JsonView;
 import dev.swarmsim.simulator.json.ProcessTable;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -35,7 +29,8 @@ final class ContainerViewOperations {
         .add("GET", "/containers/{}/top", ContainerViewOperations::top)
         .add("GET", "/containers/{}/stats", ContainerViewOperations::stats)
         .add("GET", "/containers/{}/changes", ContainerViewOperations::changes)
-        .add("POST", "/containers/{}/attach", ContainerViewOperations::attach)
+        .add("POST", "/containers/{}/attach", call -> AttachRequest.of(call, false).respond())
+        .add("GET", "/containers/{}/attach/ws", call -> AttachRequest.of(call, true).respond())
         .add("POST", "/containers/{}/resize", ContainerViewOperations::resize);
   }
 
@@ -157,74 +152,6 @@ final class ContainerViewOperations {
       Map<String, Object> figures = statsJson(call, stage, container.get());
       outlet.write((Json.escaped(figures) + "\n").getBytes(StandardCharsets.UTF_8));
       Responses.ignore(stage.sleep(SECOND_NANOS).thenRun(() -> send(stage)));
-    }
-  }
-
-  // ---- Input and output
-
-  /** Attaches to the output and the standard input of a container. */
-  private static Typing listen(
-      EngineCall call, Engine engine, String id, String keys, HttpResponse.BodyWriter outlet) {
-    JsonView config = ContainerSettings.of(engine.lifecycle().find(id)).config();
-    boolean terminal = config.flag("Tty");
-    var reader =
-        new StreamReader(
-            outlet, terminal, call.request().flag("stdout"), call.request().flag("stderr"));
-    if (call.request().flag("logs")) {
-      engine
-          .logEntries(id)
-          .forEach(entry -> reader.printed(entry.text(terminal), entry.line().error()));
-    }
-    Typing typing = engine.lifecycle().attach(id, reader);
-    // Otherwise the end of the input only detaches the client.
-    boolean closes = config.flag("StdinOnce") && !terminal;
-    outlet.onInput(
-        new TypedInput(
-            outlet,
-            reader,
-            typing::type,
-            closes ? typing::end : outlet::end,
-            Optional.of(new DetachKeys(keys)).filter(unused -> terminal)));
-    return typing;
-  }
-
-  /** Streams the output of a container over a hijacked connection. */
-  private static CompletableFuture<HttpResponse> attach(EngineCall call) {
-    String given = call.parameter("detachKeys");
-    String keys =
-        DetachKeys.parse(given)
-            .orElseThrow(
-                () -> new ApiException(400, "Invalid detach keys (%s) provided".formatted(given)));
-    return call.node()
-        .ask(
-            engine -> {
-              Container container = engine.lifecycle().find(call.argument());
-              requireAttachable(container, call.argument());
-              ContainerSpec spec = container.task().getSpec().getContainer();
-              if (call.request().flag("stdin")
-                  && call.request().flag("stream")
-                  && spec.getOpenStdin()) {
-                return LogStream.hijacked(
-                    call,
-                    spec.getTty(),
-                    outlet ->
-                        Responses.ignore(
-                            call.node()
-                                .ask(now -> listen(call, now, container.id(), keys, outlet))));
-              }
-              engine.lifecycle().reportAttach(container.id());
-              return LogStream.attached(call, container, engine.logs(container.id()).size());
-            });
-  }
-
-  private static void requireAttachable(Container container, String reference) {
-    if (container.state() == Container.State.PAUSED) {
-      throw new ApiException(
-          409, "container %s is paused, unpause the container before attach".formatted(reference));
-    } else if (container.state() == Container.State.RESTARTING) {
-      throw new ApiException(
-          409,
-          "container %s is restarting, wait until the container is running".formatted(reference));
     }
   }
 }

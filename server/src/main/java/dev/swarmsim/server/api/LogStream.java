@@ -46,13 +46,20 @@ final class LogStream {
   /**
    * Settings of a stream.
    *
+   * @param terminal whether lines end as on a TTY
    * @param framed whether each line has a frame header
+   * @param streams tests whether {@code stdout} or {@code stderr} is requested
    * @param follows whether to wait for new lines
    * @param pollNanos the polling interval
    * @param over tests whether the output has ended
    */
   private record Options(
-      boolean framed, boolean follows, long pollNanos, Predicate<WorldStage> over) {}
+      boolean terminal,
+      boolean framed,
+      Predicate<String> streams,
+      boolean follows,
+      long pollNanos,
+      Predicate<WorldStage> over) {}
 
   private LogStream(EngineCall call, Function<WorldStage, List<Source>> sources, Options options) {
     this.call = call;
@@ -62,7 +69,8 @@ final class LogStream {
         new LogFilter(
             call.request().parameter("tail").orElse(""),
             TimeParameters.parameter(call, "since").filter(nanos -> nanos > 0),
-            TimeParameters.parameter(call, "until").filter(nanos -> nanos > 0));
+            TimeParameters.parameter(call, "until")
+                .filter(nanos -> !call.parameter("until").equals("0")));
   }
 
   /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
@@ -71,7 +79,15 @@ final class LogStream {
     boolean follows = call.request().flag("follow");
     var stream =
         new LogStream(
-            call, sources, new Options(!terminal, follows, SERVICE_POLL_NANOS, stage -> false));
+            call,
+            sources,
+            new Options(
+                terminal,
+                !terminal,
+                call.request()::flag,
+                follows,
+                SERVICE_POLL_NANOS,
+                stage -> false));
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
@@ -85,7 +101,9 @@ final class LogStream {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     var options =
         new Options(
+            terminal,
             !terminal,
+            call.request()::flag,
             call.request().flag("follow"),
             CONTAINER_POLL_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
@@ -98,13 +116,15 @@ final class LogStream {
    *
    * @param printed the number of lines already in its log
    */
-  static HttpResponse attached(EngineCall call, Container container, int printed) {
+  static Consumer<HttpResponse.BodyWriter> attached(
+      EngineCall call, Container container, int printed, boolean raw, Predicate<String> streams) {
     boolean terminal = container.task().getSpec().getContainer().getTty();
     var options =
         new Options(
-            !terminal,
-            call.request().flag("stream")
-                && (call.request().flag("stdout") || call.request().flag("stderr")),
+            terminal,
+            !raw,
+            streams,
+            call.request().flag("stream") && (streams.test("stdout") || streams.test("stderr")),
             CONTAINER_POLL_NANOS,
             // The container may still be waiting for its first or next start.
             stage ->
@@ -118,7 +138,7 @@ final class LogStream {
     if (!call.request().flag("logs")) {
       stream.read.put(container.id(), printed);
     }
-    return hijacked(call, terminal, stream::begin);
+    return stream::begin;
   }
 
   /**
@@ -171,7 +191,7 @@ final class LogStream {
       List<LogLine> lines = entries.stream().map(LogEntry::line).toList();
       for (LogEntry entry : entries.subList(first(source, lines), lines.size())) {
         LogLine line = entry.line();
-        if (call.request().flag(line.error() ? "stderr" : "stdout") && filter.matches(line)) {
+        if (options.streams().test(line.error() ? "stderr" : "stdout") && filter.matches(line)) {
           outlet.write(piece(source, entry));
         }
       }
@@ -200,7 +220,7 @@ final class LogStream {
     if (call.request().flag("details")) {
       text.append(source.details()).append(' ');
     }
-    text.append(entry.text(!options.framed()));
+    text.append(entry.text(options.terminal()));
     return options.framed()
         ? Frames.of(text.toString(), line.error())
         : text.toString().getBytes(StandardCharsets.UTF_8);

@@ -26,12 +26,15 @@ final class SwarmBodies {
     if (Boolean.TRUE.equals(fields.get("AutoLockManagers"))) {
       settings.setAutoLockManagers(true);
     }
+    // SwarmKit stores its default pool only if the list is null; the docker command sends an empty
+    // one.
+    boolean pools = fields.get("DefaultAddrPool") != null;
     return new SwarmInit(
         Boolean.TRUE.equals(fields.get("ForceNewCluster")),
         availability(fields),
         settings.build(),
-        texts(fields.get("DefaultAddrPool")),
-        number(fields, "SubnetSize"),
+        pools ? texts(fields.get("DefaultAddrPool")) : List.of("10.0.0.0/8"),
+        pools ? number(fields, "SubnetSize") : 24,
         number(fields, "DataPathPort"),
         advertiseAddress(body),
         listenAddress(body).port());

@@ -16,12 +16,6 @@ final class UnsimulatedOperations {
         });
     reject(
         routes, "POST", "/plugins/pull", "install a plugin", "it simulates Docker's own drivers");
-    reject(
-        routes,
-        "GET",
-        "/containers/{}/attach/ws",
-        "attach over a web socket",
-        "use docker attach or docker logs");
   }
 
   private static void reject(

@@ -28,7 +28,7 @@ final class RawWriter implements HttpResponse.BodyWriter {
 
   @Override
   public void write(byte[] chunk) {
-    if (ended.get()) {
+    if (ended.get() || chunk.length == 0) {
       return;
     }
     if (bufferedBytes.addAndGet(chunk.length) > maxBufferedBytes) {

@@ -45,6 +45,9 @@ final class Upgrade {
     var incoming = new RawInput(context.channel());
     var writer = new RawWriter(context.channel(), maxBufferedBytes, incoming);
     ChannelPipeline pipeline = context.pipeline();
+    if ("websocket".equals(response.headers().get("Upgrade"))) {
+      WebSocketCodec.addTo(pipeline);
+    }
     pipeline.addLast(incoming);
     httpHandlers.forEach(pipeline::remove);
     pipeline.remove(IdleStateHandler.class);

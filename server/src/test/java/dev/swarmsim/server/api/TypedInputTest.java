@@ -21,7 +21,8 @@ class TypedInputTest {
             outlet(),
             screen(),
             text -> events.add("reads " + text.length()),
-            () -> events.add("reads to the end"));
+            () -> events.add("reads to the end"),
+            Optional.empty());
 
     for (int i = 0; i < 4; i++) {
       CompletableFuture<?> unused = input.receive(Optional.of("x".repeat(500_000)));

@@ -194,6 +194,11 @@ public record Container(
     return changed(other.name(), task, state, health, Optional.of(other), restarts);
   }
 
+  /** Returns whether a start has been attempted. */
+  public boolean wasStarted() {
+    return startedAtNanos > 0 || state != State.CREATED || !startError().isEmpty();
+  }
+
   /** Returns why the latest start failed; empty if it succeeded. */
   public String startError() {
     return task.getStatus().getErr();

@@ -49,8 +49,8 @@ public final class ContainerRefusals {
             ? "You cannot remove a paused container %s. Unpause and then stop the container before"
                 .formatted(container.id())
                 .concat(" attempting removal or force remove")
-            : "You cannot remove a running container %s. Stop the container before attempting"
-                .formatted(container.id())
+            : "You cannot remove a %s container %s. Stop the container before attempting"
+                .formatted(container.state().word(), container.id())
                 .concat(" removal or force remove"));
   }
 

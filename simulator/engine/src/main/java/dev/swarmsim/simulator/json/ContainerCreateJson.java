@@ -152,6 +152,7 @@ public final class ContainerCreateJson {
         .setTty(config.flag("Tty"))
         .setOpenStdin(config.flag("OpenStdin"))
         .setReadOnly(host.flag("ReadonlyRootfs"))
+        .addAllGroups(host.texts("GroupAdd"))
         .addAllCapabilityAdd(host.texts("CapAdd"))
         .addAllCapabilityDrop(host.texts("CapDrop"));
     for (String entry : host.texts("ExtraHosts")) {

@@ -140,7 +140,7 @@ public final class ContainerJson {
 
   /** Returns the path of a file that the daemon creates at the first start. */
   private static String file(Container container, String name) {
-    return container.startedAtNanos() == 0
+    return !container.wasStarted()
         ? ""
         : "/var/lib/docker/containers/" + container.id() + "/" + name;
   }

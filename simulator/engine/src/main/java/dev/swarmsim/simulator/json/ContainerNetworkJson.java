@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.IpLiterals;
-import dev.swarmsim.simulator.engine.IpRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,15 +27,18 @@ final class ContainerNetworkJson {
    */
   static Map<String, Object> settings(Container container, List<PortConfig> unpublished) {
     Map<String, Object> networks = networks(container);
+    boolean hasSandbox =
+        container.wasStarted()
+            && ContainerSettings.of(container).sharedWith("NetworkMode").isEmpty();
     Map<?, ?> bridge = networks.get("bridge") instanceof Map<?, ?> map ? map : Map.of();
     return new JsonObject()
         .put("Bridge", "")
-        .put("SandboxID", container.state().alive() ? container.id() : "")
+        .put("SandboxID", hasSandbox ? container.id() : "")
         .put("HairpinMode", false)
         .put("LinkLocalIPv6Address", "")
         .put("LinkLocalIPv6PrefixLen", 0)
         .put("Ports", container.state().alive() ? bindings(container, unpublished) : Map.of())
-        .put("SandboxKey", container.state().alive() ? sandbox(container) : "")
+        .put("SandboxKey", hasSandbox ? sandbox(container) : "")
         .put("SecondaryIPAddresses", null)
         .put("SecondaryIPv6Addresses", null)
         .put("EndpointID", text(bridge, "EndpointID"))
@@ -126,10 +129,17 @@ final class ContainerNetworkJson {
   }
 
   private static Map<String, Object> settingsOf(Container container, NetworkAttachment attachment) {
-    if (container.isOwn()) {
-      return JsonView.of(container.own().orElseThrow().networks().get(name(attachment))).copy();
-    }
     String address = address(attachment, false)[0];
+    if (container.isOwn()) {
+      Map<String, Object> settings =
+          JsonView.of(container.own().orElseThrow().networks().get(name(attachment))).copy();
+      if (container.state().alive()
+          && attachment.getNetwork().getDriverState().getName().equals(Networks.OVERLAY)) {
+        // The managers' choice is passed on as a request.
+        settings.put("IPAMConfig", Map.of("IPv4Address", address));
+      }
+      return settings;
+    }
     return new JsonObject()
         .putIfAny(
             "IPAMConfig",
@@ -175,14 +185,10 @@ final class ContainerNetworkJson {
   /** Returns the gateway for an address, by default the first address of its subnet. */
   private static String gateway(NetworkAttachment attachment, String address) {
     for (IpamConfig config : attachment.getNetwork().getIpam().getConfigsList()) {
-      Optional<IpRange> subnet = IpRange.parse(config.getSubnet());
+      Optional<Cidr> subnet = Cidr.parse(config.getSubnet());
       if (subnet.isPresent() && subnet.get().contains(address)) {
         return config.getGateway().isEmpty()
-            ? IpRange.parse(config.getRange())
-                .orElse(subnet.get())
-                .usable(subnet.get())
-                .findFirst()
-                .orElse("")
+            ? subnet.get().firstHost(Cidr.parse(config.getRange()).orElse(subnet.get()))
             : config.getGateway().split("/", 2)[0];
       }
     }
@@ -192,9 +198,6 @@ final class ContainerNetworkJson {
   /** Returns the requested MAC address, or one that is derived from the IP address. */
   private static String macAddress(
       Container container, NetworkAttachment attachment, String address) {
-    if (address.isEmpty()) {
-      return "";
-    }
     return container
         .own()
         .flatMap(

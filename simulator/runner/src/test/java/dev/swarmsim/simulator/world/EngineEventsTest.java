@@ -50,8 +50,8 @@ class EngineEventsTest {
   void aContainerThatDoesNotHearItsEndIsKilled() {
     swarm.docker(
         "m1",
-        "service create --detach --name deaf --constraint node.hostname==m1 nginx sleep 100000");
-    swarm.docker("m1", "run -d --name own nginx sleep 100000");
+        "service create --detach --name deaf --constraint node.hostname==m1 alpine sleep 100000");
+    swarm.docker("m1", "run -d --name own alpine sleep 100000");
     swarm.pass(5);
 
     swarm.docker("m1", "stop own");

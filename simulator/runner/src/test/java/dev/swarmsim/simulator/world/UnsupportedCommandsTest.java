@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class UnsupportedCommandsTest extends SingleEngineFixture {
   @Test
   void utilitiesFailImmediatelyWithAWarning() {
-    reports("run --rm busybox whoami", 127, "WARNING: swarmsim runs no images");
+    reports("run --rm busybox uname", 127, "WARNING: swarmsim runs no images");
     reports("run --rm busybox sh -c 'echo a; ps'", 127, "ps: not found");
     reports("run --rm busybox ls -la", 2, "does not support these arguments");
   }

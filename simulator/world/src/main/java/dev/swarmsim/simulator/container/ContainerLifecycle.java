@@ -501,7 +501,9 @@ public final class ContainerLifecycle {
 
   /** Returns a warning if the container's command cannot be simulated. */
   public Optional<String> warning() {
-    return processes.warning();
+    return StartChecks.lacksProgram(container.orElseThrow(), program().image())
+        ? Optional.empty()
+        : processes.warning();
   }
 
   /** Returns the files changed since the container was created. */

@@ -45,6 +45,13 @@ public final class ImageProgram {
     return image.origin().map(name -> ImageName.of(name).repository()).orElse("");
   }
 
+  /** Returns the stop signal of the container or else of its image; empty for SIGTERM. */
+  public String stopSignal() {
+    return given.getStopSignal().isEmpty()
+        ? image.config().process().getStopSignal()
+        : given.getStopSignal();
+  }
+
   /** Returns the container's spec, completed by the image. */
   ContainerSpec configured() {
     if (configured == null) {

@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.container.shell.Identity;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
@@ -52,7 +53,8 @@ final class ProcessContexts {
         fullySimulated,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
-        spec.getInit() ? FIRST_CHILD_PID : 1);
+        spec.getInit() ? FIRST_CHILD_PID : 1,
+        identity(spec, ""));
   }
 
   /** Returns the standard files of a container merged with {@code more}. */
@@ -85,7 +87,8 @@ final class ProcessContexts {
         true,
         mounts(container),
         UnixPaths.resolve("/", directory.isEmpty() ? spec.getDir() : directory),
-        pid);
+        pid,
+        identity(spec, plan.user()));
   }
 
   /** Returns the context of a health check. */
@@ -94,7 +97,7 @@ final class ProcessContexts {
     ContainerSpec spec = container.task().getSpec().getContainer();
     return new ProcessContext(
         host(container),
-        variables(container, spec.getEnvList()),
+        variables(container, spec.getEnvList(), spec.getTty()),
         files,
         startedAtNanos,
         List.of(),
@@ -102,7 +105,8 @@ final class ProcessContexts {
         false,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
-        FIRST_CHILD_PID);
+        FIRST_CHILD_PID,
+        identity(spec, ""));
   }
 
   /**
@@ -121,6 +125,10 @@ final class ProcessContexts {
       return MountTable.of(all.build());
     }
     return MountTable.of(spec);
+  }
+
+  private static Identity identity(ContainerSpec spec, String user) {
+    return new Identity(user.isEmpty() ? spec.getUser() : user, spec.getGroupsList());
   }
 
   private static String host(Container container) {

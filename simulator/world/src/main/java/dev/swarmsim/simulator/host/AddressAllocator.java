@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.IpRange;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -35,23 +35,26 @@ public final class AddressAllocator {
     boolean overlay = Networks.OVERLAY.equals(network.getDriverState().getName());
     boolean exhausted = false;
     for (IpamConfig config : network.getIpam().getConfigsList()) {
-      IpRange subnet = IpRange.parse(config.getSubnet()).orElse(null);
-      if (subnet == null || (subnet.bits() > 32) != ipv6) {
+      Cidr subnet = Cidr.parse(config.getSubnet()).orElse(null);
+      if (subnet == null || subnet.ipv6() != ipv6) {
         continue;
       }
-      IpRange range = IpRange.parse(config.getRange()).orElse(subnet);
+      Cidr range = Cidr.parse(config.getRange()).orElse(subnet);
       String gateway =
           config.getGateway().isEmpty()
-              ? range.usable(subnet).findFirst().orElse("")
+              ? subnet.firstHost(range)
               : config.getGateway().split("/", 2)[0];
-      Predicate<String> free = address -> !address.equals(gateway) && !taken.test(address);
+      Predicate<String> free =
+          address ->
+              !address.equals(gateway)
+                  && !taken.test(address)
+                  && !config.getReservedMap().containsValue(address);
       Optional<String> found = Optional.empty();
       if (requested.isEmpty()) {
         exhausted = true;
-        found =
-            (overlay ? range.usableFromTop(subnet) : range.usable(subnet)).filter(free).findFirst();
+        found = subnet.hosts(range, overlay).filter(free).findFirst();
       } else if (subnet.contains(requested)) {
-        found = Optional.of(subnet.canonical(requested)).filter(free);
+        found = Cidr.address(requested).map(Cidr::firstAddress).filter(free);
         if (found.isEmpty()) {
           throw new EngineException(403, "Address already in use");
         }

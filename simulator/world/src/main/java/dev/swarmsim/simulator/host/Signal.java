@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.host;
 
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,6 +43,14 @@ public record Signal(int number, Meaning meaning) {
     }
     int number = NAMES.indexOf(bare) + 1;
     return number == 0 ? Optional.empty() : Optional.of(of(number));
+  }
+
+  /** Returns the number of the signal that stops a container, as events show it. */
+  public static String stopping(ContainerLifecycle container) {
+    String name = container.program().stopSignal();
+    return name.isEmpty()
+        ? "15"
+        : of(name).map(signal -> Integer.toString(signal.number)).orElse(name);
   }
 
   private static Signal of(int number) {

@@ -46,7 +46,7 @@ final class ContainerCreation {
     }
     String invalid = ImageNameValidator.errorMessage(image);
     if (!invalid.isEmpty()) {
-      throw usageError(invalid);
+      throw error(CREATE_FAILED, invalid);
     }
     boolean tagged = image.lastIndexOf(':') > image.lastIndexOf('/');
     String name = tagged ? image : image + ":latest";
@@ -71,11 +71,18 @@ final class ContainerCreation {
 
           case Throwable other -> "";
         };
-    return text.isEmpty() ? Futures.cause(failure) : usageError(text);
+    if (text.isEmpty()) {
+      return Futures.cause(failure);
+    }
+    // The docker command tells a program that cannot start from other errors by these words.
+    boolean missing =
+        text.contains("executable file not found") || text.contains("no such file or directory");
+    boolean denied = text.contains("permission denied") || text.contains("is a directory");
+    return error(missing ? 127 : denied ? 126 : CREATE_FAILED, text);
   }
 
-  private static DockerException usageError(String text) {
+  private static DockerException error(int exitCode, String text) {
     return new DockerException(
-        CREATE_FAILED, "docker: " + text + "\n\nRun 'docker run --help' for more information");
+        exitCode, "docker: " + text + "\n\nRun 'docker run --help' for more information");
   }
 }

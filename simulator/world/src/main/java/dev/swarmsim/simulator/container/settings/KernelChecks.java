@@ -54,6 +54,9 @@ final class KernelChecks {
     for (String key : host.map("Sysctls").keySet()) {
       sysctlName(dotted(key), host);
     }
+    if (!settings.config().text("Domainname").isEmpty()) {
+      sysctlName("kernel.domainname", host);
+    }
   }
 
   private static String name(JsonView limit) {

@@ -70,6 +70,13 @@ public final class StartChecks {
     }
   }
 
+  /** Returns whether the program of a container is known to be missing from its image. */
+  public static boolean lacksProgram(Container container, Image image) {
+    return new ImageChecks(container.task().getSpec().getContainer(), image, image::files)
+        .programError()
+        .isPresent();
+  }
+
   /** Returns the exit code of a container whose start failed with this error. */
   public static int exitCode(EngineException error) {
     return Errors.exitCode(error.getMessage());

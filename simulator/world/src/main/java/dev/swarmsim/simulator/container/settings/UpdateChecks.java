@@ -26,6 +26,19 @@ public final class UpdateChecks {
               throw new EngineException(
                   409, "Cannot update container %s: %s".formatted(container.id(), reason));
             });
+    long swap = changes.number("MemorySwap");
+    long memory = ContainerSettings.of(container).host().number("Memory");
+    if (container.state().alive()
+        && swap > 0
+        && changes.number("Memory") == 0
+        && (memory == 0 || memory > swap)) {
+      throw Errors.unclassified(
+          "Cannot update container %s: runc did not terminate successfully: exit status 1: failed"
+              + " to write \"%d\": write"
+              + " /sys/fs/cgroup/memory/docker/%1$s/memory.memsw.limit_in_bytes: invalid argument\n"
+              + ": unknown",
+          container.id(), swap);
+    }
   }
 
   private static Optional<String> conflict(JsonView changes, JsonView before) {

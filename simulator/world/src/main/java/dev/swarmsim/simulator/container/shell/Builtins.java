@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,9 @@ final class Builtins {
           "hostname",
           "ls",
           "mkdir",
+          "id",
+          "whoami",
+          "printf",
           "printenv",
           "pwd",
           "rm",
@@ -99,6 +103,10 @@ final class Builtins {
       case "exit" -> exit(rest);
       case "export" -> export(rest);
       case "hostname" -> print(shell.context().host() + "\n");
+      case "id" -> printIfKnown(shell.context().identity().id(rest));
+      case "whoami" -> printIfKnown(shell.context().identity().whoami());
+      case "printf" ->
+          Printf.format(rest, shell::counted).map(this::print).orElse(ControlFlow.UNKNOWN);
       case "ls" -> files.ls(rest);
       case "mkdir" -> files.mkdir(rest);
       case "touch" -> files.touch(rest);
@@ -123,6 +131,10 @@ final class Builtins {
   private ControlFlow print(String text) {
     shell.print(shell.counted(text));
     return shell.ended(0);
+  }
+
+  private ControlFlow printIfKnown(Optional<String> line) {
+    return line.map(text -> print(text + "\n")).orElse(ControlFlow.UNKNOWN);
   }
 
   private ControlFlow echo(List<String> words) {

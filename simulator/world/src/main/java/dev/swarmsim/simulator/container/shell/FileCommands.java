@@ -40,9 +40,9 @@ final class FileCommands {
     }
   }
 
-  /** Lists names only, one per line. */
+  /** Lists names only, one per line; with {@code -p}, directories end with a slash. */
   ControlFlow ls(List<String> words) {
-    if (words.stream().anyMatch(word -> word.startsWith("-") && !word.equals("-1"))) {
+    if (words.stream().anyMatch(word -> word.startsWith("-") && !word.matches("-[1p]+"))) {
       return ControlFlow.UNKNOWN;
     }
     List<String> paths = paths(words);
@@ -50,10 +50,15 @@ final class FileCommands {
       return ControlFlow.UNKNOWN;
     }
     boolean all = true;
+    boolean marks = words.stream().anyMatch(word -> word.matches("-.*p.*"));
     var listed = new StringBuilder();
     for (String path : paths.isEmpty() ? List.of(".") : paths) {
       List<String> names = shell.tree().isFile(path) ? List.of(path) : shell.tree().list(path);
-      names.forEach(name -> listed.append(name).append('\n'));
+      for (String name : names) {
+        boolean marked =
+            marks && !shell.tree().isFile(path) && shell.tree().isDirectory(path + "/" + name);
+        listed.append(name).append(marked ? "/\n" : "\n");
+      }
       if (!shell.tree().exists(path)) {
         all = false;
         printError(path, "ls: %s: No such file or directory".formatted(path));

@@ -17,6 +17,10 @@ final class FileTree {
   /** Characters that one process may write, beyond twice the files that it starts with. */
   private static final long MAX_WRITTEN = 1 << 26;
 
+  /** The directories whose content depends on the image. */
+  private static final String OF_LINUX =
+      "/((bin|dev|etc|home|lib|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|usr|var)(/.*)?|tmp)?";
+
   private final Shell shell;
   private final ProcessContext context;
   private final FileLayer files;
@@ -175,13 +179,16 @@ final class FileTree {
     return !files.paths(resolve(path)).isEmpty();
   }
 
-  /**
-   * Returns whether the parent of a path is known to be missing. That is so only in a volume or
-   * tmpfs: an image or a bind source may have directories that the model lacks.
-   */
+  /** Returns whether the parent of a path is missing, and neither image nor host may have it. */
   boolean lacksParent(String path) {
     String parent = UnixPaths.resolve(resolve(path), "..");
-    return context.mounts().startsEmpty(parent) && !isDirectory(parent);
+    boolean decided =
+        context.mounts().isMounted(parent)
+            ? context.mounts().startsEmpty(parent)
+            : context.fullySimulated()
+                && !parent.matches(OF_LINUX)
+                && !(context.directory() + "/").startsWith(parent + "/");
+    return decided && !isDirectory(parent);
   }
 
   /** Returns the sorted names in a directory, without hidden ones. */

@@ -19,6 +19,7 @@ import java.util.Map;
  * @param mounts the mounts of the container
  * @param directory the absolute working directory
  * @param pid the process ID in the container
+ * @param identity its user and groups
  */
 public record ProcessContext(
     String host,
@@ -30,12 +31,39 @@ public record ProcessContext(
     boolean fullySimulated,
     MountTable mounts,
     String directory,
-    int pid) {
+    int pid,
+    Identity identity) {
 
   public ProcessContext {
     variables = Map.copyOf(variables);
     files = Map.copyOf(files);
     changes = List.copyOf(changes);
+  }
+
+  /** Creates the context of a process of root. */
+  public ProcessContext(
+      String host,
+      Map<String, String> variables,
+      Map<String, String> files,
+      long startedAtNanos,
+      List<FileChange> changes,
+      StandardInput input,
+      boolean fullySimulated,
+      MountTable mounts,
+      String directory,
+      int pid) {
+    this(
+        host,
+        variables,
+        files,
+        startedAtNanos,
+        changes,
+        input,
+        fullySimulated,
+        mounts,
+        directory,
+        pid,
+        Identity.ROOT);
   }
 
   /** Creates the context of a main process without input or concurrent file changes. */

@@ -173,6 +173,11 @@ final class ContainerEndpoints {
     for (NetworkAttachment attachment : own.container().task().getNetworksList()) {
       Network network = attachment.getNetwork();
       Object settings = plan(own.container()).networks().get(name(network));
+      if (isLocal(network)) {
+        // The aliases stay even if the start fails.
+        own.edit(
+            known -> with(known, name(network), attachment, withAliases(known, network, settings)));
+      }
       Container joined = join(own.container(), network, settings);
       own.edit(known -> joined);
     }
@@ -183,7 +188,8 @@ final class ContainerEndpoints {
   /** Returns the container with addresses on a network. */
   private Container join(Container container, Network network, Object given) {
     requireAttachable(network, given);
-    Map<String, Object> settings = completed(container, network, given);
+    check(network, given);
+    Map<String, Object> settings = withAliases(container, network, given);
     String mac = ContainerSettings.macAddress(plan(container), network);
     if (!mac.isEmpty() && IpLiterals.mac(mac).isEmpty()) {
       throw new EngineException(500, "address " + mac + ": invalid MAC address");
@@ -200,7 +206,7 @@ final class ContainerEndpoints {
     }
     NetworkAttachment.Builder attachment = attachment(network, given);
     address(network, false, ipam.text("IPv4Address")).ifPresent(attachment::addAddresses);
-    if (network.getSpec().getIpv6()) {
+    if (network.getSpec().getIpv6() || !ipam.text("IPv6Address").isEmpty()) {
       address(network, true, ipam.text("IPv6Address")).ifPresent(attachment::addAddresses);
     }
     settings.put("NetworkID", network.getId());
@@ -223,11 +229,10 @@ final class ContainerEndpoints {
     }
   }
 
-  /** Checks the settings of an endpoint against its network, and adds Docker's own aliases. */
-  private Map<String, Object> completed(Container container, Network network, Object given) {
+  /** Checks the settings of an endpoint against its network. */
+  private void check(Network network, Object given) {
     JsonView settings = JsonView.of(given);
     JsonView ipam = settings.object("IPAMConfig");
-    Map<String, Object> completed = settings.copy();
     if (LocalNetworks.isPredefined(name(network))) {
       reject(
           !ipam.text("IPv4Address").isEmpty() || !ipam.text("IPv6Address").isEmpty(),
@@ -235,27 +240,34 @@ final class ContainerEndpoints {
       reject(
           !settings.texts("Aliases").isEmpty(),
           "network-scoped alias is supported only for containers in user defined networks");
-      return completed;
+    } else if (isLocal(network)) {
+      for (String version : List.of("IPv4Address", "IPv6Address")) {
+        reject(
+            !ipam.text(version).isEmpty()
+                && network.getSpec().getIpam().getConfigsList().stream()
+                    .map(IpamConfig::getSubnet)
+                    .noneMatch(
+                        subnet ->
+                            !subnet.isEmpty() && subnet.contains(":") == version.contains("6")),
+            "user specified IP address is supported only when connecting to networks with user"
+                + " configured subnets");
+      }
     }
-    for (String version : List.of("IPv4Address", "IPv6Address")) {
-      reject(
-          !ipam.text(version).isEmpty()
-              && (isLocal(network) ? network.getSpec().getIpam() : network.getIpam())
-                  .getConfigsList().stream()
-                      .map(IpamConfig::getSubnet)
-                      .noneMatch(
-                          subnet ->
-                              !subnet.isEmpty() && subnet.contains(":") == version.contains("6")),
-          "user specified IP address is supported only when connecting to networks with user"
-              + " configured subnets");
+  }
+
+  /** Adds the short id and the host name to the aliases on a user-defined network. */
+  private static Map<String, Object> withAliases(
+      Container container, Network network, Object given) {
+    Map<String, Object> settings = JsonView.of(given).copy();
+    if (!LocalNetworks.isPredefined(name(network))) {
+      var aliases = new LinkedHashSet<>(JsonView.of(given).texts("Aliases"));
+      aliases.add(Image.shortId(container.id()));
+      Optional.of(container.task().getSpec().getContainer().getHostname())
+          .filter(hostname -> !hostname.isEmpty())
+          .ifPresent(aliases::add);
+      settings.put("Aliases", List.copyOf(aliases));
     }
-    var aliases = new LinkedHashSet<>(settings.texts("Aliases"));
-    aliases.add(Image.shortId(container.id()));
-    Optional.of(container.task().getSpec().getContainer().getHostname())
-        .filter(hostname -> !hostname.isEmpty())
-        .ifPresent(aliases::add);
-    completed.put("Aliases", List.copyOf(aliases));
-    return completed;
+    return settings;
   }
 
   private static void reject(boolean invalid, String message) {
@@ -279,11 +291,20 @@ final class ContainerEndpoints {
         (isLocal(network) ? Stream.of(host.containers()) : host.containersEverywhere())
             .flatMap(containers -> containers.addressesOn(network.getId()))
             .toList();
-    return AddressAllocator.next(
-        network,
-        ipv6,
-        address -> taken.stream().anyMatch(addresses -> addresses.contains(address)),
-        requested);
+    try {
+      return AddressAllocator.next(
+          network,
+          ipv6,
+          address -> taken.stream().anyMatch(addresses -> addresses.contains(address)),
+          requested);
+    } catch (EngineException unavailable) {
+      throw isLocal(network)
+          ? unavailable
+          : new EngineException(
+              500,
+              "attaching to network failed, make sure your network options are correct and check"
+                  + " manager logs: context deadline exceeded");
+    }
   }
 
   private Endpoint ports(Container container) {
@@ -332,8 +353,9 @@ final class ContainerEndpoints {
     boolean connected = indexOf(container, name(network)) >= 0;
     if (!own.lifecycle().isActive()) {
       boolean known = isLocal(network);
-      Object completed = known ? completed(container, network, settings) : settings;
+      Object completed = known ? withAliases(container, network, settings) : settings;
       if (known) {
+        check(network, settings);
         requireCompatible(container, network);
       }
       if (!connected || !known) {
@@ -343,10 +365,13 @@ final class ContainerEndpoints {
     }
     reject(ContainerSettings.of(container).sharedWith("NetworkMode").isPresent(), SHARED);
     requireAttachable(network, settings);
-    var unused = completed(container, network, settings);
+    check(network, settings);
     requireCompatible(container, network);
     if (connected) {
-      throw ContainerRefusals.onNetwork(container.name(), name(network));
+      throw isLocal(network)
+          ? ContainerRefusals.onNetwork(container.name(), name(network))
+          : new EngineException(
+              409, container.name() + " is already attached to network " + name(network));
     }
     Container joined = join(container, network, settings);
     Task task =
@@ -382,7 +407,10 @@ final class ContainerEndpoints {
 
   private void disconnect(Network network, StandaloneContainer own, boolean force) {
     Container container = own.container();
-    boolean exists = !network.getId().isEmpty();
+    boolean exists =
+        isLocal(network)
+            || host.networks().overlay(network.getId()).isPresent()
+            || host.containers().addressesOn(network.getId()).findAny().isPresent();
     boolean runs = container.state().alive() && (exists || !force);
     int index = indexOf(container, name(network));
     if (runs && !exists) {

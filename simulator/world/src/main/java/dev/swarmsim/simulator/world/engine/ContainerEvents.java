@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.host.Signal;
 import java.util.Map;
 
 /** Publishes the Engine events of task containers. */
 public final class ContainerEvents {
   static final String SIGKILL = "9";
-  private static final String SIGTERM = "15";
 
   private final EngineHost host;
   private final ContainerEventPublisher events;
@@ -44,17 +44,14 @@ public final class ContainerEvents {
     }
   }
 
-  /** Publishes the SIGTERM that stops a running container. */
+  /** Publishes the signal that stops a running container. */
   void stopping(String taskId) {
-    boolean runs =
-        host.containers()
-            .tasks()
-            .of(taskId)
-            .filter(container -> container.state() == Container.State.RUNNING)
-            .isPresent();
-    if (runs) {
-      publish(taskId, "kill", "signal", SIGTERM);
-    }
+    host.containers()
+        .tasks()
+        .of(taskId)
+        .filter(container -> container.state() == Container.State.RUNNING)
+        .flatMap(host.containers()::lifecycleOf)
+        .ifPresent(running -> publish(taskId, "kill", "signal", Signal.stopping(running)));
   }
 
   public void removing(String taskId) {

@@ -40,6 +40,9 @@ final class ContainerRemoval {
    */
   void remove(HostContainer found, boolean force, boolean volumes) {
     Container container = found.container();
+    if (container.state() == Container.State.RESTARTING && !force) {
+      throw ContainerRefusals.removesRunning(container);
+    }
     if (container.state().alive()) {
       if (!force) {
         throw ContainerRefusals.removesRunning(container);

@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.Typing;
@@ -236,7 +235,7 @@ public final class NodeContainers implements EngineContainers {
           long grace =
               graceNanos.orElse(
                   Defaults.stopGracePeriodNanos(before.task().getSpec().getContainer()));
-          events.publish(before, "kill", Map.of("signal", stopSignal(found)));
+          events.publish(before, "kill", Map.of("signal", Signal.stopping(found.lifecycle())));
           return found
               .stop(grace)
               .thenApply(
@@ -245,12 +244,6 @@ public final class NodeContainers implements EngineContainers {
                     return true;
                   });
         });
-  }
-
-  private static String stopSignal(HostContainer found) {
-    Container shown = ImageDefaults.apply(found.container(), found.lifecycle().program().image());
-    String name = shown.task().getSpec().getContainer().getStopSignal();
-    return Signal.of(name.isEmpty() ? "TERM" : name).map(Signal::number).orElse(15).toString();
   }
 
   @Override
@@ -272,7 +265,14 @@ public final class NodeContainers implements EngineContainers {
     return operations.submit(
         () -> {
           Signal sent = Signal.of(signal).orElseThrow(() -> ContainerRefusals.badSignal(signal));
-          HostContainer found = containers().find(reference);
+          HostContainer found;
+          try {
+            found = containers().find(reference);
+          } catch (EngineException missing) {
+            throw new EngineException(
+                missing.status(),
+                "Cannot kill container: " + reference + ": " + missing.getMessage());
+          }
           if (!found.container().state().alive()) {
             throw Refusals.notRunning(reference);
           }
@@ -392,8 +392,17 @@ public final class NodeContainers implements EngineContainers {
     return operations.submit(
         () -> {
           StandaloneContainer container = own(reference, "rename");
-          checkName(name);
           String before = container.container().name();
+          if (name.equals(before)) {
+            throw new EngineException(
+                400, "Renaming a container with the same name as its current name");
+          }
+          try {
+            checkName(name);
+          } catch (EngineException invalid) {
+            throw new EngineException(
+                invalid.status(), "Error when allocating new name: " + invalid.getMessage());
+          }
           own().rename(container, name);
           peers.relink(before, Optional.of(name));
           events.publish(container.container(), "rename", Map.of("oldName", "/" + before));
