@@ -178,6 +178,23 @@ class ImportSavedOutputTest {
   }
 
   @Test
+  void networkThatOnlyAnOldTaskHasIsGone() throws Exception {
+    WorldStage real = open(imported(shell(home).typing("1 a Ready Active Leader"), "-"));
+    docker(real, "network create -d overlay old");
+    docker(real, "service create --name web --network old nginx");
+    docker(real, "service update --network-rm old web");
+    docker(real, "network rm old");
+    String saved =
+        docker(real, "node ls")
+            + docker(real, "service inspect web")
+            + docker(real, "inspect " + docker(real, "service ps -q web").replace('\n', ' '));
+
+    WorldStage copy = open(imported(shell(home).typing(saved), "-"));
+
+    assertFalse(docker(copy, "network ls").contains("old"));
+  }
+
+  @Test
   void unusableInputIsNamed() {
     Map.of(
             "hello",

@@ -31,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,6 +48,7 @@ public final class SwarmCollector {
   private final SortedMap<String, Network> networks = new TreeMap<>();
   private final SortedMap<String, Secret> secrets = new TreeMap<>();
   private final SortedMap<String, Config> configs = new TreeMap<>();
+  private final Set<String> listedNetworks = new HashSet<>();
   private final NewerFields newer = new NewerFields();
   private final List<String> notes = new ArrayList<>();
   private Optional<Cluster> cluster = Optional.empty();
@@ -140,6 +142,7 @@ public final class SwarmCollector {
               + json.text("Name")
               + " stays without a subnet, probably because it overlaps another");
     }
+    listedNetworks.add(network.getId());
     networks.putIfAbsent(network.getId(), network.build());
   }
 
@@ -193,6 +196,7 @@ public final class SwarmCollector {
           "the input has no manager; add the output of docker node ls, or of docker node inspect"
               + " $(docker node ls -q)");
     }
+    dropRemovedNetworks();
     StoreSnapshot.Builder all =
         StoreSnapshot.newBuilder()
             .addAllNodes(nodes.values())
@@ -214,6 +218,22 @@ public final class SwarmCollector {
     MissingObjects.addTo(all, nowNanos, this::note);
     newer.note().ifPresent(this::note);
     return SwarmCapture.of(all, nowNanos, notes);
+  }
+
+  /** An old task still holds its networks after they have been removed. */
+  private void dropRemovedNetworks() {
+    var current = new HashSet<>(listedNetworks);
+    for (Service service : services.values()) {
+      current.addAll(Networks.targets(service.getSpec()));
+      service.getEndpoint().getVirtualIpsList().forEach(ip -> current.add(ip.getNetworkId()));
+    }
+    for (Task task : tasks.values()) {
+      if (services.containsKey(task.getServiceId())
+          && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE) {
+        task.getNetworksList().forEach(attachment -> current.add(attachment.getNetwork().getId()));
+      }
+    }
+    networks.keySet().retainAll(current);
   }
 
   /**
