@@ -29,7 +29,7 @@ def options(description):
     parser.add_argument("-H", "--host", action="append", required=True, help="an Engine of the real swarm")
     parser.add_argument("--image", default="busybox:local", help="a BusyBox on every node (default: %(default)s)")
     parser.add_argument("--kind", action="append", choices=KINDS, help="the kind of work (default: all, in turn)")
-    parser.add_argument("--seed", type=int, default=1, help="the seed of the first case; the others follow (default: 1)")
+    parser.add_argument("--seed", type=int, default=1, help="the seed of the first case; the next has the next (default: 1)")
     parser.add_argument("--cases", type=int, default=20, help="cases of each kind (default: %(default)s)")
     parser.add_argument("--case", type=Path, metavar="FILE", help="run this printed case of one --kind instead")
     parser.add_argument("--shrink", type=int, default=60, metavar="RUNS", help="runs for shrinking a case (default: %(default)s)")
@@ -86,7 +86,7 @@ class Comparison:
     def summary(self):
         counts = self.counts
         lines = [f"{self.name}: {counts.total()} cases: {counts['equal']} equal, {counts['listed']} with listed differences only, "
-                 f"{counts['different']} with others"]
+                 f"{counts['different']} with unlisted ones"]
         lines += [f"  {count:5} {line}" for line, count in self.listed.most_common()]
         return "\n".join(lines + (self.kind.summary() if hasattr(self.kind, "summary") else []))
 

@@ -92,7 +92,7 @@ class Swarm:
             contents = self.contents()
             for engine, path in contents:
                 engine.delete(path, force=1, v=1)
-            # dockerd 20.10 keeps the tasks of a removed job for ever, so only the others count.
+            # dockerd 20.10 keeps the tasks of a removed job for ever.
             return not contents and all("JobIteration" in task for task in self.manager.get("/tasks"))
 
         if not self.wait(cleared, 90):
@@ -100,7 +100,7 @@ class Swarm:
 
     def require_empty(self):
         if not self.infos[0]["Swarm"]["ControlAvailable"]:
-            raise Failure("none of the Engines is a swarm manager; run docker swarm init on one, and join the others")
+            raise Failure("none of the Engines is a swarm manager; run docker swarm init on one, and join the rest")
         given = sorted(info["Swarm"]["NodeID"] for info in self.infos)
         if given != sorted(node["ID"] for node in self.manager.get("/nodes")):
             raise Failure("the Engines are not the nodes of one swarm; give -H once for each line of docker node ls")

@@ -122,6 +122,7 @@ SPEC = {
 }
 
 LISTED = [
+    Listed("An empty name of a network", r"create|.*\.update", real="network  is ambiguous", served="network  not found"),
     Listed("Of several errors in one service spec", r"create|.*\.update", real='^"400 .*conflicting target', served='^"400 .*expanding'),
     Listed("A network that a service names twice has one virtual address", r".*\.Endpoint\.VirtualIPs", real=r"Addr.*Addr", served="Addr"),
 ]
@@ -134,7 +135,7 @@ def generate(draw):
         if draw.chance(0.25):
             updates.append({"rollback": True})
             continue
-        # One field changes, or is left out; the others stay as they are.
+        # One field changes, or is left out; the rest stays as it is.
         table, path = draw.choice([(SPEC, []), (TASK, ["TaskTemplate"]), (CONTAINER, ["TaskTemplate", "ContainerSpec"])])
         key = draw.choice([key for key in table if key not in ("TaskTemplate", "ContainerSpec")])
         updates.append({"set": [*path, key], "to": draw.with_one_wrong(table[key], 0.3), "from inspect": draw.chance(0.5)})
@@ -235,7 +236,8 @@ def observe(swarm, case):
             "errors": sorted({f"{task['Status']['State']}: {without_details(task['Status']['Err'])}"
                               for task in new if task["Status"].get("Err")}),
             "running": len(running),
-            "kept": len(running & ran),
+            # Whether a new constraint on the node keeps a task depends on where that was placed.
+            "kept": "by chance" if re.search("node.(role|hostname)", json.dumps(case.get("updates"))) else len(running & ran),
             "task": {} if known else first_task(swarm, tasks),
         }
         ran = running

@@ -182,4 +182,16 @@ class SpecsApiTest {
             .body()
             .contains("SLOT=" + task.get("NodeID")));
   }
+
+  @Test
+  void endpointKeepsItsOldSpecIfNothingIsAllocated() {
+    post("/networks/create", "{'Name':'back','Driver':'overlay'}");
+    post("/services/create", spec(null, "'Networks':[{'Target':'back'}]", null));
+    swarm.pass(20);
+
+    update(spec(null, "'Networks':[{'Target':'back'}]", "'EndpointSpec':{}"));
+    swarm.pass(20);
+
+    assertTrue(swarm.get("m1", "/services/web").body().contains("\"Endpoint\":{\"Spec\":{},"));
+  }
 }

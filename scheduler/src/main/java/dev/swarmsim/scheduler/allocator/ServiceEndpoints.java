@@ -72,6 +72,13 @@ final class ServiceEndpoints {
         !had.isEmpty()
             || service.getEndpoint().getPortsCount() > 0
             || service.getEndpoint().getReleased();
+    if (!had.isEmpty()
+        && had.equals(vips.get())
+        && given.get().isEmpty()
+        && service.getEndpoint().getPortsCount() == 0) {
+      // SwarmKit has nothing to allocate, and so does not copy the spec either.
+      return Optional.of(service.getEndpoint());
+    }
     var endpoint = Endpoint.newBuilder();
     if (service.getSpec().hasEndpoint()) {
       endpoint.setSpec(service.getSpec().getEndpoint());

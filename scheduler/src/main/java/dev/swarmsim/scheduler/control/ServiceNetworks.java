@@ -31,7 +31,8 @@ final class ServiceNetworks {
     for (NetworkAttachmentConfig.Builder requested :
         resolved.getTaskBuilder().getNetworksBuilderList()) {
       Network network = find(view, requested.getTarget());
-      if (Networks.isIngress(network)) {
+      // SwarmKit does not check the deprecated top-level list.
+      if (Networks.isIngress(network) && !spec.getTask().getNetworksFromService()) {
         throw ControlException.invalid(
             "Service cannot be explicitly attached to the ingress network \"%s\""
                 .formatted(ObjectKind.NETWORK.name(network)));

@@ -40,7 +40,7 @@ public record ContainerSettings(JsonView config, JsonView host) {
     Resources limits = task.getSpec().getLimits();
     var exposed = new TreeMap<String, Object>();
     var bindings = new TreeMap<String, Object>();
-    for (PortConfig port : task.getEndpoint().getPortsList()) {
+    for (PortConfig port : task.getEndpoint().getSpec().getPortsList()) {
       if (port.getPublishMode() == PortConfig.PublishMode.HOST) {
         int number = port.getPublishedPort();
         String published = number == 0 ? "" : Integer.toUnsignedString(number);
