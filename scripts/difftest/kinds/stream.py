@@ -63,7 +63,10 @@ LISTED = []
 
 def generate(draw):
     kind, table = draw.choice([("exec", EXEC), ("exec", EXEC), ("attach", ATTACH), ("logs", LOGS)])
-    return {kind: draw.value(table)}
+    case = draw.value(table)
+    if case["script"] not in ("cat", "read x; echo got $x") and "input" in case:
+        case["input"] = []  # It would race with the exit.
+    return {kind: case}
 
 
 def split_frames(data):

@@ -84,6 +84,35 @@ class OwnContainersApiTest {
   }
 
   @Test
+  void anExecEndsWithItsContainerAndARawOneHasNoErrors() {
+    String id = create("raw", ",'Cmd':['sleep','1d']");
+    swarm.post("n1", "/containers/" + id + "/start", "");
+    String request =
+        "{'Cmd':['sh','-c','echo out; echo err >&2'],'AttachStdout':true,'AttachStderr':true}"
+            .replace('\'', '"');
+    Object first = object(swarm.post("n1", "/containers/" + id + "/exec", request)).get("Id");
+    Object second = object(swarm.post("n1", "/containers/" + id + "/exec", request)).get("Id");
+
+    assertEquals("out\n", swarm.post("n1", "/exec/" + first + "/start", "{\"Tty\":true}").body());
+    swarm.post("n1", "/containers/" + id + "/kill", "");
+    assertEquals(404, swarm.post("n1", "/exec/" + second + "/start", "{}").statusCode());
+  }
+
+  @Test
+  void aFailedStartEndsAttachedStreams() throws IOException {
+    String id = create("failing", ",'User':'-1','OpenStdin':true");
+    String attach = "POST /containers/" + id + "/attach?stream=1&stdout=1";
+    try (var reading = new Raw(attach, "Connection: Upgrade", "Upgrade: tcp");
+        var typing = new Raw(attach + "&stdin=1", "Connection: Upgrade", "Upgrade: tcp")) {
+      var unused = reading.head() + typing.head();
+
+      assertEquals(500, swarm.post("n1", "/containers/" + id + "/start", "").statusCode());
+
+      assertEquals("", reading.rest() + typing.rest());
+    }
+  }
+
+  @Test
   void detachKeysEndTheConnectionAndNotTheProcess() throws IOException {
     String id = create("detached", ",'Cmd':['cat'],'Tty':true,'OpenStdin':true");
     swarm.post("n1", "/containers/" + id + "/start", "");
@@ -153,6 +182,9 @@ class OwnContainersApiTest {
     assertEquals(
         "tag=detailed,team=a+b end", swarm.get("n1", logs + "&details=1").body().substring(8));
     assertEquals("", swarm.get("n1", logs + "&until=1").body());
+    assertEquals(500, swarm.get("n1", logs + "&since=noon").statusCode());
+    String attach = "/containers/" + id + "/attach?logs=1&stdout=1&timestamps=1&tail=0";
+    assertEquals("end", swarm.post("n1", attach, "").body().substring(8));
   }
 
   @Test

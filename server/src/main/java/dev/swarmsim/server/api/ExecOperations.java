@@ -131,7 +131,8 @@ final class ExecOperations {
   private static CompletableFuture<Void> begin(
       EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet, boolean raw) {
     ExecPlan plan = exec.plan();
-    var reader = new StreamReader(outlet, raw, plan.output(), plan.errors());
+    // Without frames, dockerd has no stream for errors.
+    var reader = new StreamReader(outlet, raw, plan.output(), plan.errors() && !raw);
     return execs
         .start(exec.id(), reader)
         .whenComplete(

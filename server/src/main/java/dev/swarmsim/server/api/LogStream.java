@@ -3,6 +3,7 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.dockerd.LogAttributes;
 import dev.swarmsim.simulator.dockerd.LogFilter;
+import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
@@ -32,7 +33,7 @@ final class LogStream {
   private final Function<WorldStage, List<Source>> sources;
   private final Options options;
   private final TreeMap<String, Integer> read = new TreeMap<>();
-  private final LogFilter filter;
+  private final Format format;
   private volatile boolean disconnected;
 
   /**
@@ -61,16 +62,34 @@ final class LogStream {
       long pollNanos,
       Predicate<WorldStage> over) {}
 
-  private LogStream(EngineCall call, Function<WorldStage, List<Source>> sources, Options options) {
+  /** Which lines a request for logs selects, and what precedes them. */
+  private record Format(LogFilter filter, boolean timestamps, boolean details) {
+    static final Format PLAIN =
+        new Format(new LogFilter("", Optional.empty(), Optional.empty()), false, false);
+
+    static Format of(EngineCall call) {
+      return new Format(
+          new LogFilter(call.parameter("tail"), time(call, "since"), time(call, "until")),
+          call.request().flag("timestamps"),
+          call.request().flag("details"));
+    }
+
+    private static Optional<Long> time(EngineCall call, String name) {
+      String text = call.parameter(name);
+      if (!text.isEmpty() && Timestamps.fromUnixSeconds(text).isEmpty()) {
+        throw new ApiException(
+            500, "strconv.ParseInt: parsing \"%s\": invalid syntax".formatted(text));
+      }
+      return Timestamps.fromUnixSeconds(text).filter(nanos -> !text.equals("0"));
+    }
+  }
+
+  private LogStream(
+      EngineCall call, Function<WorldStage, List<Source>> sources, Options options, Format format) {
     this.call = call;
     this.sources = sources;
     this.options = options;
-    this.filter =
-        new LogFilter(
-            call.request().parameter("tail").orElse(""),
-            TimeParameters.parameter(call, "since").filter(nanos -> nanos > 0),
-            TimeParameters.parameter(call, "until")
-                .filter(nanos -> !call.parameter("until").equals("0")));
+    this.format = format;
   }
 
   /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
@@ -87,7 +106,8 @@ final class LogStream {
                 call.request()::flag,
                 follows,
                 SERVICE_POLL_NANOS,
-                stage -> false));
+                stage -> false),
+            Format.of(call));
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
@@ -107,7 +127,7 @@ final class LogStream {
             call.request().flag("follow"),
             CONTAINER_POLL_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
-    var stream = new LogStream(call, stage -> List.of(source), options);
+    var stream = new LogStream(call, stage -> List.of(source), options, Format.of(call));
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
@@ -131,10 +151,13 @@ final class LogStream {
                 now(stage, call, container)
                     .map(
                         now ->
-                            now.state() == Container.State.EXITED
-                                && now.endedAtNanos() != container.endedAtNanos())
+                            (now.state() == Container.State.EXITED
+                                    && now.endedAtNanos() != container.endedAtNanos())
+                                || (!now.startError().isEmpty()
+                                    && !now.startError().equals(container.startError())))
                     .orElse(true));
-    var stream = new LogStream(call, stage -> List.of(source(call, container)), options);
+    var stream =
+        new LogStream(call, stage -> List.of(source(call, container)), options, Format.PLAIN);
     if (!call.request().flag("logs")) {
       stream.read.put(container.id(), printed);
     }
@@ -191,7 +214,8 @@ final class LogStream {
       List<LogLine> lines = entries.stream().map(LogEntry::line).toList();
       for (LogEntry entry : entries.subList(first(source, lines), lines.size())) {
         LogLine line = entry.line();
-        if (options.streams().test(line.error() ? "stderr" : "stdout") && filter.matches(line)) {
+        if (options.streams().test(line.error() ? "stderr" : "stdout")
+            && format.filter().matches(line)) {
           outlet.write(piece(source, entry));
         }
       }
@@ -199,7 +223,7 @@ final class LogStream {
         read.put(source.container(), lines.size());
       }
     }
-    boolean late = filter.endsBefore(stage.nowNanos());
+    boolean late = format.filter().endsBefore(stage.nowNanos());
     if (options.follows() && !disconnected && !over && !late) {
       Responses.ignore(stage.sleep(options.pollNanos()).thenRun(() -> poll(stage, outlet)));
     } else {
@@ -208,16 +232,17 @@ final class LogStream {
   }
 
   private int first(Source source, List<LogLine> lines) {
-    return Math.min(read.getOrDefault(source.container(), filter.firstIndex(lines)), lines.size());
+    return Math.min(
+        read.getOrDefault(source.container(), format.filter().firstIndex(lines)), lines.size());
   }
 
   private byte[] piece(Source source, LogEntry entry) {
     LogLine line = entry.line();
     var text = new StringBuilder();
-    if (call.request().flag("timestamps")) {
+    if (format.timestamps()) {
       text.append(Rfc3339.fixedWidth(line.timeNanos())).append(' ');
     }
-    if (call.request().flag("details")) {
+    if (format.details()) {
       text.append(source.details()).append(' ');
     }
     text.append(entry.text(options.terminal()));

@@ -188,6 +188,7 @@ public final class ContainerLifecycle {
     startError = Optional.of(error);
     edit(known -> known.notStarted(StartChecks.exitCode(error), error.getMessage()));
     setStarting(false);
+    processes.detach(StartChecks.exitCode(error));
   }
 
   /** Returns the error of the latest start that failed. */

@@ -69,7 +69,8 @@ public final class ExecProcess implements ProcessStdin {
     this.script = Script.ofWords(plan.command());
     this.startedAtNanos = host.nowNanos();
     this.initialFiles = processes.files();
-    if (!plan.input()) {
+    // With a terminal, reads block even if standard input is not attached.
+    if (!plan.input() && !plan.terminal()) {
       input.add(new StandardInput.End(0));
     }
   }

@@ -399,6 +399,11 @@ final class Processes {
       filesAtExit = Optional.of(files());
     }
     List.copyOf(execs).forEach(process -> process.end(ContainerLifecycle.KILLED));
+    detach(code);
+  }
+
+  /** Ends the streams of all attached clients. */
+  void detach(int code) {
     List.copyOf(attached).forEach(attachment -> attachment.end(code));
     attached.clear();
   }

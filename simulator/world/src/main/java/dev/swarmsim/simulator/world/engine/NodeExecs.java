@@ -48,6 +48,7 @@ public final class NodeExecs implements EngineExecs {
     private final ExecOptions options;
     private Optional<Terminal> terminal = Optional.empty();
     private OptionalInt exitCode = OptionalInt.empty();
+    private long containerStartNanos;
     private long pid;
     private long endedAtNanos;
 
@@ -59,7 +60,7 @@ public final class NodeExecs implements EngineExecs {
     }
 
     private boolean begun() {
-      return pid > 0;
+      return pid > 0 || exitCode.isPresent();
     }
   }
 
@@ -93,7 +94,9 @@ public final class NodeExecs implements EngineExecs {
                   ids.nextLong(),
                   ids.nextLong(),
                   ids.nextLong());
-          entries.put(id, new Entry(id, found.id(), plan, options));
+          var entry = new Entry(id, found.id(), plan, options);
+          entry.containerStartNanos = found.startedAtNanos();
+          entries.put(id, entry);
           publish(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
           return id;
         });
@@ -117,7 +120,19 @@ public final class NodeExecs implements EngineExecs {
   }
 
   private Entry entry(String id) {
-    return Optional.ofNullable(entries.get(id)).orElseThrow(() -> ContainerRefusals.noSuchExec(id));
+    return Optional.ofNullable(entries.get(id))
+        .filter(this::exists)
+        .orElseThrow(() -> ContainerRefusals.noSuchExec(id));
+  }
+
+  /** An exec that has not started is removed when its container exits. */
+  private boolean exists(Entry entry) {
+    return entry.begun()
+        || host.containers()
+            .withId(entry.container)
+            .map(HostContainer::container)
+            .filter(now -> now.state().alive() && now.startedAtNanos() == entry.containerStartNanos)
+            .isPresent();
   }
 
   @Override
@@ -129,6 +144,7 @@ public final class NodeExecs implements EngineExecs {
   public List<String> unfinished(String containerId) {
     return entries.values().stream()
         .filter(entry -> entry.container.equals(containerId) && entry.exitCode.isEmpty())
+        .filter(this::exists)
         .map(entry -> entry.id)
         .toList();
   }
@@ -154,8 +170,7 @@ public final class NodeExecs implements EngineExecs {
             throw ContainerRefusals.execBegun(id, entry.exitCode.isPresent());
           }
           HostContainer container = running(entry.container);
-          started++;
-          entry.pid = FIRST_PID + started;
+
           publish(
               container.container(),
               "exec_start: " + String.join(" ", entry.plan.command()),
@@ -184,6 +199,8 @@ public final class NodeExecs implements EngineExecs {
       reader.notStarted(error, CANNOT_START);
       return;
     }
+    started++;
+    entry.pid = FIRST_PID + started;
     var output = entry.plan.terminal() ? Terminal.output(reader) : reader;
     ExecReader watching =
         new ExecReader() {
