@@ -58,7 +58,11 @@ LOGS = {
     "attach": Field(True, chance=0.2),
 }
 
-LISTED = []
+LISTED = [
+    Listed("Input is read in lines, so the last one gets a line end", r"\w+\.\w+\.output\.\w+", real=r'(\\u0011|\\u0018x)(\\n)?"$'),
+    Listed("A TTY ignores control characters other than", r"\w+\.\w+\.output\.\w+", real=r"\^[PQX]"),
+    Listed("There are no owners or modes", r".*output\.\w+", real="Permission denied"),
+]
 
 
 def generate(draw):
@@ -66,6 +70,8 @@ def generate(draw):
     case = draw.value(table)
     if case["script"] not in ("cat", "read x; echo got $x") and "input" in case:
         case["input"] = []  # It would race with the exit.
+    if case.get("attach"):
+        case.pop("log", None)  # dockerd 20.10 never ends an attach that asks for the log of the driver none.
     return {kind: case}
 
 

@@ -194,7 +194,15 @@ class OwnContainersApiTest {
             .replace('\'', '"');
 
     assertEquals(400, swarm.post("n1", "/v1.43/containers/create", body).statusCode());
-    assertEquals(201, swarm.post("n1", "/v1.44/containers/create", body).statusCode());
+    String id = (String) object(swarm.post("n1", "/v1.44/containers/create", body)).get("Id");
+    assertEquals(
+        List.of(id.substring(0, 12)),
+        at(
+            object(swarm.get("n1", "/v1.44/containers/" + id + "/json")),
+            "NetworkSettings",
+            "Networks",
+            "a",
+            "Aliases"));
   }
 
   private static Object userOf(String container, String exec) {

@@ -88,7 +88,7 @@ record AttachRequest(EngineCall call, boolean webSocket, String keys) {
   private Typing listen(Engine engine, Container container, StreamReader reader) {
     JsonView config = ContainerSettings.of(container).config();
     boolean terminal = config.flag("Tty");
-    if (call.request().flag("logs")) {
+    if (call.request().flag("logs") && ContainerSettings.of(container).keepsLog()) {
       engine
           .logEntries(container.id())
           .forEach(entry -> reader.printed(entry.text(terminal), entry.line().error()));
@@ -103,7 +103,7 @@ record AttachRequest(EngineCall call, boolean webSocket, String keys) {
             reader,
             typing::type,
             closes ? typing::end : outlet::end,
-            Optional.of(new DetachKeys(keys)).filter(unused -> terminal)));
+            Optional.of(new DetachKeys(keys, outlet::end)).filter(unused -> terminal)));
     return typing;
   }
 

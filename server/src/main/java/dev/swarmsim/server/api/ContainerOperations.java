@@ -78,6 +78,9 @@ final class ContainerOperations {
           if (call.request().flag("size")) {
             addSize(json, container, daemon.diskUsage());
           }
+          if (call.version().atLeast(44) && !call.version().atLeast(45)) {
+            ContainerJson.addOwnAliases(json);
+          }
           return Responses.ok(json);
         });
   }

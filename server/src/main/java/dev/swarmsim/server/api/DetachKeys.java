@@ -1,6 +1,7 @@
 package dev.swarmsim.server.api;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Finds the key sequence that detaches a client from a TTY, and holds back its beginning. */
 final class DetachKeys {
@@ -8,10 +9,12 @@ final class DetachKeys {
   private static final String CONTROL_KEYS = "@abcdefghijklmnopqrstuvwxyz[\\]^_";
 
   private final String keys;
+  private final Runnable onDetach;
   private int matched;
 
   /** Takes the characters of the sequence; empty for the default. */
-  DetachKeys(String keys) {
+  DetachKeys(String keys, Runnable onDetach) {
+    this.onDetach = onDetach;
     this.keys = keys.isEmpty() ? CTRL_P_CTRL_Q : keys;
   }
 
@@ -31,10 +34,15 @@ final class DetachKeys {
     return Optional.of(keys.toString());
   }
 
-  /** Returns the part of the input that is for the process. */
-  String filter(String input) {
+  /**
+   * Passes on the part of the input that is for the process, then detaches if the keys were typed.
+   */
+  void filter(String input, Consumer<String> process) {
+    if (matched == keys.length()) {
+      return;
+    }
     var passed = new StringBuilder();
-    for (int i = 0; i < input.length() && !detached(); i++) {
+    for (int i = 0; i < input.length() && matched < keys.length(); i++) {
       if (input.charAt(i) == keys.charAt(matched)) {
         matched++;
       } else {
@@ -42,10 +50,9 @@ final class DetachKeys {
         matched = 0;
       }
     }
-    return passed.toString();
-  }
-
-  boolean detached() {
-    return matched == keys.length();
+    process.accept(passed.toString());
+    if (matched == keys.length()) {
+      onDetach.run();
+    }
   }
 }

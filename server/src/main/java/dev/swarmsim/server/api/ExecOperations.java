@@ -27,6 +27,8 @@ final class ExecOperations {
   private static final int BAD_REQUEST = 400;
   private static final int CREATED = 201;
   private static final int SERVER_ERROR = 500;
+  private static final String DETACHED =
+      "exec attach failed: error on attach stdin: read escape sequence";
 
   private ExecOperations() {}
 
@@ -141,7 +143,7 @@ final class ExecOperations {
                 listen(execs, exec, outlet, reader);
               } else if ((failure instanceof CompletionException ? failure.getCause() : failure)
                   instanceof EngineException error) {
-                reader.notStarted(error, 0);
+                reader.fail(error.getMessage());
               } else {
                 outlet.end();
               }
@@ -150,7 +152,7 @@ final class ExecOperations {
 
   /** Forwards input to a process that has started. The end of the input does not close a TTY. */
   private static void listen(
-      EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet, ExecReader reader) {
+      EngineExecs execs, Exec exec, HttpResponse.BodyWriter outlet, StreamReader reader) {
     ExecPlan plan = exec.plan();
     if (!plan.input()) {
       if (!plan.output() && !plan.errors()) {
@@ -169,7 +171,7 @@ final class ExecOperations {
             reader,
             text -> execs.type(id, text),
             end,
-            Optional.of(new DetachKeys(execs.options(id).detachKeys()))
+            Optional.of(new DetachKeys(execs.options(id).detachKeys(), () -> reader.fail(DETACHED)))
                 .filter(keys -> plan.terminal())));
   }
 

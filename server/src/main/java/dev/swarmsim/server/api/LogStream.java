@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
@@ -158,7 +159,7 @@ final class LogStream {
                     .orElse(true));
     var stream =
         new LogStream(call, stage -> List.of(source(call, container)), options, Format.PLAIN);
-    if (!call.request().flag("logs")) {
+    if (!call.request().flag("logs") || !ContainerSettings.of(container).keepsLog()) {
       stream.read.put(container.id(), printed);
     }
     return stream::begin;

@@ -22,10 +22,14 @@ record StreamReader(
     }
   }
 
-  /** dockerd sends this error even if the client has not attached standard output. */
   @Override
   public void notStarted(EngineException error, int exitCode) {
-    new StreamReader(outlet, terminal, true, errors).printed(error.getMessage() + "\r\n", false);
+    fail(error.getMessage());
+  }
+
+  /** Ends the stream with an error, which dockerd sends even if no output is attached. */
+  void fail(String error) {
+    new StreamReader(outlet, terminal, true, errors).printed(error + "\r\n", false);
     outlet.end();
   }
 

@@ -50,10 +50,7 @@ final class TypedInput implements HttpResponse.InputListener {
   private void type(String text) {
     taken += text.length();
     if (taken <= MAX_CHARACTERS) {
-      type.accept(detach.map(keys -> keys.filter(text)).orElse(text));
-      if (detach.filter(DetachKeys::detached).isPresent()) {
-        outlet.end();
-      }
+      detach.ifPresentOrElse(keys -> keys.filter(text, type), () -> type.accept(text));
       return;
     }
     screen.printed("standard input exceeds the limit of 1 MiB for a simulated process\n", true);

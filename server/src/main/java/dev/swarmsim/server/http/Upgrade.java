@@ -45,6 +45,7 @@ final class Upgrade {
     var incoming = new RawInput(context.channel());
     var writer = new RawWriter(context.channel(), maxBufferedBytes, incoming);
     ChannelPipeline pipeline = context.pipeline();
+    pipeline.addLast(new FirstFlushDelay());
     if ("websocket".equals(response.headers().get("Upgrade"))) {
       WebSocketCodec.addTo(pipeline);
     }

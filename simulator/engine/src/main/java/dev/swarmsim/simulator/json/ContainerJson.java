@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.image.Image;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -87,6 +88,29 @@ public final class ContainerJson {
             "NetworkSettings",
             ContainerNetworkJson.settings(container, unpublishedPorts(container, image)))
         .build();
+  }
+
+  /**
+   * Adds the short id and the host name to the aliases in the result of {@link #inspected}. Engines
+   * with API 1.44 show them before the first start.
+   */
+  public static void addOwnAliases(Map<String, Object> inspected) {
+    var container = new JsonView(inspected);
+    Map<String, Object> networks = container.object("NetworkSettings").object("Networks").copy();
+    networks.replaceAll(
+        (name, settings) -> {
+          Map<String, Object> endpoint = JsonView.of(settings).copy();
+          if (!name.matches("bridge|host|none")) {
+            var aliases = new LinkedHashSet<>(JsonView.of(settings).texts("Aliases"));
+            aliases.add(Image.shortId(container.text("Id")));
+            aliases.add(container.object("Config").text("Hostname"));
+            endpoint.put("Aliases", List.copyOf(aliases));
+          }
+          return endpoint;
+        });
+    Map<String, Object> settings = container.object("NetworkSettings").copy();
+    settings.put("Networks", networks);
+    inspected.put("NetworkSettings", settings);
   }
 
   /** Returns the ports that a container or its image exposes, such as {@code 80/tcp}. */
@@ -229,7 +253,11 @@ public final class ContainerJson {
     return container.health() == Container.Health.NONE
         ? Map.of()
         : new JsonObject()
-            .put("Status", container.health().word())
+            // dockerd marks a container as unhealthy when it stops the checks.
+            .put(
+                "Status",
+                (container.state().alive() ? container.health() : Container.Health.UNHEALTHY)
+                    .word())
             .put("FailingStreak", container.healthLog().failingStreak())
             .put(
                 "Log",

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +96,7 @@ class StandaloneSettingsTest extends SingleEngineFixture {
     docker("run -d --name box nginx");
 
     reports("update --memory-swap 1g box", 1, "memory.memsw.limit_in_bytes: invalid argument");
+    reports("update --cpus 0.005 box", 1, "cpu.cfs_quota_us: invalid argument");
     reports("run -d --uts host --domainname a.test nginx", 125, "kernel.domainname");
   }
 
@@ -129,6 +131,22 @@ class StandaloneSettingsTest extends SingleEngineFixture {
     assertFalse(inspect("{{.Config.Env}}").contains("CACHE"));
     docker("stop store");
     reports("restart -t 0 box", 1, "Cannot link to a non running container: /store AS /box/cache");
+  }
+
+  @Test
+  void linkOnAUserDefinedNetworkIsADnsName() {
+    docker("network create --subnet 172.26.0.0/16 --subnet fd00:26::/64 back");
+    docker("run -d --name db --network back --ip6 fd00:26::9 redis");
+
+    assertTrue(
+        docker("run --network back --link db:cache alpine nslookup cache").contains("172.26.0.2"));
+  }
+
+  @Test
+  void exitedContainerWithACheckIsUnhealthy() {
+    docker("run --name box --health-cmd true alpine true");
+
+    assertEquals("unhealthy", inspect("{{.State.Health.Status}}"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks of limits and devices, on a host with cgroups v1 (moby, {@code daemon_unix.go}). */
 final class ResourceChecks {
@@ -183,22 +184,25 @@ final class ResourceChecks {
     }
   }
 
-  /** What fails when runc writes the limits to the container's cgroups. */
-  static void cgroups(JsonView host, String id) {
+  /** Returns what fails when runc writes the limits to the container's cgroups. */
+  static Optional<String> cgroupError(JsonView host, String id) {
     long shares = host.number("CpuShares");
     // The period is 100 ms.
     long quotaMicros = host.number("NanoCpus") / 10_000;
-    String error = "error setting cgroup config for procHooks process: ";
-    String write =
-        "failed to write \"%d\": write /sys/fs/cgroup/%s/docker/%s/%2$s.%s: invalid argument";
     if (shares == 1) {
-      throw Errors.ofInit(error + "the minimum allowed cpu-shares is 2");
+      return Optional.of("the minimum allowed cpu-shares is 2");
     } else if (shares > 262_144) {
-      throw Errors.ofInit(error + "the maximum allowed cpu-shares is 262144");
+      return Optional.of("the maximum allowed cpu-shares is 262144");
     } else if (quotaMicros > 0 && quotaMicros < MIN_QUOTA_MICROS) {
-      throw Errors.ofInit(error + write, quotaMicros, "cpu", id, "cfs_quota_us");
+      return Optional.of(writeError(quotaMicros, "cpu", id, "cfs_quota_us"));
     } else if (host.number("PidsLimit") > MAX_PIDS) {
-      throw Errors.ofInit(error + write, host.number("PidsLimit"), "pids", id, "max");
+      return Optional.of(writeError(host.number("PidsLimit"), "pids", id, "max"));
     }
+    return Optional.empty();
+  }
+
+  static String writeError(long value, String controller, String id, String file) {
+    return "failed to write \"%s\": write /sys/fs/cgroup/%s/docker/%s/%2$s.%s: invalid argument"
+        .formatted(Long.toString(value), controller, id, file);
   }
 }

@@ -55,7 +55,10 @@ public final class StartChecks {
     MountChecks.tmpfsOptions(host);
     LogDrivers.onStart(settings, container, image);
     KernelChecks.names(settings);
-    ResourceChecks.cgroups(host, container.id());
+    Optional<String> limits = ResourceChecks.cgroupError(host, container.id());
+    if (limits.isPresent()) {
+      throw Errors.ofInit("error setting cgroup config for procHooks process: %s", limits.get());
+    }
     KernelChecks.environment(container.task().getSpec().getContainer().getEnvList());
     MountChecks.mounting(host, container);
     KernelChecks.values(settings);

@@ -26,19 +26,24 @@ public final class UpdateChecks {
               throw new EngineException(
                   409, "Cannot update container %s: %s".formatted(container.id(), reason));
             });
+    Optional<String> error =
+        swapError(changes, container).or(() -> ResourceChecks.cgroupError(changes, container.id()));
+    if (container.state().alive() && error.isPresent()) {
+      throw Errors.unclassified(
+          "Cannot update container %s: runc did not terminate successfully: exit status 1: %s\n"
+              + ": unknown",
+          container.id(), error.get());
+    }
+  }
+
+  /** The kernel needs a memory limit that is not above that of memory and swap. */
+  private static Optional<String> swapError(JsonView changes, Container container) {
     long swap = changes.number("MemorySwap");
     long memory = ContainerSettings.of(container).host().number("Memory");
-    if (container.state().alive()
-        && swap > 0
-        && changes.number("Memory") == 0
-        && (memory == 0 || memory > swap)) {
-      throw Errors.unclassified(
-          "Cannot update container %s: runc did not terminate successfully: exit status 1: failed"
-              + " to write \"%d\": write"
-              + " /sys/fs/cgroup/memory/docker/%1$s/memory.memsw.limit_in_bytes: invalid argument\n"
-              + ": unknown",
-          container.id(), swap);
-    }
+    return swap > 0 && changes.number("Memory") == 0 && (memory == 0 || memory > swap)
+        ? Optional.of(
+            ResourceChecks.writeError(swap, "memory", container.id(), "memsw.limit_in_bytes"))
+        : Optional.empty();
   }
 
   private static Optional<String> conflict(JsonView changes, JsonView before) {

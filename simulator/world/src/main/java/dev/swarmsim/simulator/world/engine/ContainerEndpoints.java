@@ -206,7 +206,7 @@ final class ContainerEndpoints {
     }
     NetworkAttachment.Builder attachment = attachment(network, given);
     address(network, false, ipam.text("IPv4Address")).ifPresent(attachment::addAddresses);
-    if (network.getSpec().getIpv6() || !ipam.text("IPv6Address").isEmpty()) {
+    if (network.getSpec().getIpv6() || (!isLocal(network) && !ipam.text("IPv6Address").isEmpty())) {
       address(network, true, ipam.text("IPv6Address")).ifPresent(attachment::addAddresses);
     }
     settings.put("NetworkID", network.getId());
@@ -365,15 +365,16 @@ final class ContainerEndpoints {
     }
     reject(ContainerSettings.of(container).sharedWith("NetworkMode").isPresent(), SHARED);
     requireAttachable(network, settings);
-    check(network, settings);
-    requireCompatible(container, network);
     if (connected) {
+      check(network, settings);
+      requireCompatible(container, network);
       throw isLocal(network)
           ? ContainerRefusals.onNetwork(container.name(), name(network))
           : new EngineException(
               409, container.name() + " is already attached to network " + name(network));
     }
     Container joined = join(container, network, settings);
+    requireCompatible(container, network);
     Task task =
         container.hasOwnPorts()
             ? joined.task()

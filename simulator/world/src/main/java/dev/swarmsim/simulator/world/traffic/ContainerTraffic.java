@@ -56,16 +56,13 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
   }
 
   private List<String> inHostsFile(String host) {
-    List<String> linked = neighbours.linked(host);
-    return !linked.isEmpty()
-        ? linked
-        : hostsFile
-            .lines()
-            .map(line -> List.of(line.split("\\s+", -1)))
-            .filter(words -> words.stream().skip(1).anyMatch(host::equalsIgnoreCase))
-            .map(List::getFirst)
-            .filter(ADDRESS.asMatchPredicate())
-            .toList();
+    return hostsFile
+        .lines()
+        .map(line -> List.of(line.split("\\s+", -1)))
+        .filter(words -> words.stream().skip(1).anyMatch(host::equalsIgnoreCase))
+        .map(List::getFirst)
+        .filter(ADDRESS.asMatchPredicate())
+        .toList();
   }
 
   private boolean isSelf(String address) {

@@ -29,7 +29,8 @@ record EmbeddedDns(Neighbours neighbours) {
         continue;
       }
       String suffix = suffix(network);
-      List<String> found = on(network, known, name);
+      List<String> found = neighbours.linked(query);
+      found = found.isEmpty() ? on(network, known, name) : found;
       if (found.isEmpty() && name.endsWith(suffix)) {
         found = on(network, known, name.substring(0, name.length() - suffix.length()));
       }
