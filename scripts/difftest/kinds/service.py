@@ -122,6 +122,7 @@ SPEC = {
 }
 
 LISTED = [
+    Listed("Of several errors in one service spec", r".*\.errors\.\*", real="^.rejected: create", served="^.rejected: invalid mount"),
     Listed("An empty name of a network", r"create|.*\.update", real="network  is ambiguous", served="network  not found"),
     Listed("Of several errors in one service spec", r"create|.*\.update", real='^"400 .*conflicting target', served='^"400 .*expanding'),
     Listed("A network that a service names twice has one virtual address", r".*\.Endpoint\.VirtualIPs", real=r"Addr.*Addr", served="Addr"),
@@ -233,7 +234,7 @@ def observe(swarm, case):
         new = [task for task in tasks if task["ID"] not in known]
         found = {
             "service": inspected(swarm, path),
-            "errors": sorted({f"{task['Status']['State']}: {without_details(task['Status']['Err'])}"
+            "errors": sorted({f"{task['Status']['State']}: {without_slot(swarm.normalize(task['Status']['Err']))}"
                               for task in new if task["Status"].get("Err")}),
             "running": len(running),
             # Whether a new constraint on the node keeps a task depends on where that was placed.
@@ -260,6 +261,6 @@ def observe(swarm, case):
     return seen
 
 
-def without_details(error):
+def without_slot(error):
     """Removes the slot, which depends on the order of an update."""
-    return re.sub(r"\b(web|shop_web-1)\.\w+\.", r"\1.<slot>.", error)
+    return re.sub(r"\b(web|shop_web-1)\.[\w<>]+\.", r"\1.<slot>.", error)

@@ -108,4 +108,13 @@ class ContainerSettingsTest extends SingleEngineFixture {
         (100 << 20) + " " + (128 << 20),
         docker("inspect -f '{{.HostConfig.Memory}} {{.HostConfig.MemorySwap}}' box").strip());
   }
+
+  @Test
+  void secretWhoseOwnerIsANameFailsItsTask() {
+    docker("secret create key - <<< x");
+    docker("service create -d --name app --secret source=key,uid=www-data nginx");
+    swarm.pass(4);
+
+    assertTrue(docker("service ps --no-trunc app").contains("strconv.Atoi: parsing \"www-data\""));
+  }
 }

@@ -1,6 +1,9 @@
 package dev.swarmsim.simulator.container.settings;
 
+import dev.swarmsim.scheduler.model.ConfigReference;
+import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.VolumeInfo;
@@ -16,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What dockerd and runc check when a container starts, in their order. Every check throws an {@link
@@ -40,6 +44,7 @@ public final class StartChecks {
     ContainerSettings settings = ContainerSettings.of(container);
     JsonView host = settings.host();
     var inImage = new ImageChecks(container.task().getSpec().getContainer(), image, files);
+    owners(container.task().getSpec().getContainer());
     ResourceChecks.limits(host, machine.host());
     ResourceChecks.devices(host, machine.host());
     inImage.user(host.texts("GroupAdd"));
@@ -114,5 +119,23 @@ public final class StartChecks {
               + " 0x1000: no such file or directory",
           volume.mountpoint(), device, volume.mountpoint());
     }
+  }
+
+  /**
+   * The owner and group of a secret's or config's file must be numbers; names are not looked up.
+   */
+  private static void owners(ContainerSpec spec) {
+    Stream.concat(
+            spec.getSecretsList().stream().map(SecretReference::getFile),
+            spec.getConfigsList().stream()
+                .filter(ConfigReference::hasFile)
+                .map(ConfigReference::getFile))
+        .flatMap(file -> Stream.of(file.getUid(), file.getGid()))
+        .filter(id -> !id.matches("[-+]?[0-9]+"))
+        .findFirst()
+        .ifPresent(
+            id -> {
+              throw Errors.unclassified("strconv.Atoi: parsing \"%s\": invalid syntax", id);
+            });
   }
 }
