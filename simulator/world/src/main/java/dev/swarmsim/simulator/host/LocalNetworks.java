@@ -173,6 +173,20 @@ public final class LocalNetworks {
     return network.getId();
   }
 
+  /**
+   * Creates a local network, and returns its id; empty if it is rejected.
+   *
+   * @deprecated use {@link #create(long, NetworkRequest)}, which gives the reason
+   */
+  @Deprecated
+  public Optional<String> create(long nowNanos, NetworkSpec spec) {
+    try {
+      return Optional.of(create(nowNanos, new NetworkRequest(spec, "", true)));
+    } catch (EngineException rejected) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns the spec with the settings of its configuration network, if it names one. */
   private NetworkSpec withConfiguration(NetworkSpec spec) {
     if (spec.getConfigFrom().isEmpty()) {
@@ -216,7 +230,12 @@ public final class LocalNetworks {
     }
   }
 
-  public void remove(String id) {
+  /** Removes the local networks of this name. */
+  public void remove(String name) {
+    own.removeIf(network -> name(network).equals(name));
+  }
+
+  public void removeById(String id) {
     own.removeIf(network -> network.getId().equals(id));
   }
 

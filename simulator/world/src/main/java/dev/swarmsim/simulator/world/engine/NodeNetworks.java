@@ -366,7 +366,7 @@ public final class NodeNetworks implements EngineNetworks {
         .<CompletableFuture<Void>>map(CompletableFuture::failedFuture)
         .orElseGet(
             () -> {
-              onMachine().remove(network.id());
+              onMachine().removeById(network.id());
               publish("destroy", network.id(), network.name(), network.driver());
               return CompletableFuture.completedFuture(null);
             });
