@@ -55,15 +55,13 @@ public record EngineInfo(
     return cluster.map(Cluster::getId);
   }
 
-  /** Returns the address and port at which nodes join through this manager. */
+  /** Returns the address and port of this manager in the Raft membership, for join commands. */
   public String joinAddress() {
-    String port =
-        peers.stream()
-            .filter(peer -> peer.getNodeId().equals(nodeId))
-            .map(peer -> peer.getAddress().substring(peer.getAddress().lastIndexOf(':') + 1))
-            .findFirst()
-            .orElse(SWARM_PORT);
-    return nodeAddress + ":" + port;
+    return peers.stream()
+        .filter(peer -> peer.getNodeId().equals(nodeId))
+        .map(Peer::getAddress)
+        .findFirst()
+        .orElse(nodeAddress + ":" + SWARM_PORT);
   }
 
   /** Returns the warnings of {@code docker info}. */

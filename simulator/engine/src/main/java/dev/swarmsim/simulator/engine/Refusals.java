@@ -220,17 +220,16 @@ public final class Refusals {
 
   /** A manager cannot leave without force while there is no leader. */
   public static EngineException leaderlessLeaves() {
-    return new EngineException(
-        UNAVAILABLE,
-        LEAVING_MANAGER
-            + "The only way to restore a swarm that has lost consensus is to reinitialize it with"
-            + " `--force-new-cluster`. Use `--force` to suppress this message.");
+    return managerLeaves();
   }
 
   /** A manager cannot leave without force, even if a quorum remains. */
   public static EngineException managerLeaves() {
     return new EngineException(
-        UNAVAILABLE, LEAVING_MANAGER + "Use `--force` to ignore this message.");
+        UNAVAILABLE,
+        LEAVING_MANAGER
+            + "The only way to restore a swarm that has lost consensus is to reinitialize it with"
+            + " `--force-new-cluster`. Use `--force` to suppress this message.");
   }
 
   /** There is no such network, as far as this node knows. */

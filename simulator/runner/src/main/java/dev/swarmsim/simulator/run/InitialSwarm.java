@@ -211,6 +211,14 @@ final class InitialSwarm {
       // An attempt that timed out has continued in the background.
       return CompletableFuture.completedFuture(null);
     }
+    if (tries > 0 && !engine.get().info().state().equals("inactive")) {
+      // An attempt that got no response blocks the next one.
+      return engine
+          .get()
+          .swarmLeave(false)
+          .handle((left, failure) -> tries)
+          .thenCompose(earlier -> joinLater(node, token, earlier - 1));
+    }
     List<NodePlan> peers = managers.stream().filter(manager -> !manager.equals(node)).toList();
     String manager = peers.get(tries % peers.size()).name();
     return engine

@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.Faults;
+import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.World;
 import dev.swarmsim.simulator.world.WorldCapture;
@@ -98,6 +99,7 @@ public final class WorldStage implements Stage {
     this.observers = created.observers();
     options.trace().ifPresent(world.trace()::listen);
     if (explains) {
+      chronicle.explainSilenceWith(new Obstacles(world)::between);
       observers.add(chronicle);
     }
     options.observers().stream()

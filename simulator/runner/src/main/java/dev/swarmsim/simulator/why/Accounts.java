@@ -104,7 +104,11 @@ public final class Accounts {
                   .formatted(vote.voter(), vote.granted() ? "yes" : "no", vote.reason()));
     }
     for (String voter : election.silent()) {
-      lines.add(MARGIN + voter + " has not replied to the candidate");
+      lines.add(
+          MARGIN
+              + voter
+              + " has not replied to the candidate"
+              + chronicle.obstacle(election, voter).map(why -> ": " + why).orElse(""));
     }
     long yes = 1 + election.votes().stream().filter(Election.Vote::counts).count();
     String count =

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Observer that records elections, tasks and services with their reasons. May be queried at any
@@ -25,8 +26,27 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
   private final UpdateHistories updates = new UpdateHistories();
   private Optional<StoreCommit> latest = Optional.empty();
 
+  private BiFunction<String, String, Optional<String>> obstacles =
+      (candidate, voter) -> Optional.empty();
+
   /** Creates an empty chronicle. */
   public Chronicle() {}
+
+  /**
+   * Sets what explains a missing vote.
+   *
+   * @param obstacles returns, for a candidate and a voter, what keeps the voter from replying now
+   */
+  public void explainSilenceWith(BiFunction<String, String, Optional<String>> obstacles) {
+    this.obstacles = obstacles;
+  }
+
+  /** Returns what kept a voter from replying when an election started, as a clause. */
+  Optional<String> obstacle(Election election, String voter) {
+    return elections.values().stream()
+        .flatMap(group -> group.obstacle(election, voter).stream())
+        .findFirst();
+  }
 
   @Override
   public void started(MemberStart start) {
@@ -119,6 +139,6 @@ public final class Chronicle implements SwarmObserver, ObserverShim {
   }
 
   private Elections elections(String group) {
-    return elections.computeIfAbsent(group, name -> new Elections());
+    return elections.computeIfAbsent(group, name -> new Elections(obstacles));
   }
 }

@@ -3,17 +3,20 @@ package dev.swarmsim.simulator.why;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.scenario.text.Durations;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Records the elections of one Raft group. Each vote is explained from the voter's state at the
@@ -30,6 +33,23 @@ final class Elections {
   private final Map<MemberId, String> names = new TreeMap<>();
   private final Map<MemberId, LeaderContact> lastContact = new TreeMap<>();
   private final List<Candidacy> candidacies = new ArrayList<>();
+
+  private final BiFunction<String, String, Optional<String>> obstacles;
+
+  private record Request(long startedNanos, String candidate, String voter) {}
+
+  /** Looked up only, never iterated. */
+  private final Map<Request, String> blocked = new HashMap<>();
+
+  Elections(BiFunction<String, String, Optional<String>> obstacles) {
+    this.obstacles = obstacles;
+  }
+
+  /** Returns what kept a voter from replying when an election started. */
+  Optional<String> obstacle(Election election, String voter) {
+    return Optional.ofNullable(
+        blocked.get(new Request(election.startedNanos(), election.candidate(), voter)));
+  }
 
   /** Returns all elections, ordered by start time. */
   List<Election> all() {
@@ -236,6 +256,16 @@ final class Elections {
   }
 
   private void startElection(MemberStep step, MemberId self, long term, boolean preVote) {
+    for (Member member : step.raft().configuration().voters()) {
+      Optional.ofNullable(names.get(member.id()))
+          .ifPresent(
+              voter ->
+                  obstacles
+                      .apply(step.node(), voter)
+                      .ifPresent(
+                          why ->
+                              blocked.put(new Request(step.timeNanos(), step.node(), voter), why)));
+    }
     candidacies.add(
         new Candidacy(
             step.timeNanos(),

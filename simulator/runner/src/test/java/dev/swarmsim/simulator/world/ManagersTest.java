@@ -256,7 +256,7 @@ class ManagersTest {
         manager
             + "Removing this node leaves 1 managers out of 2. Without a Raft quorum your swarm will"
             + " be inaccessible.");
-    five.refuses("m2", "swarm leave", manager.strip());
+    five.refuses("m2", "swarm leave", manager + "The only way to restore a swarm");
     assertEquals("Node left the swarm.\n", five.docker("w1", "swarm leave"));
   }
 

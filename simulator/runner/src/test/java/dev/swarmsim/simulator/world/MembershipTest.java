@@ -185,7 +185,7 @@ class MembershipTest {
   }
 
   @Test
-  void leavingAManagerTakesOneOfFourTexts() {
+  void leavingAManagerTakesOneOfThreeTexts() {
     var one = Swarm.of("managers: 1");
     one.refuses(
         "m1", "swarm leave", "Removing the last manager erases all current state of the swarm.");
@@ -198,7 +198,7 @@ class MembershipTest {
     var five = Swarm.of("managers: 5");
     five.pass(5);
     five.refuses(
-        "m2", "swarm leave", "participating as a manager. Use `--force` to ignore this message.");
+        "m2", "swarm leave", "participating as a manager. The only way to restore a swarm");
     two.stage().crash(List.of("m1"));
     two.pass(40);
     two.refuses(

@@ -82,14 +82,46 @@ final class NodeAddressTest {
   }
 
   @Test
+  void forcedClusterAtANewAddressHasOnlyTheWorkersThatJoinThere() {
+    Swarm.holds(
+        "managers: 1, workers: 1, spare: 1",
+        """
+        steps:
+          - {at: 10s, readdress: m1, ip: 10.9.0.8}
+          - {at: 20s, on: m1, docker: swarm init --force-new-cluster --advertise-addr 10.9.0.8}
+          - {at: 30s, on: m1, docker: swarm join-token -q worker, as: TOKEN}
+          - {at: 31s, on: n1, docker: "swarm join --token $TOKEN 10.9.0.8:2377"}
+          - {at: 90s, on: m1, docker: "node ls --format '{{.Hostname}} {{.Status}}'", shows: [n1 Ready, w1 Down]}
+          - {at: 91s, on: m1, docker: "node inspect -f '{{.Status.Addr}} {{.ManagerStatus.Addr}}' m1", shows: "10.9.0.8 192.168.99.1:2377"}
+          - {at: 92s, stop: n1, for: 2s}
+          - {at: 3m, on: m1, docker: "node ls --format '{{.Hostname}} {{.Status}}'", shows: n1 Down}
+        """);
+  }
+
+  @Test
+  void forcedClusterKeepsAnAddressThatWasAdvertisedEarlier() {
+    Swarm.holds(
+        "managers: 1, spare: 2",
+        """
+        steps:
+          - {at: 10s, on: n1, docker: swarm init --advertise-addr 10.9.0.8}
+          - {at: 11s, on: n1, docker: swarm join-token -q worker, as: TOKEN}
+          - {at: 12s, on: n2, docker: "swarm join --token $TOKEN 10.9.0.8:2377"}
+          - {at: 20s, on: n1, docker: swarm init --force-new-cluster, shows: "10.9.0.8:2377"}
+          - {at: 2m, on: n1, docker: node ls, lacks: Down}
+        """);
+  }
+
+  @Test
   void majorityWithNewAddressesNeedsAForcedCluster() {
+    // The forced cluster takes the address from its Raft log, as on dockerd 20.10.24.
     Swarm.holds(
         "managers: 2",
         """
         steps:
           - {at: 10s, readdress: m1, ip: 10.9.0.8}
           - {at: 10m, on: m1, docker: node ls, refused: does not have a leader}
-          - {at: 11m, on: m1, docker: swarm init --force-new-cluster, shows: "10.9.0.8:2377"}
+          - {at: 11m, on: m1, docker: swarm init --force-new-cluster, shows: "192.168.99.1:2377"}
         """);
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.settings.ExecChecks;
 import dev.swarmsim.simulator.container.shell.Lookups;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
@@ -72,7 +73,9 @@ final class CheckProcess {
     }
     String program = test.size() > 1 ? test.get(1) : "";
     if (!isShellForm() && isNoProgram(program)) {
-      return Optional.of(new HealthLog.Result(HealthProbe.NO_EXIT_CODE, notFound(program)));
+      return Optional.of(
+          new HealthLog.Result(
+              HealthProbe.NO_EXIT_CODE, ExecChecks.notFound(program).getMessage()));
     }
     Optional<Shell> state = script.map(this::evaluate);
     if (state.isEmpty() || state.get().unknown()) {
@@ -88,7 +91,7 @@ final class CheckProcess {
     return state.filter(Shell::ended).map(this::result);
   }
 
-  /** Recognizes two mistakes in the exec form: a whole command line, and a shell builtin. */
+  /** Recognizes two user errors in the exec form: a whole command line, and a shell builtin. */
   private boolean isNoProgram(String word) {
     return word.contains(" ")
         ? !word.startsWith("/") || word.matches(".* (-|https?://).*")
@@ -179,14 +182,5 @@ final class CheckProcess {
   /** Returns what the check needed and the simulation lacks, if it passed only by assumption. */
   Optional<String> assumption() {
     return assumption;
-  }
-
-  private static String notFound(String program) {
-    return "OCI runtime exec failed: exec failed: unable to start container process: exec: \"%s\": %s: unknown"
-        .formatted(
-            program,
-            program.contains("/")
-                ? "stat " + program + ": no such file or directory"
-                : "executable file not found in $PATH");
   }
 }

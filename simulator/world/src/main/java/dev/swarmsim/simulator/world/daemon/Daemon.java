@@ -22,7 +22,9 @@ import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeCodec;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,6 +44,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   private final EngineHost host;
   private final CertificateRenewer renewer;
   private Transport<NodeMessage> transport;
+  private final Map<String, DaemonProcess> joinedAtNewAddress = new HashMap<>();
   private Optional<Manager> manager = Optional.empty();
   private Optional<AgentHost> agent = Optional.empty();
 
@@ -195,7 +198,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     if (to.equals(machine.address())) {
       // A message to this node bypasses the network, but waits for the current event to finish.
       process.after(0, () -> received(to, message));
-    } else if (!(message instanceof NodeMessage.Swarm) || !machine.hasMoved()) {
+    } else if (!(message instanceof NodeMessage.Swarm)
+        || !machine.hasMoved()
+        || hasJoinedAtNewAddress(to)) {
       // A manager's calls pass through its own Raft member, which knows no leader once it has
       // moved.
       transport.send(to, message);
@@ -218,8 +223,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   @Override
   public void received(String from, NodeMessage message) {
-    if (machine.hasMoved() && elsewhere(from) && !(message instanceof NodeMessage.Removed)) {
-      // Peers call the old address. Only the reply to this member's own call arrives.
+    if (machine.hasMoved() && elsewhere(from) && !arrivesAfterMove(from, message)) {
       return;
     }
     switch (message) {
@@ -234,6 +238,26 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
       case NodeMessage.Swarm(var swarm) -> received(from, swarm);
       case NodeMessage.Removed(var member) -> membership.removed(member);
     }
+  }
+
+  /**
+   * Returns whether a message reaches a manager with a new address. Peers call the old one, so only
+   * the reply to its own call arrives, and the messages of a node that was told the new address in
+   * its join command. That node keeps the connection until either daemon restarts.
+   */
+  private boolean arrivesAfterMove(String from, NodeMessage message) {
+    if (!(message instanceof NodeMessage.Swarm(var swarm))) {
+      return message instanceof NodeMessage.Removed;
+    }
+    if (swarm.hasJoinRequest() && manager.flatMap(Manager::leadership).isPresent()) {
+      world.machines().at(from).process().ifPresent(caller -> joinedAtNewAddress.put(from, caller));
+    }
+    return hasJoinedAtNewAddress(from);
+  }
+
+  private boolean hasJoinedAtNewAddress(String peer) {
+    return joinedAtNewAddress.containsKey(peer)
+        && world.machines().at(peer).process().equals(Optional.of(joinedAtNewAddress.get(peer)));
   }
 
   private void received(String from, SwarmMessage message) {

@@ -99,7 +99,7 @@ final class DaemonEngineHost implements EngineHost {
   public List<String> peersOn(String networkId) {
     return daemon.world().machines().all().stream()
         .filter(machine -> machine.up() && machine.networks().overlay(networkId).isPresent())
-        .filter(machine -> daemon.world().gossip().connected(daemon.machine(), machine))
+        .filter(machine -> daemon.world().gossip().sees(daemon.machine(), machine))
         .map(machine -> machine.ip().current())
         .toList();
   }

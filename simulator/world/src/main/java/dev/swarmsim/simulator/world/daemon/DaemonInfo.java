@@ -31,17 +31,23 @@ final class DaemonInfo {
     Optional<Manager> manager = daemon.manager();
     boolean leaderless = daemon.gateway().leaderless();
     Optional<Manager> led = leaderless ? Optional.empty() : manager;
+    Optional<String> joining = daemon.membership().joiningAt();
     return new EngineInfo(
         state(daemon),
         saved.map(SavedNode::nodeId).orElse(""),
-        saved.isEmpty() ? "" : daemon.machine().ip().current(),
+        saved.isEmpty() && joining.isEmpty() ? "" : daemon.machine().ip().current(),
         manager.isPresent(),
         leaderless ? Optional.of(Refusals.noLeader().getMessage()) : Optional.empty(),
         led.flatMap(known -> known.store().cluster())
             .map(cluster -> cluster.toBuilder().clearUnlockKey().build()),
         led.map(known -> known.members().size()).orElse(0),
         led.map(known -> known.store().all(ObjectKind.NODE).size()).orElse(0),
-        saved.map(known -> managers(daemon.world(), known)).orElse(List.of()),
+        saved
+            .map(known -> managers(daemon.world(), known))
+            .orElseGet(
+                () ->
+                    joining.map(address -> Peer.newBuilder().setAddress(address).build()).stream()
+                        .toList()),
         AgentHost.description(daemon.machine()),
         EngineInfo.SERVER_VERSION,
         count(daemon, /* alive= */ true),
@@ -50,7 +56,7 @@ final class DaemonInfo {
 
   private static String state(Daemon daemon) {
     if (daemon.machine().saved().isEmpty()) {
-      return "inactive";
+      return daemon.membership().joiningAt().isPresent() ? "pending" : "inactive";
     }
     return daemon.membership().isActive() ? "active" : "pending";
   }

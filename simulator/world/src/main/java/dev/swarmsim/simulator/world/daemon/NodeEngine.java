@@ -147,7 +147,8 @@ final class NodeEngine implements Engine {
       // The machine's current state does not apply to an Engine that has exited.
       return CompletableFuture.failedFuture(new EngineLostException(hostname()));
     }
-    if (daemon.machine().saved().isEmpty() || daemon.membership().error().isPresent()) {
+    if ((daemon.machine().saved().isEmpty() && daemon.membership().joiningAt().isEmpty())
+        || daemon.membership().error().isPresent()) {
       return CompletableFuture.failedFuture(Refusals.notInSwarm());
     }
     if (daemon.membership().isLocked()) {

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.DaemonProcess;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeCertificate;
 import dev.swarmsim.simulator.world.node.NodeMessage;
@@ -20,6 +21,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * The joining node's side of {@code docker swarm join}: presents a token and receives a node id and
  * role.
+ *
+ * <p>Docker makes five attempts, each followed by a pause of 2 s (SwarmKit, {@code
+ * DownloadRootCA}). One without a response takes 5 s, so the command's 20 s end first and the join
+ * continues in the background. If that fails too, the node keeps the error until it leaves.
  */
 final class JoinClient {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
@@ -29,9 +34,26 @@ final class JoinClient {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+  private static final int ATTEMPTS = 5;
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** One join. {@code remote} is the address as {@code docker info} shows it. */
+  private record Join(
+      SwarmJoin request,
+      String host,
+      String port,
+      String remote,
+      CompletableFuture<NodeSpec.Role> result) {}
+
   private final MembershipContext daemon;
   private final RaftJoin raftJoin;
   private final PendingCalls<SwarmMessage.JoinReply> calls;
+
+  /** The join that has not got a node id yet, and its error if it failed in the background. */
+  private Optional<Join> unfinished = Optional.empty();
+
+  private Optional<String> error = Optional.empty();
 
   JoinClient(MembershipContext daemon, RaftJoin raftJoin) {
     this.daemon = daemon;
@@ -39,12 +61,30 @@ final class JoinClient {
     this.calls = new PendingCalls<>(daemon.process());
   }
 
+  /** Returns the address that an unfinished join connects to, also after it has failed. */
+  Optional<String> remote() {
+    return unfinished.map(Join::remote);
+  }
+
+  /** Returns why a join failed after its command had timed out. */
+  Optional<String> error() {
+    return error;
+  }
+
+  /** Abandons an unfinished join. */
+  void cancel() {
+    Optional<Join> abandoned = unfinished;
+    unfinished = Optional.empty();
+    error = Optional.empty();
+    abandoned.ifPresent(join -> join.result().completeExceptionally(Refusals.notPartOfSwarm()));
+  }
+
   /**
    * Joins a swarm. A malformed token or an unknown host fails immediately; remote errors are
    * reported after 10 s.
    */
   CompletableFuture<NodeSpec.Role> join(SwarmJoin request, String advertiseAddress) {
-    if (daemon.machine().saved().isPresent()) {
+    if (daemon.machine().saved().isPresent() || unfinished.isPresent()) {
       return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
     }
     if (!request.token().isEmpty() && JoinToken.parse(request.token()).isEmpty()) {
@@ -58,39 +98,88 @@ final class JoinClient {
     if (target.isEmpty() && !host.matches("[0-9.]+|\\[.*")) {
       return CompletableFuture.failedFuture(Refusals.noSuchHost(host));
     }
-    Optional<EngineException> untrusted = target.flatMap(this::certificateError);
-    if (untrusted.isPresent()) {
-      return CompletableFuture.failedFuture(untrusted.get());
-    }
     String ip =
         daemon.world().machines().find(host).map(named -> named.ip().current()).orElse(host);
     daemon.machine().ip().advertise(advertiseAddress);
     daemon.listen(request.listenPort());
+    var join = new Join(request, host, port, ip + port, new CompletableFuture<>());
+    unfinished = Optional.of(join);
+    attempt(join, 1);
+    return join.result();
+  }
+
+  private boolean isCurrent(Join join) {
+    return unfinished.equals(Optional.of(join));
+  }
+
+  private void attempt(Join join, int number) {
+    if (!isCurrent(join)) {
+      return;
+    }
+    if (number > ATTEMPTS) {
+      fail(join, Refusals.deadlineExceeded());
+      return;
+    }
+    Optional<Machine> target =
+        daemon.world().machines().resolve(join.host()).filter(this::responds);
+    if (target.isPresent()) {
+      send(join, target.get());
+      return;
+    }
+    if (number == 1) {
+      daemon
+          .process()
+          .after(TIMEOUT_NANOS, () -> join.result().completeExceptionally(Refusals.joinTimeout()));
+    }
+    daemon.process().after(SILENCE_NANOS + PAUSE_NANOS, () -> attempt(join, number + 1));
+  }
+
+  /** A machine without a manager responds too: it resets the connection. */
+  private boolean responds(Machine target) {
+    return target.powered()
+        && daemon.world().gossip().attempt(daemon.machine(), target)
+        && target.process().filter(DaemonProcess::paused).isEmpty();
+  }
+
+  private void fail(Join join, Throwable failure) {
+    if (!isCurrent(join)) {
+      return;
+    }
+    if (join.result().isDone()) {
+      error = Optional.of(failure.getMessage());
+    } else {
+      unfinished = Optional.empty();
+      join.result().completeExceptionally(failure);
+    }
+  }
+
+  private void send(Join join, Machine target) {
+    Optional<EngineException> untrusted = certificateError(target);
+    if (untrusted.isPresent()) {
+      fail(join, untrusted.get());
+      return;
+    }
     long started = daemon.nowNanos();
-    long number = calls.open(RETRY_PERIOD_NANOS, () -> Refusals.cannotConnect(ip + port));
+    long number = calls.open(RETRY_PERIOD_NANOS, () -> Refusals.cannotConnect(join.remote()));
     CompletableFuture<SwarmMessage.JoinReply> result = calls.future(number);
     daemon.send(
-        target.map(Machine::hostname).orElse(host) + port,
+        target.hostname() + join.port(),
         new NodeMessage.Swarm(
             SwarmMessage.newBuilder()
                 .setJoinRequest(
                     SwarmMessage.JoinRequest.newBuilder()
                         .setRequest(number)
-                        .setToken(request.token())
+                        .setToken(join.request().token())
                         .setHostname(daemon.hostname())
-                        .setAvailability(request.availability()))
+                        .setAvailability(join.request().availability()))
                 .build()));
-    var done = new CompletableFuture<NodeSpec.Role>();
     CompletableFuture<?> unused =
-        result.whenComplete((reply, failure) -> onReply(reply, failure, started, done));
-    return done;
+        result.whenComplete((reply, failure) -> onReply(join, reply, failure, started));
   }
 
   /** Verifies the root and the certificate of a reachable manager by this machine's clock. */
   private Optional<EngineException> certificateError(Machine manager) {
-    if (!manager.up()
-        || manager.saved().filter(SavedNode::manager).isEmpty()
-        || !daemon.world().gossip().connected(daemon.machine(), manager)) {
+    if (!manager.up() || manager.saved().filter(SavedNode::manager).isEmpty()) {
       return Optional.empty();
     }
     NodeCertificate presented = manager.certificate().orElseThrow();
@@ -110,20 +199,15 @@ final class JoinClient {
             + "\"");
   }
 
-  private void onReply(
-      SwarmMessage.JoinReply reply,
-      Throwable failure,
-      long started,
-      CompletableFuture<NodeSpec.Role> done) {
+  private void onReply(Join join, SwarmMessage.JoinReply reply, Throwable failure, long started) {
     if (failure != null) {
-      done.completeExceptionally(failure);
+      fail(join, failure);
     } else if (reply.hasError()) {
-      long reportNanos = started + RETRY_PERIOD_NANOS;
       daemon
           .process()
-          .at(reportNanos, () -> done.completeExceptionally(toException(reply.getError())));
-    } else {
-      enter(reply, done);
+          .at(started + RETRY_PERIOD_NANOS, () -> fail(join, toException(reply.getError())));
+    } else if (isCurrent(join)) {
+      enter(join, reply);
     }
   }
 
@@ -139,14 +223,15 @@ final class JoinClient {
         : Refusals.control(error);
   }
 
-  private void enter(SwarmMessage.JoinReply reply, CompletableFuture<NodeSpec.Role> done) {
+  private void enter(Join join, SwarmMessage.JoinReply reply) {
     NodeCertificate issued = daemon.world().issuedCertificates().fetch(reply.getNodeId());
     Optional<String> invalid =
         issued.validationError(reply.getNodeId(), daemon.process().wallNanos());
     if (invalid.isPresent()) {
-      done.completeExceptionally(new EngineException(500, invalid.get()));
+      fail(join, new EngineException(500, invalid.get()));
       return;
     }
+    unfinished = Optional.empty();
     daemon.machine().certificate(issued);
     daemon
         .machine()
@@ -162,7 +247,7 @@ final class JoinClient {
       daemon.world().changed();
     }
     daemon.startAgent(0);
-    awaitMembership(reply.getRole(), done, daemon.nowNanos() + TIMEOUT_NANOS);
+    awaitMembership(reply.getRole(), join.result(), daemon.nowNanos() + TIMEOUT_NANOS);
   }
 
   private void awaitMembership(

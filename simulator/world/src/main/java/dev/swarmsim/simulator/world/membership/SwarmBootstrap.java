@@ -74,7 +74,10 @@ public final class SwarmBootstrap {
     request = requested;
     // Unlike a join, init always advertises an address.
     String advertised = requested.advertiseAddress();
-    daemon.machine().ip().advertise(advertised.isEmpty() ? daemon.hostname() : advertised);
+    daemon
+        .machine()
+        .ip()
+        .advertise(advertised.isEmpty() ? daemon.hostname() : advertised, saved.isPresent());
     daemon.listen(requested.listenPort());
     try {
       if (saved.isPresent()) {

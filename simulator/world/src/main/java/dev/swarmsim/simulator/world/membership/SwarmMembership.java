@@ -107,7 +107,7 @@ public final class SwarmMembership {
 
   /** Returns the error that keeps the manager and the agent from running. */
   public Optional<String> error() {
-    return supervisor.error();
+    return supervisor.error().or(joinClient::error);
   }
 
   /** Stops the manager and the agent after a fatal error; see {@link SwarmSupervisor}. */
@@ -189,7 +189,16 @@ public final class SwarmMembership {
 
   // ---- Init and join
 
+  /** Returns the address that an unfinished join connects to. */
+  public Optional<String> joiningAt() {
+    return joinClient.remote();
+  }
+
   public CompletableFuture<String> init(SwarmInit request) {
+    if (joiningAt().isPresent()) {
+      return CompletableFuture.failedFuture(
+          request.forceNewCluster() ? Refusals.worker() : Refusals.alreadyInSwarm());
+    }
     if (error().isPresent() && request.forceNewCluster()) {
       return CompletableFuture.failedFuture(Refusals.worker());
     }
@@ -232,6 +241,10 @@ public final class SwarmMembership {
   // ---- Leave
 
   public CompletableFuture<Void> leave(boolean force) {
+    if (joiningAt().isPresent()) {
+      joinClient.cancel();
+      return CompletableFuture.completedFuture(null);
+    }
     Optional<EngineException> error =
         LeaveRules.error(daemon, locked)
             .filter(why -> !force || daemon.machine().saved().isEmpty());

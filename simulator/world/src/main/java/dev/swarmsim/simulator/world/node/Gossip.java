@@ -21,6 +21,9 @@ import java.util.concurrent.TimeUnit;
  * an unreachable node for {@link #SUSPICION_NANOS} and then drops them. A node whose own daemon is
  * down keeps the last routes in its kernel. A node that reconnects catches up immediately.
  *
+ * <p>Two nodes stay in contact while a third reaches both, because a failed probe is repeated
+ * through other members. They then keep each other's tasks, although connections to those hang.
+ *
  * <p>No messages are sent: the view is computed on demand from the times at which containers
  * started and links were cut. Source: libnetwork's {@code networkdb} (gossip every 200 ms) and
  * memberlist (a probe each second, suspicion of about 4 s).
@@ -31,6 +34,11 @@ public final class Gossip {
 
   /** How long an unreachable node still counts as up. */
   static final long SUSPICION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** How many members are tried as the third node; memberlist picks three for each probe. */
+  private static final int MAX_RELAYS = 16;
+
+  private static final long NEVER = Long.MAX_VALUE;
 
   /** A task and its machine in a node's view. */
   public record Known(Task task, Machine owner) {}
@@ -87,24 +95,49 @@ public final class Gossip {
         : List.of();
   }
 
-  /** Returns the time at which two machines lost contact; empty if they are connected. */
+  /** Returns whether a machine counts another as a live member. */
+  public boolean sees(Machine viewer, Machine other) {
+    OptionalLong cut = viewer == other ? OptionalLong.empty() : cut(viewer, other);
+    return cut.isEmpty() || !viewer.up() || clock.nowNanos() - cut.getAsLong() < SUSPICION_NANOS;
+  }
+
+  /** Returns the time at which two machines lost contact; empty if they have it. */
   private OptionalLong cut(Machine viewer, Machine owner) {
-    long since = Long.MAX_VALUE;
-    for (Machine machine : List.of(viewer, owner)) {
-      if (!machine.up()) {
-        Status status = statuses.get(machine.hostname());
-        since = Math.min(since, status == null ? 0 : status.sinceNanos());
+    long linkNanos = blockedSince(viewer, owner);
+    int relays = 0;
+    for (Machine relay : machines.all()) {
+      if (linkNanos == NEVER || relays == MAX_RELAYS) {
+        break;
+      }
+      if (relay != viewer && relay != owner && inSameSwarm(relay, viewer)) {
+        relays++;
+        long pathNanos = Math.min(blockedSince(viewer, relay), blockedSince(relay, owner));
+        linkNanos = Math.max(linkNanos, Math.min(downSince(relay), pathNanos));
       }
     }
-    String a = viewer.hostname();
-    String b = owner.hostname();
-    if (network.blocked(a, b)) {
-      since = Math.min(since, network.changedAtNanos(a, b));
+    long since = Math.min(linkNanos, Math.min(downSince(viewer), downSince(owner)));
+    return since == NEVER ? OptionalLong.empty() : OptionalLong.of(since);
+  }
+
+  private static boolean inSameSwarm(Machine one, Machine other) {
+    return one.saved().isPresent()
+        && one.saved().map(SavedNode::clusterId).equals(other.saved().map(SavedNode::clusterId));
+  }
+
+  private long downSince(Machine machine) {
+    if (machine.up()) {
+      return NEVER;
     }
-    if (network.blocked(b, a)) {
-      since = Math.min(since, network.changedAtNanos(b, a));
-    }
-    return since == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(since);
+    Status status = statuses.get(machine.hostname());
+    return status == null ? 0 : status.sinceNanos();
+  }
+
+  private long blockedSince(Machine one, Machine other) {
+    String a = one.hostname();
+    String b = other.hostname();
+    return Math.min(
+        network.blocked(a, b) ? network.changedAtNanos(a, b) : NEVER,
+        network.blocked(b, a) ? network.changedAtNanos(b, a) : NEVER);
   }
 
   private static boolean startedBy(Machine owner, Task task, long nanos) {

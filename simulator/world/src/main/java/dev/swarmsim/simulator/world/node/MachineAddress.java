@@ -19,11 +19,16 @@ public final class MachineAddress {
   private Optional<String> secondary = Optional.empty();
   private boolean advertises;
   private String registered;
+  private String announced;
+
+  /** The registered address, if the machine still had it when it advertised another one. */
+  private Optional<String> earlier = Optional.empty();
 
   MachineAddress(String hostname, String ip) {
     this.hostname = hostname;
     this.ip = ip;
     this.registered = ip;
+    this.announced = ip;
   }
 
   /** Returns the address that the machine currently uses for swarm traffic. */
@@ -41,12 +46,12 @@ public final class MachineAddress {
    * its listen address (moby issue 35437).
    */
   public String local() {
-    return advertises ? registered : UNSPECIFIED;
+    return advertises ? announced : UNSPECIFIED;
   }
 
   /** Returns whether the machine has this address. */
   public boolean has(String address) {
-    return ip.equals(address) || current().equals(address);
+    return ip.equals(address) || current().equals(address) || earlier.equals(Optional.of(address));
   }
 
   /** Accepts no value, the hostname, the only interface, or any specific IPv4 address. */
@@ -62,21 +67,37 @@ public final class MachineAddress {
    * @param address empty, or not valid, to let the other nodes detect the address
    */
   public void advertise(String address) {
+    advertise(address, false);
+  }
+
+  /**
+   * Applies {@code --advertise-addr}.
+   *
+   * @param keepsLog whether the node keeps its Raft log, and with it the registered address, as in
+   *     a forced new cluster (SwarmKit, {@code loadAndStart})
+   */
+  public void advertise(String address, boolean keepsLog) {
+    earlier = Optional.of(registered).filter(old -> keepsLog && has(old));
     String host = host(address);
     advertises = !host.isEmpty() && canAdvertise(address);
     secondary = Optional.of(host).filter(MachineAddress::isSpecific);
-    register();
+    if (!keepsLog) {
+      register();
+    }
+    announced = current();
   }
 
   /** Records the current address as the one with which the node enters a Raft group. */
   public void register() {
     registered = current();
+    announced = registered;
   }
 
   /** Replaces all addresses of the machine. */
   public void change(String address) {
     ip = address;
     secondary = Optional.empty();
+    earlier = Optional.empty();
   }
 
   private static boolean isSpecific(String host) {

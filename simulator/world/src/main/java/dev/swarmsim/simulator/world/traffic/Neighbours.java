@@ -42,16 +42,16 @@ record Neighbours(Environment world, Machine machine, Container client) {
                 .anyMatch(attachment -> !attachment.getNetwork().getSpec().getInternal()));
   }
 
-  boolean reaches(Machine other) {
-    return other.powered() && world.gossip().connected(machine, other);
+  /** Returns the running containers on a network whose names the client's node knows. */
+  Stream<Attached> on(Network network) {
+    return all(network).filter(found -> world.gossip().sees(machine, found.owner()));
   }
 
-  /** Returns the running containers on a network that packets can reach. */
-  Stream<Attached> on(Network network) {
+  private Stream<Attached> all(Network network) {
     boolean overlay = Networks.OVERLAY.equals(network.getDriverState().getName());
     return (overlay ? world.machines().all() : List.of(machine))
         .stream()
-            .filter(this::reaches)
+            .filter(Machine::powered)
             .flatMap(
                 owner ->
                     owner.containers().active().stream()
@@ -101,10 +101,12 @@ record Neighbours(Environment world, Machine machine, Container client) {
         : Stream.empty();
   }
 
+  /** Sends a packet to an address, and returns the container that receives it. */
   Optional<Attached> containerAt(String address) {
     return networks().stream()
-        .flatMap(this::on)
+        .flatMap(this::all)
         .filter(found -> found.address().equals(address))
+        .filter(found -> world.gossip().attempt(machine, found.owner()))
         .findFirst();
   }
 
