@@ -195,6 +195,19 @@ class ForecastTest {
   }
 
   @Test
+  void taskThatExitsImmediatelyMayStillStopTheOldOne() {
+    String stack =
+        "services: {a: {image: alpine, command: [sh, -c, %s], deploy: {update_config: {order:"
+            + " start-first}}}}";
+
+    Advice advice =
+        deploy(deployed("managers: 1", stack.formatted("sleep 9999")), stack.formatted("exit 3"));
+
+    assertSays("stopped=[0, 1]", advice);
+    assertSays("Interrupted: s_a (in ", advice);
+  }
+
+  @Test
   void planWithoutChangesNeedsOneRun() {
     String stack = "services: {a: {image: nginx}}";
 

@@ -152,7 +152,13 @@ public final class AgentHost {
 
     containerEvents.heard(event);
     overlays.released();
-    input(new AgentInput.FromContainer(event));
+    long delayNanos = QuickExits.delayNanos(event, daemon);
+    if (delayNanos == 0) {
+      input(new AgentInput.FromContainer(event));
+    } else {
+      var unused =
+          daemon.process().after(delayNanos, () -> input(new AgentInput.FromContainer(event)));
+    }
   }
 
   private void input(AgentInput input) {
