@@ -98,7 +98,7 @@ HOST = {
                          wrong=["missing", "container:", "container:missing", "container:idle"], chance=0.45),
     "PortBindings": Field(
         *ports([{"HostPort": "18080"}], [{}], [{"HostIp": "127.0.0.1", "HostPort": "18080"}, {"HostIp": "127.0.0.2", "HostPort": "18080"}],
-               [{"HostPort": "18081-18083"}], [], [{"HostIp": "0.0.0.0"}], [{"HostIp": "any", "HostPort": "18080"}]),
+               [{"HostPort": "18081-18083"}], [{"HostIp": "0.0.0.0"}], [{"HostIp": "any", "HostPort": "18080"}]),
         *exactly({"53/udp": [{"HostPort": "18081"}]}, {"80": [{}]}, {}),
         wrong=[*ports([{"HostPort": "18081"}], [{"HostPort": "70000"}], [{"HostPort": "9-8"}], [{"HostPort": 80}],
                       [{"HostIp": "127.0.0.1", "HostPort": "18081"}], [{"HostIp": "192.0.2.1", "HostPort": "18080"}]),
@@ -186,20 +186,26 @@ THEN = Field(
 LISTED = [
     Listed("shows the paths of its generated files and its sandbox after any attempt to start",
            r".*\.((ResolvConf|Hostname|Hosts|Log)Path|NetworkSettings\.Sandbox(ID|Key))", real=r'^(""|false)$'),
+    Listed("get the lowest free host port of a range", r".*Ports\..*HostPort", real="1808[123]", served="1808[12]"),
 ]
 
 
 def generate(draw):
     # With two wrong values, the order of Go's maps may decide on the error.
-    draw.wrong_left = 1
-    spec = draw.value(CONFIG) | {"HostConfig": draw.value(HOST)}
+    spec = draw.with_one_wrong(CONFIG | {"HostConfig": always(HOST)}, 0.4)
     if draw.chance(0.3):
         network = spec["HostConfig"]["NetworkMode"] = draw.value(NETWORK)
         spec["NetworkingConfig"] = {"EndpointsConfig": {network: draw.value(ENDPOINT)}}
     steps = [draw.value(THEN) for _ in range(draw.randint(0, 3))]
-    # Bugs of dockerd 20.10: it leaks the endpoint of a container whose network is disabled, and fails to rename on an overlay.
-    avoided = {"connect"} if spec.get("NetworkDisabled") else {"rename"} if "overlay" in str([spec, steps]) else set()
-    return {"spec": spec, "then": [step for step in steps if not avoided & step.keys()]}
+    return {"spec": spec, "then": [step for step in steps if not hits_bug(step, spec, steps)]}
+
+
+def hits_bug(step, spec, steps):
+    """dockerd 20.10 cannot rename on an overlay, and a rejected connect can leak what no request deletes."""
+    if "rename" in step:
+        return "overlay" in str([spec, steps])
+    exclusive = {spec["HostConfig"].get("NetworkMode"), *(other.get("connect") for other in steps)} & {"host", "none"}
+    return "connect" in step and (spec.get("NetworkDisabled") or step["connect"] == "overlay" and exclusive)
 
 
 def may_start(spec):

@@ -61,6 +61,7 @@ LOGS = {
 LISTED = [
     Listed("Input is read in lines, so the last one gets a line end", r"\w+\.\w+\.output\.\w+", real=r'(\\u0011|\\u0018x)(\\n)?"$'),
     Listed("A TTY ignores control characters other than", r"\w+\.\w+\.output\.\w+", real=r"\^[PQX]"),
+    Listed("An attach to standard input alone ends with its container", r"attach\.attach\.ended without output", real="false"),
     Listed("There are no owners or modes", r".*output\.\w+", real="Permission denied"),
 ]
 
@@ -175,6 +176,8 @@ def run_attach(swarm, case):
     time.sleep(PAUSE_SECONDS)
     started = engine.post("/containers/box/start")
     seen = {"start": started.outcome, "attach": attached.converse(case["input"] if case["query"].get("stdin") else [], case.get("close"))}
+    if "ended" in seen["attach"] and not case["query"].keys() & {"stdout", "stderr"}:
+        seen["attach"]["ended without output"] = seen["attach"].pop("ended")
     time.sleep(2 * PAUSE_SECONDS)
     return seen | {"container": state(swarm)}
 

@@ -188,6 +188,16 @@ class OwnContainersApiTest {
   }
 
   @Test
+  void theFirstFieldWithAWrongTypeIsReported() {
+    String body = "{'Image':'alpine','HostConfig':{'Memory':'1g','Binds':1}}".replace('\'', '"');
+
+    assertEquals(
+        "json: cannot unmarshal string into Go struct field HostConfig.HostConfig.Memory of type"
+            + " int64",
+        object(swarm.post("n1", "/containers/create", body)).get("message"));
+  }
+
+  @Test
   void severalNetworksAtCreateNeedApi144() {
     String body =
         "{'Image':'alpine','NetworkingConfig':{'EndpointsConfig':{'a':{},'b':{}}}}"

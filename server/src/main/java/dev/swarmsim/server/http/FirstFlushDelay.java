@@ -5,9 +5,8 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds back the first output of an upgraded connection for a moment, as the start of a real
- * process does. Clients such as docker-py lose output that arrives together with the response's
- * head.
+ * Holds back the first output of an upgraded connection briefly, as the start of a real process
+ * does. Clients such as docker-py lose output that arrives together with the response's head.
  */
 final class FirstFlushDelay extends ChannelOutboundHandlerAdapter {
   private static final long DELAY_MILLIS = 40;

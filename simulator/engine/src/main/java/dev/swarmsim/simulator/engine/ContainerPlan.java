@@ -75,8 +75,8 @@ public record ContainerPlan(
   }
 
   /** Returns a copy with other endpoint settings. */
-  public ContainerPlan withNetworks(Map<String, Object> others) {
-    return new ContainerPlan(name, task, others, restart, autoRemove, config, host);
+  public ContainerPlan withNetworks(Map<String, Object> endpoints) {
+    return new ContainerPlan(name, task, endpoints, restart, autoRemove, config, host);
   }
 
   /** Returns a copy with another value for one field of {@code HostConfig}. */

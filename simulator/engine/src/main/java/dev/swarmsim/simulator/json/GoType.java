@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A Go type that a request is decoded into. Decoding returns the JSON that Go would write for the
@@ -69,17 +70,26 @@ record GoType(String name, Object zero, Decoder decoder) {
   /** Returns a struct type. The name includes the package: {@code container.Config}. */
   static GoType struct(String name, Field... fields) {
     String bare = name.substring(name.indexOf('.') + 1);
+    var byName = new TreeMap<String, Field>(String.CASE_INSENSITIVE_ORDER);
+    Stream.of(fields).forEach(field -> byName.put(field.name(), field));
     Decoder decoder =
         (json, place) -> {
           if (!(json instanceof Map<?, ?> object)) {
             return null;
           }
-          var given = new TreeMap<String, Object>(String.CASE_INSENSITIVE_ORDER);
-          object.forEach((key, value) -> given.put(key.toString(), value));
+          // In the order of the request, because Go reports its first error.
+          var given = new TreeMap<String, Object>();
+          object.forEach(
+              (key, value) -> {
+                Field field = byName.get(key.toString());
+                if (field != null) {
+                  String path = (place.path().isEmpty() ? "" : place.path() + ".") + field.name();
+                  given.put(field.name(), field.type().decode(value, new Place(bare, path)));
+                }
+              });
           var decoded = new JsonObject();
           for (Field field : fields) {
-            String path = place.path().isEmpty() ? field.name() : place.path() + "." + field.name();
-            Object value = field.type().decode(given.get(field.name()), new Place(bare, path));
+            Object value = given.getOrDefault(field.name(), field.type().zero());
             // Go omits a pointer only if it is nil.
             if (!field.omitEmpty() || (value != null && field.type().name().startsWith("*"))) {
               decoded.put(field.name(), value);

@@ -386,7 +386,7 @@ final class ContainerEndpoints {
     }
   }
 
-  /** The networks {@code host} and {@code none} exclude all others. */
+  /** The networks {@code host} and {@code none} exclude any other network. */
   private static void requireCompatible(Container container, Network network) {
     reject(name(network).equals("host") && !isOnHost(container), HOST);
     if (indexOf(container, name(network)) < 0 && container.task().getNetworksCount() > 0) {
