@@ -103,7 +103,9 @@ public final class CreateChecks {
   /** Runs the checks that follow the lookup of the image. */
   public void withImage(Image image) {
     ImageChecks.hasCommand(spec, image);
-    LogDrivers.onCreate(settings, machine.host());
+    if (host.has("LogConfig")) {
+      LogDrivers.onCreate(settings, machine.host());
+    }
     for (String option : host.texts("SecurityOpt")) {
       securityOption(option);
     }

@@ -149,7 +149,7 @@ final class LogDrivers {
   static void onStart(ContainerSettings settings, Container container, Image image) {
     String driver = settings.logDriver();
     Kind kind = KINDS.get(driver);
-    if (kind == null || !settings.host().has("LogConfig")) {
+    if (kind == null) {
       return;
     }
     var options = new Options(withoutHidden(settings.logOptions()), HostSetup.STANDARD);

@@ -58,7 +58,9 @@ public final class StartChecks {
       }
     }
     MountChecks.tmpfsOptions(host);
-    LogDrivers.onStart(settings, container, image);
+    if (host.has("LogConfig")) {
+      LogDrivers.onStart(settings, container, image);
+    }
     KernelChecks.names(settings);
     Optional<String> limits = ResourceChecks.cgroupError(host, container.id());
     if (limits.isPresent()) {

@@ -106,7 +106,7 @@ final class Builtins {
       case "id" -> printIfKnown(shell.context().identity().id(rest));
       case "whoami" -> printIfKnown(shell.context().identity().whoami());
       case "printf" ->
-          Printf.format(rest, shell::counted).map(this::print).orElse(ControlFlow.UNKNOWN);
+          PrintfCommand.format(rest, shell::counted).map(this::print).orElse(ControlFlow.UNKNOWN);
       case "ls" -> files.ls(rest);
       case "mkdir" -> files.mkdir(rest);
       case "touch" -> files.touch(rest);

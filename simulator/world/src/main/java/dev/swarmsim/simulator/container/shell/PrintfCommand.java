@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The command {@code printf}, with {@code %s}, {@code %d}, widths and the usual escapes. */
-final class Printf {
+final class PrintfCommand {
   private static final Pattern PIECE =
       Pattern.compile("%([-0]?)([0-9]{0,3})([sd%])|\\\\([nrt\\\\])|[^%\\\\]+");
 
-  private Printf() {}
+  private PrintfCommand() {}
 
   /**
    * Returns the output; empty if the format has anything else. The format repeats for more values.
