@@ -242,6 +242,17 @@ public final class LiveWorld implements AutoCloseable {
     return met.completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
   }
 
+  /**
+   * Runs a task at the current time.
+   *
+   * @deprecated use {@link #submit}, which does the same
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The annotations of Error Prone are no dependency.
+  public <T> CompletableFuture<T> submitAtCurrentTime(Function<WorldStage, T> task) {
+    return submit(task);
+  }
+
   /** Adds a callback that runs when the world is closed. */
   public void onClose(Runnable callback) {
     CompletableFuture<?> unused = closing.thenRun(callback);

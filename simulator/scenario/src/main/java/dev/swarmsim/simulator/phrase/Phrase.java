@@ -22,6 +22,8 @@ public enum Phrase {
   STREAMED_STATS("docker stats without --no-stream"),
   IPV6_SUBNETS("IPv6 subnets (%s)"),
 
+  PORT_ON_ONE_ADDRESS(
+      "swarmsim does not simulate publishing on one address only; write PUBLISHED:TARGET"),
   CA_CERTIFICATE("swarmsim does not read certificates: %s"),
   NO_COMMAND("docker: no command given"),
   GROUP_WITHOUT_COMMAND("docker: 'docker %s' needs a command"),

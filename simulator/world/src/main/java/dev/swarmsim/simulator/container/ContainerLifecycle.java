@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.engine.LogEntry;
+import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
@@ -278,6 +279,11 @@ public final class ContainerLifecycle {
     }
   }
 
+  /** Runs a command in the container's own working directory. */
+  public ExecProcess exec(ExecPlan plan, ExecReader reader) {
+    return exec(plan, "", reader);
+  }
+
   /**
    * Runs a command in the container ({@code docker exec}), which must be running.
    *
@@ -518,7 +524,7 @@ public final class ContainerLifecycle {
   }
 
   /** Returns the container's log lines. */
-  public List<LogEntry> logs() {
+  public List<LogEntry> logEntries() {
     return container
         .map(
             known ->
@@ -537,5 +543,10 @@ public final class ContainerLifecycle {
     setStarting(false);
     timer.cancel();
     probe.ifPresent(HealthProbe::end);
+  }
+
+  /** Returns the lines of {@link #logEntries}. */
+  public List<LogLine> logs() {
+    return logEntries().stream().map(LogEntry::line).toList();
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogEntry;
+import dev.swarmsim.simulator.engine.LogLine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,5 +24,10 @@ public sealed interface HostContainer permits StandaloneContainer, TaskContainer
   void kill();
 
   /** Returns the container's output, oldest line first. */
-  List<LogEntry> logs();
+  List<LogEntry> logEntries();
+
+  /** Returns the lines of {@link #logEntries}. */
+  default List<LogLine> logs() {
+    return logEntries().stream().map(LogEntry::line).toList();
+  }
 }

@@ -94,7 +94,7 @@ public final class StandaloneContainer implements HostContainer {
     stoppedByUser = false;
     stoppedByDaemon = false;
     stopRequested = false;
-    earlierLines.addAll(lifecycle.logs());
+    earlierLines.addAll(lifecycle.logEntries());
     lifecycle.start();
     return starting;
   }
@@ -137,9 +137,9 @@ public final class StandaloneContainer implements HostContainer {
 
   /** Returns the output of all runs of the container, oldest line first. */
   @Override
-  public List<LogEntry> logs() {
+  public List<LogEntry> logEntries() {
     var lines = new ArrayList<>(earlierLines);
-    lines.addAll(lifecycle.logs());
+    lines.addAll(lifecycle.logEntries());
     return lines;
   }
 

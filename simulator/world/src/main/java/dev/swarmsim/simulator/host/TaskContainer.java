@@ -26,7 +26,7 @@ public record TaskContainer(ContainerLifecycle lifecycle) implements HostContain
   }
 
   @Override
-  public List<LogEntry> logs() {
-    return lifecycle.logs();
+  public List<LogEntry> logEntries() {
+    return lifecycle.logEntries();
   }
 }

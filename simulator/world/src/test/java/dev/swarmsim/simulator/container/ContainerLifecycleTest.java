@@ -232,8 +232,7 @@ final class ContainerLifecycleTest {
     var early = life.logs();
     ground.runFor(5 * SECOND);
 
-    assertEquals(
-        List.of("line 1", "line 2"), early.stream().map(entry -> entry.line().text()).toList());
+    assertEquals(List.of("line 1", "line 2"), early.stream().map(line -> line.text()).toList());
     assertEquals(early, life.logs().subList(0, 2));
     assertEquals(5, life.logs().size());
   }

@@ -250,7 +250,11 @@ final class NodeEngine implements Engine {
   }
 
   private static List<LogEntry> entries(Machine machine, String containerId) {
-    return machine.containers().withId(containerId).map(HostContainer::logs).orElse(List.of());
+    return machine
+        .containers()
+        .withId(containerId)
+        .map(HostContainer::logEntries)
+        .orElse(List.of());
   }
 
   @Override

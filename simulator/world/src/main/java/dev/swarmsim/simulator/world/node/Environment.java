@@ -35,7 +35,9 @@ public interface Environment extends VirtualClock {
   Gossip gossip();
 
   /** Returns the order to use where Docker's is random. */
-  TieBreak tieBreak();
+  default TieBreak tieBreak() {
+    return TieBreak.BY_ID;
+  }
 
   /** Returns the control loops that a leader runs besides its dispatcher. */
   List<LoopFactory> loops();
