@@ -242,6 +242,7 @@ def inspected(engine, path):
     settings = found["NetworkSettings"]
     settings["SandboxKey"] = bool(settings["SandboxKey"])
     for bindings in (settings["Ports"] or {}).values():
+        (bindings or []).sort(key=lambda binding: binding["HostIp"])
         for binding in bindings or []:
             binding["HostPort"] = "<chosen>" if int(binding["HostPort"]) >= 32768 else binding["HostPort"]
     for name, endpoint in settings["Networks"].items():

@@ -165,6 +165,7 @@ def run_exec(swarm, case):
         return seen
     time.sleep(2 * PAUSE_SECONDS)
     found = engine.get(path + "/json")
+    del found["CanRemove"]  # A timer of dockerd sets it every five minutes.
     return seen | {"inspect": found | {"Pid": found["Pid"] > 0}, "container": state(swarm)}
 
 

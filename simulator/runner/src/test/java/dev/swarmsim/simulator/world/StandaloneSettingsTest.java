@@ -105,7 +105,7 @@ class StandaloneSettingsTest extends SingleEngineFixture {
     docker("create --name box nginx");
 
     reports("rename box box", 1, "the same name as its current name");
-    reports("rename box a/b", 1, "Error when allocating new name: Invalid container name");
+    reports("rename box a/b", 1, "Error when allocating new name: Invalid container name (/a/b)");
     reports("kill other", 1, "Cannot kill container: other: No such container: other");
   }
 

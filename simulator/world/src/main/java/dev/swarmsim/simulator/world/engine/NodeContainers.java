@@ -398,6 +398,9 @@ public final class NodeContainers implements EngineContainers {
                 400, "Renaming a container with the same name as its current name");
           }
           try {
+            if (!name.matches(NAME)) {
+              throw ContainerRefusals.badName("/" + name);
+            }
             checkName(name);
           } catch (EngineException invalid) {
             throw new EngineException(
