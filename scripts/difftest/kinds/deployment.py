@@ -22,7 +22,7 @@ FAILED = ("failed", "rejected")
 NEWER_WORDS = "failed to create task for container: "
 
 LISTED = [
-    Listed("Of several mistakes in a stack file", "error.order"),
+    Listed("Of several errors in a stack file", "error.order"),
     Listed("A plan gives the errors of tasks in the words of 20.10", "reason.wording"),
 ]
 
@@ -31,7 +31,7 @@ uncounted = []
 
 
 def generate(draw):
-    # A version with mistakes is followed by one without, as a revert with or without further edits.
+    # A version with errors is followed by one without, as a revert with or without further edits.
     draw.wrong_chance = 0
     versions = [good := stackfile.first(draw)]
     while len(versions) < VERSIONS:
