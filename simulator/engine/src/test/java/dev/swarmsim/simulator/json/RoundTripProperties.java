@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.GenericResource;
 import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
@@ -95,6 +96,19 @@ class RoundTripProperties {
       if (task.hasReservations()) {
         task.getReservationsBuilder().clearPids();
       }
+      // Only what is empty can have been omitted, and only networks can come from the service.
+      task.setResourcesOmitted(
+          task.getResourcesOmitted() && !task.hasLimits() && !task.hasReservations());
+      task.setNetworksFromService(task.getNetworksFromService() && task.getNetworksCount() > 0);
+    }
+    if (message instanceof Placement.Builder placement && placement.getOmitted()) {
+      return Placement.newBuilder().setOmitted(true).build();
+    }
+    if (message instanceof ServiceSpec.Builder service
+        && (service.getTask().getNetworksCount() == 0
+            || service.getTask().getNetworksFromService())) {
+      // The top-level networks are unused only beside those of the template.
+      service.clearUnusedNetworks();
     }
     FieldDescriptor annotations = message.getDescriptorForType().findFieldByName("annotations");
     if (annotations != null && ((Message) message.getField(annotations)).getSerializedSize() == 0) {
