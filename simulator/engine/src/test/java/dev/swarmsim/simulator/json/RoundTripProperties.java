@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.GenericResource;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Placement;
+import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
@@ -100,6 +101,10 @@ class RoundTripProperties {
       task.setResourcesOmitted(
           task.getResourcesOmitted() && !task.hasLimits() && !task.hasReservations());
       task.setNetworksFromService(task.getNetworksFromService() && task.getNetworksCount() > 0);
+    }
+    if (message instanceof PortConfig.Builder port) {
+      // Only the ports of standalone containers have these.
+      port.clearHostIp().clearLastPublishedPort();
     }
     if (message instanceof Placement.Builder placement && placement.getOmitted()) {
       return Placement.newBuilder().setOmitted(true).build();

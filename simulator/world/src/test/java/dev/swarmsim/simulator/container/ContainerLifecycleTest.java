@@ -94,6 +94,7 @@ final class ContainerLifecycleTest {
   void aPortOfTheHostBeyondTheLastIsRefusedWhenTheContainerIsMade() {
     var task = Task.newBuilder().setId("a").setSpec(spec("nginx"));
     task.getEndpointBuilder()
+        .getSpecBuilder()
         .addPorts(
             PortConfig.newBuilder()
                 .setTargetPort(80)
