@@ -61,7 +61,7 @@ LOGS = {
 LISTED = [
     Listed("Input is read in lines, so the last one gets a line end", r"\w+\.\w+\.output\.\w+", real=r'(\\u0011|\\u0018x)(\\n)?"$'),
     Listed("A TTY ignores control characters other than", r"\w+\.\w+\.output\.\w+", real=r"\^[PQX]"),
-    Listed("An attach to standard input alone ends with its container", r"attach\.attach\.ended without output", real="false"),
+    Listed("An attach or exec with standard input alone ends with its process", r".*\.ended without output", real="false"),
     Listed("There are no owners or modes", r".*output\.\w+", real="Permission denied"),
 ]
 
@@ -161,6 +161,8 @@ def run_exec(swarm, case):
         else:
             inputs = case["input"] if case["create"].get("AttachStdin") else []
             seen[attempt] = Hijacked(engine, path + "/start", case["start"]).converse(inputs, case.get("close"))
+            if "ended" in seen[attempt] and not (case["create"].get("AttachStdout") or case["create"].get("AttachStderr")):
+                seen[attempt]["ended without output"] = seen[attempt].pop("ended")
     if "before start" in case:
         return seen
     time.sleep(2 * PAUSE_SECONDS)

@@ -83,7 +83,13 @@ public final class ContainerCreateJson {
    * @throws JsonException if a field has the wrong type
    */
   public static Map<String, Object> changes(Object body) {
-    Map<String, Object> host = ContainerTypes.HOST.read(body);
+    Map<String, Object> host;
+    try {
+      host = ContainerTypes.HOST.read(body);
+    } catch (JsonException wrongType) {
+      // The struct of an update has the same fields under another name.
+      throw new JsonException(wrongType.getMessage().replace("HostConfig", "UpdateConfig"));
+    }
     Map<String, Object> zero = ContainerTypes.HOST.read(null);
     host.entrySet()
         .removeIf(
