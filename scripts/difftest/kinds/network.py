@@ -54,7 +54,7 @@ LISTED = [
 
 
 def generate(draw):
-    specs = [draw.value(SPEC) for _ in range(draw.randint(1, 2))]
+    specs = [draw.with_one_wrong(SPEC, 0.5) for _ in range(draw.randint(1, 2))]
     for spec in specs:
         if spec.get("Driver") == "macvlan" and not spec.get("ConfigOnly"):
             spec["Scope"] = "swarm"  # A local one needs a link of the real machine.

@@ -31,7 +31,7 @@ LISTED = [
 
 
 def generate(draw):
-    return {"specs": [draw.value(SPEC) for _ in range(draw.randint(1, 2))], "filters": draw.value(FILTERS)}
+    return {"specs": [draw.with_one_wrong(SPEC, 0.5) for _ in range(draw.randint(1, 2))], "filters": draw.value(FILTERS)}
 
 
 def observe(swarm, case):

@@ -54,6 +54,10 @@ final class PortAllocator {
    * @return empty if a port is in use or the range is exhausted; the previous ports are then kept
    */
   Optional<List<PortConfig>> reallocate(EndpointSpec requested, Endpoint earlier) {
+    if (requested.getPortsCount() == earlier.getPortsCount()
+        && requested.getPortsList().equals(earlier.getSpec().getPortsList())) {
+      return Optional.of(earlier.getPortsList());
+    }
     release(earlier);
     var given = new ArrayList<PortConfig>();
     var ordered = new ArrayList<>(requested.getPortsList());

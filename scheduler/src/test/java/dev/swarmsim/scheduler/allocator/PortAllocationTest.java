@@ -74,6 +74,17 @@ class PortAllocationTest {
   }
 
   @Test
+  void updateOfSomethingElseKeepsTheOrderOfThePorts() {
+    var service = publishing("a", 0);
+    service.getSpecBuilder().getEndpointBuilder().addPorts(port(22, 2200));
+    desk.create(service);
+
+    desk.service("a", updated -> updated.getSpecBuilder().getTaskBuilder().setForceUpdate(1));
+
+    assertEquals(List.of(30_000, 2200), desk.ports("a"));
+  }
+
+  @Test
   void oneMorePortChangesTheChosenNumbersAsInDocker() {
     desk.create(publishing("a", 0));
 

@@ -100,7 +100,7 @@ public final class NetworkRules {
     if (driver.equals("bridge")) {
       new TreeMap<>(options).forEach(NetworkRules::checkBridgeOption);
       if (options.getOrDefault(MTU, "").startsWith("-")) {
-        throw new EngineException(400, "invalid MTU number: " + options.get(MTU));
+        throw new EngineException(500, "invalid MTU number: " + options.get(MTU));
       }
       long ipv6 = subnets.stream().filter(config -> config.getSubnet().contains(":")).count();
       forbidIf(
@@ -119,7 +119,7 @@ public final class NetworkRules {
     }
     if (!problem.isEmpty()) {
       throw new EngineException(
-          400, "failed to parse %s value: %s (%s)".formatted(key, value, problem));
+          500, "failed to parse %s value: %s (%s)".formatted(key, value, problem));
     }
   }
 

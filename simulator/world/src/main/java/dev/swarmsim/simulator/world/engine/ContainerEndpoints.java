@@ -190,6 +190,11 @@ final class ContainerEndpoints {
     requireAttachable(network, given);
     check(network, given);
     Map<String, Object> settings = withAliases(container, network, given);
+    if (!isLocal(network)) {
+      // The managers assign the address before the daemon looks at the other settings.
+      var unused =
+          address(network, false, JsonView.of(given).object("IPAMConfig").text("IPv4Address"));
+    }
     String mac = ContainerSettings.macAddress(plan(container), network);
     if (!mac.isEmpty() && IpLiterals.mac(mac).isEmpty()) {
       throw new EngineException(500, "address " + mac + ": invalid MAC address");
@@ -201,7 +206,7 @@ final class ContainerEndpoints {
         throw new EngineException(
             500, "Invalid link-local IP address: [" + String.join(" ", linkLocal) + "]");
       } else if (!address.matches("(?i)169\\.254\\..*|fe[89ab].:.*")) {
-        throw new EngineException(400, "invalid link local IP address: " + address);
+        throw new EngineException(500, "invalid link local IP address: " + address);
       }
     }
     NetworkAttachment.Builder attachment = attachment(network, given);

@@ -276,8 +276,8 @@ public final class NodeNetworks implements EngineNetworks {
 
   private void checkName(NetworkRequest request, List<Network> inSwarm) {
     String name = request.name();
-    // The managers store their own bridge and host.
-    if ((host.managerRuns() && List.of("bridge", "host").contains(name))
+    // The managers store their own bridge and host, and find any network for an empty name.
+    if ((host.managerRuns() && List.of("bridge", "host", "").contains(name))
         || inSwarm.stream()
             .anyMatch(network -> network.getSpec().getAnnotations().getName().equals(name))) {
       throw Refusals.networkExists(name);
