@@ -187,6 +187,7 @@ LISTED = [
     Listed("shows the paths of its generated files and its sandbox after any attempt to start",
            r".*\.((ResolvConf|Hostname|Hosts|Log)Path|NetworkSettings\.Sandbox(ID|Key))", real=r'^(""|false)$'),
     Listed("gets its own aliases on an overlay when it joins", r"then\..*Networks\.overlay\.Aliases", real="<short id>"),
+    Listed("A failed `network connect` leaves nothing", r"then.*\.NetworkSettings\.Networks\.\w+", real='"NetworkID": ""', served="<absent>"),
     Listed("get the lowest free host port of a range", r".*Ports\..*HostPort", real="1808[123]", served="1808[12]"),
 ]
 

@@ -1,6 +1,7 @@
 """Networks, local and of the swarm: create, inspect, list with filters, and remove."""
 from ..compare import Listed
 from ..draw import Exactly, Field, always
+from ..swarm import map_texts
 from .volume import LABELS
 
 POOLS = Field(
@@ -13,7 +14,7 @@ POOLS = Field(
         {}, {"Subnet": "10.40.0.0"}, {"Subnet": "10.40.0.0/33"}, {"Subnet": "10.40.0.7/24"}, {"Subnet": "10.400.0.0/24"},
         {"Subnet": "10.40.0.0/24", "Gateway": "10.99.0.1"}, {"Subnet": "10.40.0.0/24", "Gateway": "gateway"}, {"Gateway": "10.40.0.1"},
         {"Subnet": "10.40.0.0/24", "IPRange": "10.99.0.0/25"}, {"Subnet": "10.40.0.0/24", "IPRange": "10.40.0.9"},
-        {"Subnet": "10.40.0.0/24", "AuxiliaryAddresses": {"nas": "10.99.0.1"}}, {"Subnet": "172.17.0.0/24"}, {"Subnet": "10.0.0.0/16"},
+        {"Subnet": "$UNUSED", "AuxiliaryAddresses": {"nas": "10.99.0.1"}}, {"Subnet": "172.17.0.0/24"}, {"Subnet": "10.0.0.0/16"},
         {"Subnet": "fd00:1::/129"}, {"Subnet": "fd00:1::/64", "Gateway": "fd00:9::1"}]])
 OPTIONS = Field(
     *map(Exactly, [
@@ -58,6 +59,9 @@ def generate(draw):
     for spec in specs:
         if spec.get("Driver") == "macvlan" and not spec.get("ConfigOnly"):
             spec["Scope"] = "swarm"  # A local one needs a link of the real machine.
+    # dockerd never releases the subnet of a request with a wrong auxiliary address.
+    unused = f"10.{draw.randrange(100, 200)}.{draw.randrange(256)}.0/24"
+    specs = map_texts(specs, lambda text: text.replace("$UNUSED", unused))
     return {"specs": specs, "filters": draw.value(FILTERS), "scope": draw.choice(["", "", "local", "swarm", "global"])}
 
 

@@ -122,6 +122,7 @@ SPEC = {
 }
 
 LISTED = [
+    Listed("An unknown network of a service gives 404", r"create|.*\.update", real='^"500 network .* not found', served='^"404 network'),
     Listed("Of several errors in one service spec", r".*\.errors\.\*", real="^.rejected: create", served="^.rejected: invalid mount"),
     Listed("An empty name of a network", r"create|.*\.update", real="network  is ambiguous", served="network  not found"),
     Listed("Of several errors in one service spec", r"create|.*\.update", real='^"400 .*conflicting target', served='^"400 .*expanding'),
@@ -140,7 +141,11 @@ def generate(draw):
         table, path = draw.choice([(SPEC, []), (TASK, ["TaskTemplate"]), (CONTAINER, ["TaskTemplate", "ContainerSpec"])])
         key = draw.choice([key for key in table if key not in ("TaskTemplate", "ContainerSpec")])
         updates.append({"set": [*path, key], "to": draw.with_one_wrong(table[key], 0.3), "from inspect": draw.chance(0.5)})
-    return {"spec": spec, "updates": updates}
+    case = {"spec": spec, "updates": updates}
+    if re.search(r'\["(nosuch|/tmp)"\]', json.dumps(case)):
+        # With Init it is docker-init, a real program, that finds the command missing; docs/fidelity.md says so.
+        case = json.loads(json.dumps(case).replace('"Init": true', '"Init": false').replace('"Init"], "to": true', '"Init"], "to": false'))
+    return case
 
 
 def changed(spec, update):

@@ -194,4 +194,18 @@ class SpecsApiTest {
 
     assertTrue(swarm.get("m1", "/services/web").body().contains("\"Endpoint\":{\"Spec\":{},"));
   }
+
+  @Test
+  void detachedExecReadsTheEndOfItsInput() {
+    swarm.type("m1", "run -d --name box nginx");
+    var exec =
+        (Map<?, ?>)
+            Json.parse(post("/containers/box/exec", "{'Cmd':['cat'],'AttachStdin':true}").body());
+
+    post("/exec/" + exec.get("Id") + "/start", "{'Detach':true}");
+    swarm.pass(1);
+
+    assertTrue(
+        swarm.get("m1", "/exec/" + exec.get("Id") + "/json").body().contains("\"ExitCode\":0"));
+  }
 }

@@ -72,7 +72,10 @@ final class ExecOperations {
     JsonView body = ExecJson.start(call.request().body().isBlank() ? Map.of() : call.body());
     if (body.flag("Detach")) {
       return call.node()
-          .await(engine -> detached(engine.execs(), call.argument()))
+          .await(
+              engine ->
+                  detached(engine.execs(), call.argument())
+                      .thenRun(() -> endPipedInput(engine.execs(), call.argument())))
           .thenApply(begun -> Responses.done());
     }
     // As in Docker, this request decides on the framing, not the one that created the exec.
@@ -236,5 +239,12 @@ final class ExecOperations {
                   engine.lifecycle().find(engine.execs().find(call.argument()).container()));
               return Responses.done();
             });
+  }
+
+  /** A detached exec has no client that could send input. A TTY stays open all the same. */
+  private static void endPipedInput(EngineExecs execs, String id) {
+    if (!execs.find(id).plan().terminal()) {
+      execs.endInput(id);
+    }
   }
 }

@@ -276,8 +276,8 @@ public final class NodeNetworks implements EngineNetworks {
 
   private void checkName(NetworkRequest request, List<Network> inSwarm) {
     String name = request.name();
-    // The managers store their own bridge and host, and find any network for an empty name.
-    if ((host.managerRuns() && List.of("bridge", "host", "").contains(name))
+    // The managers store their own bridge and host.
+    if ((host.managerRuns() && List.of("bridge", "host").contains(name))
         || inSwarm.stream()
             .anyMatch(network -> network.getSpec().getAnnotations().getName().equals(name))) {
       throw Refusals.networkExists(name);
@@ -285,8 +285,10 @@ public final class NodeNetworks implements EngineNetworks {
     if (LocalNetworks.isPredefined(name) || name.equals("default")) {
       throw Refusals.predefinedName(name);
     }
+    // To the daemon, an empty name means the default bridge.
     if (request.checkDuplicate()
-        && (hasLocal(name)
+        && (name.isEmpty()
+            || hasLocal(name)
             || onMachine().overlays().stream()
                 .anyMatch(
                     overlay ->
