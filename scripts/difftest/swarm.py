@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 SWARMSIM = os.environ.get("SWARMSIM", str(ROOT / "swarmsim"))
 SERVED_SPEED = 10
 BUILT_IN_NETWORKS = {"bridge", "host", "none", "docker_gwbridge", "ingress"}
-ID = re.compile(r"(?<![0-9a-z])(?:[0-9a-f]{64}|(?=[a-z]*[0-9])[0-9a-z]{25})(?![0-9a-z])")
+ID = re.compile(r"(?<![0-9a-z])(?:[0-9a-f]{64}|[0-9a-z]{25})(?![0-9a-z])")
 TIME = re.compile(r"(?!0001)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)")
 
 

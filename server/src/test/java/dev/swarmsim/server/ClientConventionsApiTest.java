@@ -82,7 +82,8 @@ class ClientConventionsApiTest {
 
     assertEquals("hi\r\n", get(logs + "&since=" + unix(last)));
     assertEquals("", get(logs + "&since=" + unix(last.plusNanos(1))));
-    assertEquals(400, swarm.get("m1", logs + "&since=NaN").statusCode());
+    // dockerd 20.10 does not classify this error.
+    assertEquals(500, swarm.get("m1", logs + "&since=NaN").statusCode());
     assertEquals(400, swarm.get("m1", "/events?since=2&until=1").statusCode());
   }
 

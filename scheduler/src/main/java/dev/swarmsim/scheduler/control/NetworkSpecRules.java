@@ -44,6 +44,10 @@ final class NetworkSpecRules {
   /** Requires a built-in driver, or a plugin on a manager; SwarmKit looks only on the leader. */
   static void checkDriver(StoreView view, NetworkSpec spec) {
     String driver = Networks.driver(spec);
+    if (driver.equals("null")) {
+      // Only daemons have this driver.
+      throw ControlException.invalid("error during lookup of plugin null");
+    }
     if (!Networks.isKnownDriver(driver)
         && view.all(ObjectKind.NODE).stream()
             .filter(node -> node.getRole() == NodeSpec.Role.MANAGER)

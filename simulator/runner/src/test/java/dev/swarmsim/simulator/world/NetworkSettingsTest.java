@@ -28,6 +28,7 @@ class NetworkSettingsTest extends SingleEngineFixture {
           --config-from nothing copy | configuration network "nothing" does not exist
           --config-only --internal template | can only contain network specific fields
           --config-from x --label a=b copy | user specified configurations are not supported
+          -d null --scope swarm empty | error during lookup of plugin null
           -d overlay --ipam-driver own wide | error during lookup of plugin own
           """)
   void invalidNetworkIsRejected(String arguments, String error) {
