@@ -163,6 +163,7 @@ def run_exec(swarm, case):
             seen[attempt] = Hijacked(engine, path + "/start", case["start"]).converse(inputs, case.get("close"))
             if "ended" in seen[attempt] and not (case["create"].get("AttachStdout") or case["create"].get("AttachStderr")):
                 seen[attempt]["ended without output"] = seen[attempt].pop("ended")
+            time.sleep(2 * PAUSE_SECONDS)  # The connection is closed now, which may end the process.
     if "before start" in case:
         return seen
     time.sleep(2 * PAUSE_SECONDS)

@@ -56,7 +56,7 @@ class ImportCommandTest {
           command: [--password, hunter2]
           environment: {PASSWORD: hunter2}
           labels: {auth: hunter2}
-          healthcheck: {test: ping hunter2, interval: 1s}
+          healthcheck: {test: probe hunter2, interval: 1s}
           logging: {driver: json-file, options: {tag: hunter2}}
           volumes: ["vol:/v"]
           secrets: [k]
