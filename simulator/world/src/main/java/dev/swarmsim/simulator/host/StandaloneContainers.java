@@ -28,6 +28,7 @@ public final class StandaloneContainers {
   private final Map<String, Integer> countByImageId = new TreeMap<>();
   private final RandomGenerator names;
   private Listener listener = Listener.NONE;
+  private boolean linksUsed;
   private int created;
 
   /** Receives the events of standalone containers. */
@@ -91,6 +92,7 @@ public final class StandaloneContainers {
 
   /** Creates a container without starting it. */
   public CompletableFuture<StandaloneContainer> create(ContainerPlan plan) {
+    linksUsed |= plan.host().get("Links") instanceof List<?> links && !links.isEmpty();
     created++;
     var own =
         new StandaloneContainer(
@@ -203,5 +205,10 @@ public final class StandaloneContainers {
   /** Removes all containers when the machine is replaced. */
   public void wipe() {
     all().forEach(this::remove);
+  }
+
+  /** Returns whether any container was ever created with a link, so that a removal must look. */
+  public boolean linksUsed() {
+    return linksUsed;
   }
 }

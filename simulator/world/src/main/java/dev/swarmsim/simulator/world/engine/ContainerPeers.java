@@ -259,6 +259,9 @@ final class ContainerPeers {
 
   /** Makes the links to a container follow its new name; without one, removes them. */
   void relink(String before, Optional<String> after) {
+    if (!host.containers().standalone().linksUsed()) {
+      return;
+    }
     for (StandaloneContainer parent : host.containers().standalone().all()) {
       editLinks(
           parent,
