@@ -22,7 +22,7 @@ class Difference:
 
 @dataclass
 class Listed:
-    """A known difference: words of its line in docs/fidelity.md, and patterns for the path and the JSON of both values."""
+    """A known difference: words of its line in docs/reference/differences.md, and patterns for the path and the JSON of both values."""
     line: str
     path: str
     real: str = ""
@@ -34,8 +34,8 @@ class Listed:
                     and re.search(self.served, json.dumps(difference.served)))
 
     def require_documented(self):
-        if self.line not in " ".join((ROOT / "docs/fidelity.md").read_text().split()):
-            raise Failure(f'docs/fidelity.md has no line with "{self.line}", so that difference is not listed')
+        if self.line not in " ".join((ROOT / "docs/reference/differences.md").read_text().split()):
+            raise Failure(f'docs/reference/differences.md has no line with "{self.line}", so that difference is not listed')
 
 
 def diff(real, served, path=""):

@@ -143,7 +143,7 @@ def generate(draw):
         updates.append({"set": [*path, key], "to": draw.with_one_wrong(table[key], 0.3), "from inspect": draw.chance(0.5)})
     case = {"spec": spec, "updates": updates}
     if re.search(r'\["(nosuch|/tmp)"\]', json.dumps(case)):
-        # With Init it is docker-init, a real program, that finds the command missing; docs/fidelity.md says so.
+        # With Init it is docker-init, a real program, that finds the command missing; docs/reference/differences.md says so.
         case = json.loads(json.dumps(case).replace('"Init": true', '"Init": false').replace('"Init"], "to": true', '"Init"], "to": false'))
     return case
 

@@ -23,8 +23,8 @@ class EngineApiPageTest {
       # Engine API operations
 
       The operations of the published Engine API specification, and which of them
-      [`swarmsim serve`](../live.md) supports. Any other path or method returns 404, `page not found`.
-      For differences in behaviour, see [fidelity](../fidelity.md).
+      [`swarmsim serve`](../guides/live-swarm.md) supports. Any other path or method returns 404, `page not found`.
+      For differences in behaviour, see [differences from Docker](../reference/differences.md).
 
       `DescribedAnswersTest` checks responses, including errors, against the specifications of 1.41 and 1.50 and against
       the keys and types recorded from a real Engine. A difference that is not listed below fails the build.

@@ -25,8 +25,8 @@ class ManualExamplesTest {
     var arguments =
         new ArrayList<>(
             List.of("-proc:none", "-Xlint:deprecation", "-Werror", "-d", directory.toString()));
-    for (String page : List.of("library.md", "testing.md", "raft-library.md")) {
-      Matcher block = BLOCK.matcher(Files.readString(Path.of("../docs", page)));
+    for (String page : List.of("java.md", "junit.md", "raft-library.md")) {
+      Matcher block = BLOCK.matcher(Files.readString(Path.of("../docs/guides", page)));
       while (block.find()) {
         Matcher name = CLASS.matcher(block.group(1));
         if (name.find()) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What docs/raft-library.md tells a reader to write compiles, runs, and does what the page says.
+ * What docs/guides/raft-library.md tells a reader to write compiles, runs, and does what the page says.
  */
 class LibraryPageTest {
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -70,7 +70,7 @@ class LibraryPageTest {
   }
 
   private static List<String> examples() throws IOException {
-    return JAVA.matcher(Files.readString(Path.of("../docs/raft-library.md")))
+    return JAVA.matcher(Files.readString(Path.of("../docs/guides/raft-library.md")))
         .results()
         .map(found -> found.group(1))
         .toList();

@@ -72,7 +72,7 @@ final class ChangeText {
           new Block.Paragraph(
               Tone.PLAIN,
               "commands and health checks run in a simulated shell without the image's files; if"
-                  + " that is the cause, see docs/your-swarm.md"));
+                  + " that is the cause, see docs/guides/your-swarm.md"));
     }
     forecast
         .assumptions(runs)

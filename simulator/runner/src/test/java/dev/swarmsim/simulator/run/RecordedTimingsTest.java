@@ -215,27 +215,27 @@ class RecordedTimingsTest {
     var page =
         new StringBuilder(
             """
-                  # How long things take: recorded and simulated
+            # How long things take: recorded and simulated
 
-                  Seconds after the fault or command. *Recorded*: a swarm of dockerd 20.10.24 on one machine, polled
+            Seconds after the fault or command. *Recorded*: a swarm of dockerd 20.10.24 on one machine, polled
             every 0.3 s. *Simulated*: %d seeds, with the fault anywhere between two heartbeats, polled every
             0.1 s. A recorded time must lie within the simulated range, plus or minus the
             *slack*, whose reason is given. `RecordedTimingsTest` plays the trials (`TimingTrials`) with a
-                  few seeds in every build, and writes this page:
+            few seeds in every build, and writes this page:
 
-                  ```
-                  mvn -pl simulator/runner -am test -Dtest=RecordedTimingsTest -Dsurefire.failIfNoSpecifiedTests=false \\
-                      -Dswarmsim.timing-seeds=30 -Dgolden.rewrite=true
-                  ```
+            ```
+            mvn -pl simulator/runner -am test -Dtest=RecordedTimingsTest -Dsurefire.failIfNoSpecifiedTests=false \\
+                -Dswarmsim.timing-seeds=30 -Dgolden.rewrite=true
+            ```
 
-                  Two numbers are fitted, and to these very recordings: a container of the lab takes 0.6 s to start and 0.5 to 1.5 s to be removed after a kill. So the
-                  rows `tasks_running` and `drain, moved` say that the rest of the path takes as long as it did there, and no more. All other simulated
-                  times follow from Docker's constants (ticks, periods, delays) and random draws; none was fitted to a recording.
+            Two numbers are fitted, and to these very recordings: a container of the lab takes 0.6 s to start and 0.5 to 1.5 s to be removed after a kill. So the
+            rows `tasks_running` and `drain, moved` say that the rest of the path takes as long as it did there, and no more. All other simulated
+            times follow from Docker's constants (ticks, periods, delays) and random draws; none was fitted to a recording.
 
-                  The second table has what is known to differ: a simulated time outside the stated bounds fails the test.
+            The second table has what is known to differ: a simulated time outside the stated bounds fails the test.
 
-                  | trial, what | recorded: n, least, median, most | simulated: least, 5 %%, median, 95 %%, most | slack |
-                  |---|---|---|---|
+            | trial, what | recorded: n, least, median, most | simulated: least, 5 %%, median, 95 %%, most | slack |
+            |---|---|---|---|
             """
                 .formatted(SEEDS));
     for (Recorded recorded : RECORDED) {

@@ -1,5 +1,5 @@
 /**
- * The scenario format: model, parser and writer. {@code scenarios/README.md} is the user's
+ * The scenario format: model, parser and writer. {@code docs/reference/scenario.md} is the user's
  * reference.
  *
  * <p>Start at {@link dev.swarmsim.simulator.scenario.ScenarioReader}, which parses a YAML file into

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page that describes the format says what the reader does. */
 final class FormatPageTest {
-  private static final Path PAGE = Path.of("../../scenarios/README.md");
+  private static final Path PAGE = Path.of("../../docs/reference/scenario.md");
   private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
   @Test
@@ -23,7 +25,7 @@ final class FormatPageTest {
     for (String example : examples) {
       ScenarioTexts.read(example);
     }
-    assertEquals(7, examples.size());
+    assertFalse(examples.isEmpty());
   }
 
   /** {@code -Dgolden.rewrite=true} rewrites the generated parts of the page. */

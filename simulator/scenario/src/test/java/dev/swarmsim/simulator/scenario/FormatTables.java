@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Generates the tables of {@code scenarios/README.md} from the catalogues. */
+/** Generates the tables of {@code docs/reference/scenario.md} from the catalogues. */
 final class FormatTables {
   private FormatTables() {}
 
