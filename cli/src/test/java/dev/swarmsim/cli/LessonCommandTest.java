@@ -47,7 +47,8 @@ class LessonCommandTest {
 
   @Test
   void exampleInTheManualIsConfirmed() throws IOException {
-    String example = Files.readString(Path.of("../docs/guides/writing-lessons.md")).split("```(yaml)?\n", -1)[1];
+    String example =
+        Files.readString(Path.of("../docs/guides/writing-lessons.md")).split("```(yaml)?\n", -1)[1];
 
     Shell.Said said = shell.type("lesson", file(example));
 

@@ -1,8 +1,7 @@
 package dev.swarmsim.house;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class BehaviourPageTest {
   private static final Pattern CLAIM = Pattern.compile("`([A-Z]\\w+)\\.([a-z]\\w+)`");
   private static final Pattern ROW = Pattern.compile("(?m)^\\|(?! row \\||---).*$");
-  
 
   @Test
   void everyTestThatThePageNamesIsThere() throws IOException {

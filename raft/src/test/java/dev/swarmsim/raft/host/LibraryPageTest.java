@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What docs/guides/raft-library.md tells a reader to write compiles, runs, and does what the page says.
+ * What docs/guides/raft-library.md tells a reader to write compiles, runs, and does what the page
+ * says.
  */
 class LibraryPageTest {
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

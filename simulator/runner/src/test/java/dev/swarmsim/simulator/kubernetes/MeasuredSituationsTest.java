@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The situations of docs/guides/kubernetes.md, as whole runs. Times are seconds after the first fault. */
+/**
+ * The situations of docs/guides/kubernetes.md, as whole runs. Times are seconds after the first
+ * fault.
+ */
 class MeasuredSituationsTest {
   private static final long FAULT_SECONDS = 60;
   private static final String CONTROL_PLANE = "control-plane";
