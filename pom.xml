@@ -101,6 +101,11 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-machine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-engine</artifactId>
         <version>${project.version}</version>
       </dependency>

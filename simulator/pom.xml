@@ -17,6 +17,7 @@
 
   <modules>
     <module>scenario</module>
+    <module>machine</module>
     <module>engine</module>
     <module>docker</module>
     <module>world</module>

@@ -21,6 +21,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-machine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-docker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-engine</artifactId>
     </dependency>
   </dependencies>

@@ -16,6 +16,7 @@ final class SourceTree {
           "simulator/scenario",
           "simulator/engine",
           "simulator/docker",
+          "simulator/machine",
           "simulator/world",
           "simulator/runner",
           "server",

@@ -30,6 +30,7 @@ final class ChangedBuild {
           "simulator/scenario",
           "simulator/engine",
           "simulator/docker",
+          "simulator/machine",
           "simulator/world",
           "simulator/runner",
           "server",

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.net.DatagramModel;
 import dev.swarmsim.simulator.net.DatagramWires;
 import dev.swarmsim.simulator.net.DirectWires;
 import dev.swarmsim.simulator.net.NettyWires;
+import dev.swarmsim.simulator.net.ProcessWires;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.net.Wires;
 import dev.swarmsim.simulator.scenario.ClockModel;
@@ -136,7 +137,7 @@ public record WorldPlan(
   }
 
   Wires wires(SimNetwork network) {
-    Wires streams = streams(network);
+    ProcessWires streams = streams(network);
     return datagrams
         .<Wires>map(
             model ->
@@ -148,7 +149,7 @@ public record WorldPlan(
         .orElse(streams);
   }
 
-  private Wires streams(SimNetwork network) {
+  private ProcessWires streams(SimNetwork network) {
     return switch (wire) {
       case NETTY -> new NettyWires(network, LinkConfig.DEFAULT);
       case DIRECT -> new DirectWires(network, LinkConfig.DEFAULT);

@@ -176,7 +176,7 @@ final class SimulatedStore {
         new MemberHost(
             settings(place, number),
             new SessionMachine(place.held),
-            wires.wiring(place.host),
+            wires.wiring(gate),
             log,
             streams.stream("raft", place.host, Integer.toString(place.lives)));
     var unused = place.member.listen();

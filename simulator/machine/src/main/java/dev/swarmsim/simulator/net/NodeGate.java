@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Serial executor for everything that a node does: network input, timers and submitted tasks. Tasks
- * wait while the node is paused and are dropped after it crashes.
+ * Serial executor for everything that one process does: network input, timers and submitted tasks.
+ * Tasks wait while the process is paused and are dropped after it ends.
  */
 public final class NodeGate {
-  /** The timers of a node, on its machine's own clock. */
+  /** The timers of a process, on its machine's own clock. */
   interface Timers {
     /** Removes and returns a due timer; null if there is none. */
     Runnable pollDue(long nowNanos);
@@ -20,13 +20,14 @@ public final class NodeGate {
     long nextNanos();
   }
 
-  /** Records which node is running. Shared by all executors of a world, which use one thread. */
+  /** Records which process is running. Shared by all executors of a world, which use one thread. */
   static final class Turn {
     private NodeGate holder;
   }
 
   private record PauseListener(Runnable paused, Runnable resumed) {}
 
+  private final Host host;
   private final EventQueue queue;
   private final LocalClock clock;
   private final Turn turn;
@@ -42,31 +43,40 @@ public final class NodeGate {
   private boolean crashed;
   private Throwable failure;
 
-  NodeGate(EventQueue queue, LocalClock clock, Turn turn, Timers timers) {
-    this.queue = queue;
-    this.clock = clock;
-    this.turn = turn;
+  NodeGate(SimNetwork network, String host, Timers timers) {
+    this.host = network.host(host);
+    this.queue = network.queue();
+    this.clock = this.host.clock;
+    this.turn = network.turn();
     this.timers = timers;
   }
 
-  /** Returns whether a task of this node is running. */
+  Host host() {
+    return host;
+  }
+
+  Timers timers() {
+    return timers;
+  }
+
+  /** Returns whether a task of this process is running. */
   boolean running() {
     return turn.holder == this;
   }
 
-  /** Returns whether the node has crashed. */
+  /** Returns whether the process has crashed. */
   public boolean crashed() {
     return crashed;
   }
 
-  /** Returns whether the node is paused. */
+  /** Returns whether the process is paused. */
   public boolean paused() {
     return paused;
   }
 
   /**
    * Queues a task to run at the current virtual time, after those already queued. It waits while
-   * the node is paused and is dropped if the node has crashed.
+   * the process is paused and is dropped if the process has crashed.
    */
   public void execute(Runnable task) {
     if (!crashed) {
@@ -78,7 +88,7 @@ public final class NodeGate {
   }
 
   /**
-   * Like {@link #execute}, but runs the task inline if no node is running. For callbacks of the
+   * Like {@link #execute}, but runs the task inline if no process is running. For callbacks of the
    * event queue.
    */
   public void enter(Runnable task) {
@@ -121,7 +131,7 @@ public final class NodeGate {
     }
   }
 
-  /** Pauses the node without notifying it, as a debugger or CPU starvation would. */
+  /** Pauses the process without notifying it, as a debugger or CPU starvation would. */
   public void pause() {
     if (!paused) {
       paused = true;
@@ -137,7 +147,7 @@ public final class NodeGate {
     }
   }
 
-  /** Resumes the node: queued tasks run first, then due timers. */
+  /** Resumes the process: queued tasks run first, then due timers. */
   public void resume() {
     if (paused) {
       paused = false;
@@ -160,7 +170,7 @@ public final class NodeGate {
     setAlarm();
   }
 
-  /** Stops the node permanently and drops its tasks and timers. */
+  /** Stops the process permanently and drops its tasks and timers. */
   void crash() {
     crashed = true;
     tasks.clear();
@@ -170,7 +180,7 @@ public final class NodeGate {
     }
   }
 
-  /** Stops the run with this exception at the end of the node's turn. */
+  /** Stops the run with this exception at the end of the process's turn. */
   void fail(Throwable thrown) {
     if (failure == null) {
       failure = thrown;
@@ -215,7 +225,9 @@ public final class NodeGate {
     setAlarm(timerNanos);
   }
 
-  /** Runs tasks and due timers while the node can run, and returns when the next timer is due. */
+  /**
+   * Runs tasks and due timers while the process can run, and returns when the next timer is due.
+   */
   private long runDueWork() {
     while (!paused && !crashed && failure == null) {
       Runnable task = tasks.poll();

@@ -249,8 +249,8 @@ public final class SimChannel extends AbstractChannel implements Endpoint {
         return;
       }
       connecting = promise;
-      String host = ((SimEventLoop) eventLoop()).host();
-      connection = network.dial(host, (SimAddress) remote, SimChannel.this);
+      NodeGate process = ((SimEventLoop) eventLoop()).gate();
+      connection = network.dial(process, (SimAddress) remote, SimChannel.this);
       int timeoutMillis = config().getConnectTimeoutMillis();
       if (timeoutMillis > 0) {
         connectTimeout =

@@ -76,7 +76,7 @@ public final class SimServerChannel extends AbstractServerChannel {
     if (!requested.host().equals(host)) {
       throw new BindException("cannot listen on " + requested + ": this is host " + host);
     }
-    if (!network.listen(requested, server)) {
+    if (!network.listen(((SimEventLoop) eventLoop()).gate(), requested.port(), server)) {
       throw new BindException("cannot listen on " + requested + ": address already in use");
     }
     address = requested;

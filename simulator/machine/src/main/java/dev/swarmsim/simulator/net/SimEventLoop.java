@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.net;
 
-import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -27,26 +26,32 @@ public final class SimEventLoop extends AbstractScheduledEventExecutor implement
   private final DefaultPromise<Void> terminated =
       new DefaultPromise<>(ImmediateEventExecutor.INSTANCE);
 
-  SimEventLoop(EventQueue queue, LocalClock clock, NodeGate.Turn turn, String host) {
+  SimEventLoop(SimNetwork network, String host) {
     this.host = host;
-    this.ticker = new VirtualTicker(clock);
-    this.gate =
-        new NodeGate(
-            queue,
-            clock,
-            turn,
-            new NodeGate.Timers() {
-              @Override
-              public Runnable pollDue(long nowNanos) {
-                return pollScheduledTask(nowNanos);
-              }
+    this.ticker = new VirtualTicker(network.clock(host));
+    this.gate = new NodeGate(network, host, new LoopTimers());
+  }
 
-              @Override
-              public long nextNanos() {
-                long next = nextScheduledTaskDeadlineNanos();
-                return next == -1 ? Long.MAX_VALUE : next;
-              }
-            });
+  /** Returns the event loop of a process that {@link NettyWires} has started. */
+  static SimEventLoop of(NodeGate process) {
+    return ((LoopTimers) process.timers()).loop();
+  }
+
+  private final class LoopTimers implements NodeGate.Timers {
+    SimEventLoop loop() {
+      return SimEventLoop.this;
+    }
+
+    @Override
+    public Runnable pollDue(long nowNanos) {
+      return pollScheduledTask(nowNanos);
+    }
+
+    @Override
+    public long nextNanos() {
+      long next = nextScheduledTaskDeadlineNanos();
+      return next == -1 ? Long.MAX_VALUE : next;
+    }
   }
 
   /** Returns the name of the node's host. */

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
  * only Raft messages. Other messages, and any that are too large for a datagram, use the underlying
  * streams.
  */
-public final class DatagramWires implements Wires {
-  private final Wires streams;
+public final class DatagramWires implements ProcessWires {
+  private final ProcessWires streams;
   private final Datagrams datagrams;
   private final DatagramModel model;
   private final Predicate<Object> carried;
@@ -31,7 +31,7 @@ public final class DatagramWires implements Wires {
    * @param streams carries all other messages
    * @param carried selects the messages to send as datagrams
    */
-  public DatagramWires(Wires streams, DatagramModel model, Predicate<Object> carried) {
+  public DatagramWires(ProcessWires streams, DatagramModel model, Predicate<Object> carried) {
     this.streams = streams;
     this.datagrams = new Datagrams(streams.network());
     this.model = model;
@@ -50,39 +50,27 @@ public final class DatagramWires implements Wires {
   }
 
   @Override
-  public NodeGate start(String host) {
-    return streams.start(host);
+  public NodeGate startProcess(String host) {
+    return streams.startProcess(host);
   }
 
   @Override
-  public <M> Transport<M> open(
-      String host, int port, String cluster, WireCodec<M> codec, Transport.Listener<M> listener) {
-    var address = new SimAddress(host, port);
+  public <M> Transport<M> listen(
+      NodeGate process,
+      int port,
+      String cluster,
+      WireCodec<M> codec,
+      Transport.Listener<M> listener) {
+    var address = new SimAddress(process.host().name, port);
     var transport =
         new DatagramTransport<>(
-            address, streams.open(host, port, cluster, codec, listener), codec, listener);
+            process,
+            address,
+            streams.listen(process, port, cluster, codec, listener),
+            codec,
+            listener);
     sockets.put(transport.sender, transport);
     return transport;
-  }
-
-  @Override
-  public void crash(String host) {
-    streams.crash(host);
-  }
-
-  @Override
-  public void kill(String host) {
-    streams.kill(host);
-  }
-
-  @Override
-  public void pause(String host) {
-    streams.pause(host);
-  }
-
-  @Override
-  public void resume(String host) {
-    streams.resume(host);
   }
 
   private final class DatagramTransport<M> implements Transport<M> {
@@ -96,13 +84,17 @@ public final class DatagramWires implements Wires {
     private boolean closed;
 
     private DatagramTransport(
-        SimAddress address, Transport<M> stream, WireCodec<M> codec, Listener<M> listener) {
+        NodeGate gate,
+        SimAddress address,
+        Transport<M> stream,
+        WireCodec<M> codec,
+        Listener<M> listener) {
       this.address = address;
       this.sender = address.toString().intern();
       this.stream = stream;
       this.codec = codec;
       this.listener = listener;
-      this.gate = network().gate(address.host());
+      this.gate = gate;
     }
 
     @Override

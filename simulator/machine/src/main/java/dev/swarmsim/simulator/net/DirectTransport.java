@@ -39,7 +39,7 @@ final class DirectTransport<M> implements Transport<M> {
   }
 
   void listen() {
-    if (!closed && !network.listen(address, server)) {
+    if (!closed && !network.listen(gate, address.port(), server)) {
       throw new IllegalStateException("cannot listen on " + address + ": address already in use");
     }
   }
@@ -129,7 +129,7 @@ final class DirectTransport<M> implements Transport<M> {
         gate.execute(() -> ended(unusable.getMessage()));
         return;
       }
-      wire = network.dial(address.host(), remote, this);
+      wire = network.dial(gate, remote, this);
     }
 
     @Override

@@ -31,10 +31,11 @@ final class SimConnection {
   SimConnection(
       SimNetwork network,
       long id,
-      Host from,
+      NodeGate process,
       Host to,
       SimAddress acceptorAddress,
       Endpoint dialler) {
+    Host from = process.host();
     this.network = network;
     this.id = id;
     this.diallerHost = from;
@@ -43,7 +44,7 @@ final class SimConnection {
     this.acceptorAddress = acceptorAddress;
     this.towardsAcceptor = new TcpFlow(network, this, network.link(from.name, to.name), to, true);
     this.towardsDialler = new TcpFlow(network, this, network.link(to.name, from.name), from, false);
-    this.dialler = new End(from.gate, dialler);
+    this.dialler = new End(process, dialler);
   }
 
   private static int ephemeralPort(long id) {
@@ -102,19 +103,19 @@ final class SimConnection {
   /** Handles the last handshake message at the acceptor. */
   void accept() {
     opening = false;
-    SimServer server = acceptorHost.server(acceptorAddress.port());
-    if (server == null) {
+    Host.Listening socket = acceptorHost.server(acceptorAddress.port());
+    if (socket == null) {
       replyWithReset(true);
       return;
     }
     // The kernel accepts now; the node sees the connection when it next runs.
     var late = new LateEndpoint();
-    acceptor = new End(acceptorHost.gate, late);
+    acceptor = new End(socket.process(), late);
     acceptor
         .gate()
         .enter(
             () -> {
-              late.endpoint = server.accept(this);
+              late.endpoint = socket.server().accept(this);
               if (acceptor != null) {
                 acceptor = new End(acceptor.gate(), late.endpoint);
               }
@@ -177,15 +178,15 @@ final class SimConnection {
     }
   }
 
-  /** Drops the ends on a host: silently for a machine crash, with a reset for a killed process. */
-  void hostTerminated(Host host, boolean silently) {
-    if (diallerHost == host && dialler != null) {
+  /** Drops the ends of a process: silently for a machine crash, with a reset if it was killed. */
+  void processTerminated(NodeGate process, boolean silently) {
+    if (dialler != null && dialler.gate().equals(process)) {
       forget(false);
       if (!silently) {
         towardsAcceptor.sendReset();
       }
     }
-    if (acceptorHost == host && acceptor != null) {
+    if (acceptor != null && acceptor.gate().equals(process)) {
       forget(true);
       if (!silently) {
         towardsDialler.sendReset();

@@ -31,11 +31,10 @@ class SimChannelTest {
     Channel channel = new SimChannel(network);
     channel.config().setConnectTimeoutMillis(2000);
 
-    wires
-        .loop("a")
+    loop(wires, "a")
         .execute(
             () -> {
-              var unused = wires.loop("a").register(channel);
+              var unused = loop(wires, "a").register(channel);
               channel
                   .connect(new SimAddress("b", 1))
                   .addListener(
@@ -56,11 +55,10 @@ class SimChannelTest {
     Channel channel = new SimChannel(network);
     channel.pipeline().addLast(new IdleStateHandler(0, 1, 0, TimeUnit.HOURS), new IdleLog());
 
-    patient
-        .loop("a")
+    loop(patient, "a")
         .execute(
             () -> {
-              var unused = patient.loop("a").register(channel);
+              var unused = loop(patient, "a").register(channel);
               var unusedToo = channel.connect(new SimAddress("b", 1));
             });
     while (log.size() < 2 && queue.step()) {
@@ -149,5 +147,9 @@ class SimChannelTest {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
       log.add(Long.toString(queue.nowNanos()));
     }
+  }
+
+  private static SimEventLoop loop(NettyWires wires, String host) {
+    return SimEventLoop.of(wires.network().host(host).newest());
   }
 }

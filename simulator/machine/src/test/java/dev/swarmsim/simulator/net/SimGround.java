@@ -38,13 +38,13 @@ final class SimGround implements Ground {
   @Override
   public Place start(MemberId member) {
     NodeGate gate = wires.start(host(member));
-    SimEventLoop loop = wires.loop(host(member));
+    SimEventLoop loop = SimEventLoop.of(wires.network().host(host(member)).newest());
     SimDisk disk =
         disks.computeIfAbsent(
             member, id -> new SimDisk(Latency.DEFAULT, streams.stream("disk", host(id))));
     return new Place(
         address(member),
-        wires.wiring(host(member)),
+        wires.wiring(loop.gate()),
         disk,
         task -> {
           var unused = loop.schedule(task, disk.syncNanos(), TimeUnit.NANOSECONDS);

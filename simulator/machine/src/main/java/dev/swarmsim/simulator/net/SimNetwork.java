@@ -209,10 +209,6 @@ public final class SimNetwork {
     return host(host).clock;
   }
 
-  NodeGate gate(String host) {
-    return host(host).gate;
-  }
-
   boolean isUp(String host) {
     return host(host).up;
   }
@@ -232,48 +228,44 @@ public final class SimNetwork {
     return links.computeIfAbsent(from, name -> new HashMap<>());
   }
 
-  private Host host(String name) {
+  Host host(String name) {
     Host known = hosts.get(name);
     return known != null
         ? known
         : hosts.computeIfAbsent(name, unused -> new Host(name, new LocalClock(queue)));
   }
 
-  /** Brings a host up with the given executor, and retransmits the data stalled for it. */
-  void start(String name, NodeGate gate) {
-    Host host = host(name);
-    if (host.up && host.gate != null && !host.gate.crashed()) {
-      throw new IllegalStateException("host " + name + " is already up; crash or kill it first");
-    }
-    host.gate = gate;
-    host.up = true;
+  /** Adds a process to its host, which is then up, and retransmits the data stalled for it. */
+  void start(NodeGate process) {
+    process.host().processes.add(process);
+    process.host().up = true;
     for (SimConnection connection : connections.values()) {
       connection.release();
     }
   }
 
-  /**
-   * Terminates a node.
-   *
-   * @param machine true for a machine crash, after which its connections are silent; false for a
-   *     killed process, whose kernel resets them and rejects new ones
-   */
-  void terminate(String name, boolean machine) {
+  /** Kills a process. The kernel resets its connections and rejects new ones. */
+  void kill(NodeGate process) {
+    terminate(process, false);
+  }
+
+  /** Cuts a machine's power. Its connections are silent from now on. */
+  void crash(String name) {
     Host host = host(name);
-    if (host.gate == null) {
-      return;
-    }
-    host.gate.crash();
-    host.up = !machine;
-    host.unlistenAll();
-    for (SimConnection connection : List.copyOf(host.connections)) {
-      connection.hostTerminated(host, machine);
+    host.up = false;
+    List.copyOf(host.processes).forEach(process -> terminate(process, true));
+  }
+
+  private static void terminate(NodeGate process, boolean silently) {
+    process.host().terminate(process);
+    for (SimConnection connection : List.copyOf(process.host().connections)) {
+      connection.processTerminated(process, silently);
     }
   }
 
-  /** Listens on a port. Returns false if it is in use. */
-  boolean listen(SimAddress address, SimServer server) {
-    return host(address.host()).listen(address.port(), server);
+  /** Listens on a port of a process's host. Returns false if it is in use. */
+  boolean listen(NodeGate process, int port, SimServer server) {
+    return process.host().listen(port, process, server);
   }
 
   void unlisten(SimAddress address, SimServer server) {
@@ -284,12 +276,11 @@ public final class SimNetwork {
    * Starts the three-way handshake. A blocked link or a host that is down can stop any of its
    * messages.
    */
-  SimConnection dial(String from, SimAddress to, Endpoint endpoint) {
-    var connection =
-        new SimConnection(this, ++connectionIds, host(from), host(to.host()), to, endpoint);
+  SimConnection dial(NodeGate from, SimAddress to, Endpoint endpoint) {
+    var connection = new SimConnection(this, ++connectionIds, from, host(to.host()), to, endpoint);
     connections.put(connection.id(), connection);
     connection.hosts().forEach(host -> host.connections.add(connection));
-    Link there = link(from, to.host());
+    Link there = link(from.host().name, to.host());
     travel(there, () -> onDial(connection, there, to));
     return connection;
   }
