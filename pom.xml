@@ -96,6 +96,11 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-scenario</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -111,12 +116,37 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-container</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-docker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-world</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-runner-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-lessons</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

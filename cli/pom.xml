@@ -27,7 +27,11 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-runner</artifactId>
+      <artifactId>swarmsim-lessons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-operations</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>

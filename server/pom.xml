@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-runner</artifactId>
+      <artifactId>swarmsim-lessons</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

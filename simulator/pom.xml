@@ -16,12 +16,18 @@
   <description>A world on virtual time for managers and workers, and everything that runs in it.</description>
 
   <modules>
+    <module>base</module>
     <module>scenario</module>
     <module>machine</module>
     <module>engine</module>
+    <module>container</module>
     <module>docker</module>
     <module>world</module>
     <module>runner</module>
+    <module>report</module>
+    <module>operations</module>
+    <module>lessons</module>
+    <module>all</module>
   </modules>
 
   <build>
@@ -40,8 +46,8 @@
             <configuration>
               <rules>
                 <evaluateBeanshell>
-                  <condition>"${session.projects}".contains("swarmsim-scenario")</condition>
-                  <message>simulator is the parent of five modules and has no code: name one of them, as in -pl simulator/runner -am</message>
+                  <condition>"${session.projects}".contains("swarmsim-base")</condition>
+                  <message>simulator is the parent of other modules and has no code: name one of them, as in -pl simulator/runner -am</message>
                 </evaluateBeanshell>
               </rules>
             </configuration>

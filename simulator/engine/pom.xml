@@ -12,7 +12,7 @@
 
   <artifactId>swarmsim-engine</artifactId>
   <name>swarmsim-engine</name>
-  <description>What a Docker Engine answers, its JSON and its templates.</description>
+  <description>What a Docker daemon does with a request; images, registries and imported swarms.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.engine</swarmsim.module.name>
@@ -28,16 +28,8 @@
       <artifactId>swarmsim-scheduler</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
       <groupId>at.favre.lib</groupId>
       <artifactId>bcrypt</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -10,14 +10,12 @@
     <version>0.1.0</version>
   </parent>
 
-  <artifactId>swarmsim-runner</artifactId>
-  <name>swarmsim-runner</name>
-  <description>Runs of scenarios to their verdict: campaigns, shrinking, replay, reasons, pictures.</description>
+  <artifactId>swarmsim-runner-core</artifactId>
+  <name>swarmsim-runner-core</name>
+  <description>A run and its verdict; campaigns, shrinking, replay and explanations.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.runner</swarmsim.module.name>
-    <swarmsim.former.name>simulator</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
   </properties>
 
   <dependencies>

@@ -12,13 +12,17 @@
 
   <artifactId>swarmsim-scenario</artifactId>
   <name>swarmsim-scenario</name>
-  <description>The scenario language: reading, writing, conditions, durations, virtual time.</description>
+  <description>The scenario language: reading, writing, conditions and the table of faults.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.scenario</swarmsim.module.name>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-base</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-raft</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>swarmsim-world</artifactId>
   <name>swarmsim-world</name>
-  <description>Machines, networks, disks, clocks, containers, faults and checks on virtual time.</description>
+  <description>Machines, networks, disks, clocks, faults and checks on virtual time.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.world</swarmsim.module.name>
@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-engine</artifactId>
+      <artifactId>swarmsim-container</artifactId>
     </dependency>
   </dependencies>
 </project>

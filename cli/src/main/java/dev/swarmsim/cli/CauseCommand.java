@@ -5,7 +5,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSearch;
 import dev.swarmsim.simulator.cause.ReseededRun;
-import dev.swarmsim.simulator.picture.TimelineRecorder;
+import dev.swarmsim.simulator.report.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.StoryLine;

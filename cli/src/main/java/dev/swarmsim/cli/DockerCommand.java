@@ -1,8 +1,8 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.simulator.docker.StackVariables;
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.ActionEntry;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
-import dev.swarmsim.simulator.picture.Report;
-import dev.swarmsim.simulator.picture.ReportPage;
-import dev.swarmsim.simulator.picture.RunTimeline;
+import dev.swarmsim.simulator.report.Report;
+import dev.swarmsim.simulator.report.ReportPage;
+import dev.swarmsim.simulator.report.RunTimeline;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli;
 
-import dev.swarmsim.simulator.scenario.text.Suggestions;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.report.ColumnLog;
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.picture.TimelineRecorder;
+import dev.swarmsim.simulator.report.TimelineRecorder;
 import dev.swarmsim.simulator.run.ClientLog;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;

@@ -2,7 +2,7 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.check.Violation;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -2,8 +2,8 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.InertText;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.browser.Browser;
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

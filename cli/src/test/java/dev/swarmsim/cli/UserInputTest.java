@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.LineFeedWriter;
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -27,12 +27,17 @@ final class ChangedBuild {
       List.of(
           "raft",
           "scheduler",
+          "simulator/base",
           "simulator/scenario",
           "simulator/engine",
+          "simulator/container",
           "simulator/docker",
           "simulator/machine",
           "simulator/world",
           "simulator/runner",
+          "simulator/report",
+          "simulator/operations",
+          "simulator/lessons",
           "server",
           "cli");
 

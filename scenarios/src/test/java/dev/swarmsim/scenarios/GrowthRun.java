@@ -1,7 +1,7 @@
 package dev.swarmsim.scenarios;
 
 import com.sun.management.ThreadMXBean;
-import dev.swarmsim.simulator.picture.TimelineRecorder;
+import dev.swarmsim.simulator.report.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;

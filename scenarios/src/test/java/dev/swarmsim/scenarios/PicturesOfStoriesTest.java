@@ -3,9 +3,9 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.picture.Report;
-import dev.swarmsim.simulator.picture.ReportPage;
-import dev.swarmsim.simulator.picture.TimelineRecorder;
+import dev.swarmsim.simulator.report.Report;
+import dev.swarmsim.simulator.report.ReportPage;
+import dev.swarmsim.simulator.report.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;

@@ -2,11 +2,11 @@ package dev.swarmsim.server;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Passwords;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.Map;
 import java.util.Optional;
 

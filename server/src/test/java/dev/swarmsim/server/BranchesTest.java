@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionFile;
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.text.json.Json;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

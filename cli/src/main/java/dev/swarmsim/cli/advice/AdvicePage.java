@@ -3,8 +3,8 @@ package dev.swarmsim.cli.advice;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.picture.StageAssets;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.report.DiagramAssets;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ public final class AdvicePage {
     """
         .formatted(
             Markup.text(advice.title()),
-            StageAssets.style() + resource("advice.css"),
+            DiagramAssets.style() + resource("advice.css"),
             Markup.style(advice.tone()),
             Markup.text(advice.verdict()),
             Markup.each(advice.blocks(), AdvicePage::block),
@@ -66,8 +66,8 @@ public final class AdvicePage {
     """
         .formatted(
             TimeUnit.NANOSECONDS.toMicros(startNanos.getAsLong()),
-            RedactedStage.record(run),
-            StageAssets.script(resource("advice.js")));
+            RedactedDiagram.record(run),
+            DiagramAssets.script(resource("advice.js")));
   }
 
   private static String block(Block block) {

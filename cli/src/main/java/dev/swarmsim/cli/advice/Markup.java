@@ -2,7 +2,7 @@ package dev.swarmsim.cli.advice;
 
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.picture.Html;
+import dev.swarmsim.simulator.report.Html;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package dev.swarmsim.cli.lesson;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.lesson.play.Evidence;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;

@@ -2,8 +2,8 @@ package dev.swarmsim.cli.remote;
 
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.JsonTree;
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

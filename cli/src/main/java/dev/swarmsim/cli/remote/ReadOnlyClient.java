@@ -2,7 +2,7 @@ package dev.swarmsim.cli.remote;
 
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.source.EngineQueries;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CodecException;

@@ -2,12 +2,12 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.function.Consumer;
 
 /**

@@ -5,7 +5,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.text;
 
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.TextException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.Typing;
 import dev.swarmsim.simulator.json.ContainerSettings;
-import dev.swarmsim.simulator.json.JsonView;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.builder.ImageBuild;
 import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.ImageProgress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.SortedMap;

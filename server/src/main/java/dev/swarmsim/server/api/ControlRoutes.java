@@ -5,10 +5,10 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.server.page.StageFeed;
+import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * world for each of them.
  *
  * <ul>
- *   <li>{@code GET /stage}: see {@link StageFeed}
+ *   <li>{@code GET /stage}: see {@link DiagramFeed}
  *   <li>{@code GET /branches}, {@code POST /branches?at=45s}, {@code DELETE /branches?branch=2}
  *   <li>{@code /lesson}: see {@link LessonSessions}
  *   <li>other reads: see {@link ControlViews}; other writes: see {@link SimulationControlApi}
@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ControlRoutes implements HttpHandler {
   private final Branches branches;
   private final String command;
-  private final StageFeed feed;
+  private final DiagramFeed feed;
   private final Map<Integer, ControlViews> views = new ConcurrentHashMap<>();
 
   /**
@@ -37,7 +37,7 @@ public final class ControlRoutes implements HttpHandler {
   public ControlRoutes(SessionWorld world, String command) {
     this.branches = world.branches();
     this.command = command;
-    this.feed = new StageFeed(branches, command);
+    this.feed = new DiagramFeed(branches, command);
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class ControlRoutes implements HttpHandler {
       case "GET /stage" -> feed.respond(branch.world(), request);
       case "GET /branches" ->
           CompletableFuture.completedFuture(
-              json(branches.all().stream().map(StageFeed::json).toList()));
+              json(branches.all().stream().map(DiagramFeed::json).toList()));
       case "POST /branches" -> {
         String at =
             request
@@ -71,7 +71,7 @@ public final class ControlRoutes implements HttpHandler {
                     () -> new IllegalArgumentException("\"at\" is required, as in at=45s"));
         yield branches
             .fork(branch, SimulationControlApi.duration(at))
-            .thenApply(created -> json(StageFeed.json(created)));
+            .thenApply(created -> json(DiagramFeed.json(created)));
       }
       case "DELETE /branches" -> {
         branches.remove(branch.id());

@@ -7,7 +7,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.archive.ArchiveException;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
-import dev.swarmsim.simulator.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

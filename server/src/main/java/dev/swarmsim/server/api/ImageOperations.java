@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.dockerd.ImageBackend;
 import dev.swarmsim.simulator.dockerd.ImageFilter;
 import dev.swarmsim.simulator.engine.EngineImages;
 import dev.swarmsim.simulator.json.ImageJson;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

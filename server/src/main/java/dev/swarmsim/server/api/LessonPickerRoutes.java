@@ -4,14 +4,14 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.lesson.LessonSessions;
-import dev.swarmsim.server.page.StageFeed;
+import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -77,6 +77,6 @@ final class LessonPickerRoutes implements HttpHandler {
             (live, control) -> new SimulationControlApi(live, lesson.scenario().cluster(), reader),
             world -> LessonSessions.begin(world, lesson));
     previous = OptionalInt.of(branch.id());
-    return HttpResponse.json(200, Json.compact(StageFeed.json(branch)));
+    return HttpResponse.json(200, Json.compact(DiagramFeed.json(branch)));
   }
 }

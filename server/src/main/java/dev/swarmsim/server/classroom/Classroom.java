@@ -1,6 +1,6 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -6,8 +6,8 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.TextException;
 import java.util.List;
 import java.util.Optional;
 

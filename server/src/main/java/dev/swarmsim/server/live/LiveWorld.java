@@ -3,7 +3,7 @@ package dev.swarmsim.server.live;
 import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
 import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.picture.StageRecorder;
+import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class LiveWorld implements AutoCloseable {
   private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
   private final ViolationLog violations = new ViolationLog();
   private final LiveLog log;
-  private final StageRecorder recorder;
+  private final DiagramRecorder recorder;
   private final KubernetesRecorder kubernetes;
   private final List<Waiter> waiters = new ArrayList<>();
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
@@ -70,7 +70,7 @@ public final class LiveWorld implements AutoCloseable {
     this.speedBeforePause = speed > 0 ? speed : 1;
     this.log = new LiveLog(stage.beganNanos());
     stage.watchedBy(log);
-    this.recorder = new StageRecorder(stage.beganNanos());
+    this.recorder = new DiagramRecorder(stage.beganNanos());
     stage.watchedBy(recorder);
     this.kubernetes = KubernetesRecorder.attach(stage);
     stage.breaches().listen(violations::add);
@@ -134,7 +134,7 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /** Returns the recording that the page draws. Use it on the world's thread. */
-  public StageRecorder recorder() {
+  public DiagramRecorder recorder() {
     return recorder;
   }
 

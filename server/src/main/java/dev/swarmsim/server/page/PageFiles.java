@@ -1,7 +1,7 @@
 package dev.swarmsim.server.page;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.picture.StageAssets;
+import dev.swarmsim.simulator.report.DiagramAssets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ public final class PageFiles {
     String type = path.endsWith(".js") ? "text/javascript" : "text/css";
     return (file.group(1) == null
             ? resource(owner, file.group(2))
-            : StageAssets.file(file.group(2)))
+            : DiagramAssets.file(file.group(2)))
         .map(text -> response(type, text));
   }
 

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /**

@@ -2,8 +2,6 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.record.Track;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
@@ -11,6 +9,8 @@ import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.world.Trace;
 import java.io.Closeable;
 import java.io.FileOutputStream;

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.docker.swarm.SwarmCommands;
 import dev.swarmsim.simulator.docker.system.SystemCommands;
 import dev.swarmsim.simulator.docker.volume.VolumeCommands;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.phrase.Phrase;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.scenario.text.GoDuration;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.regex.Pattern;
 
 /** String quoting and key order of Go's yaml.v3 encoder. */

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

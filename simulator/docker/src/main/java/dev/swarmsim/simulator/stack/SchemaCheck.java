@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.stack;
 
-import dev.swarmsim.simulator.scenario.text.GoDuration;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

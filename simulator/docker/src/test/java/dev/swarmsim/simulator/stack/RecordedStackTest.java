@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.stack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.simulator.json.Json;
 import dev.swarmsim.simulator.json.NetworkJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.SignalNames;
 import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.archive.Tar;
 import dev.swarmsim.simulator.image.BaseDirectories;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.Layer;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.builder;
 
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.text.TextException;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

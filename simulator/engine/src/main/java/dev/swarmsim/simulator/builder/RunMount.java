@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.builder;
 
 import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

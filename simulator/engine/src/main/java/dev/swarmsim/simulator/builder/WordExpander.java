@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.builder;
 
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 

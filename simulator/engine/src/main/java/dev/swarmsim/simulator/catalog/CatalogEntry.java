@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.catalog;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.json.ImageDocuments;
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.dockerd;
 
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.json.JsonException;
 import dev.swarmsim.simulator.json.Rfc3339;
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
+import dev.swarmsim.simulator.text.json.JsonException;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.math.BigDecimal;
 import java.util.Optional;

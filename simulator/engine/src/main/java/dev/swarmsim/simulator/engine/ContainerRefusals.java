@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 
 /** dockerd's errors for containers, execs, volumes and images. */
 public final class ContainerRefusals {

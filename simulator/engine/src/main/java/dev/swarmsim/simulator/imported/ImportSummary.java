@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

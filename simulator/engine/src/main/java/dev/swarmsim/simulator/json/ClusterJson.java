@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ClusterSpec;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

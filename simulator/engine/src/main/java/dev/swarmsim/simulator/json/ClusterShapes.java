@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.json;
 import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /** JSON mapping of the swarm spec. */

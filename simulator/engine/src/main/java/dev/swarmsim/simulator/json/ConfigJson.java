@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigSpec;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.Map;
 
 /** Converts configs to and from JSON. */

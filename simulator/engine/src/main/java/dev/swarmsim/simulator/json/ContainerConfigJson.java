@@ -4,6 +4,8 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -5,6 +5,8 @@ import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,8 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.Set;
 import java.util.TreeSet;
 

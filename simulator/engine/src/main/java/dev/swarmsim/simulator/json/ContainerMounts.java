@@ -4,6 +4,8 @@ import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.VolumeInfo;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -7,6 +7,8 @@ import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.IpLiterals;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,6 +12,8 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /** JSON mapping of a service's container spec. */

@@ -5,6 +5,7 @@ import static dev.swarmsim.simulator.json.ScalarParts.field;
 import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.GenericResource;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

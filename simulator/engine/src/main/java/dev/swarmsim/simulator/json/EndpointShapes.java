@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.VirtualIp;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /** JSON mapping of service endpoints and ports. */

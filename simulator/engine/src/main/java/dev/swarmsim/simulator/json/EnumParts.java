@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.json;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
 

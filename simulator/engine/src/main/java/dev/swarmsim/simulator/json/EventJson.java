@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.simulator.engine.EngineEvent;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Map;
 

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.json;
 
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonView;
+
 /** Parses the requests that create and start an exec. */
 public final class ExecJson {
   private static final GoType CREATE =

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.json;
 
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

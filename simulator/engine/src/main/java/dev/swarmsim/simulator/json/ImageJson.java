@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.Layer;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Map;

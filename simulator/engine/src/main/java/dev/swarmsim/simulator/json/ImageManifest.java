@@ -2,6 +2,9 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.engine.PluginInfo;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

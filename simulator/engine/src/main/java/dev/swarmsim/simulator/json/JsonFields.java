@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.json;
 
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import com.google.protobuf.Message;
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 
 /** JSON mapping of mounts. */

@@ -5,6 +5,8 @@ import dev.swarmsim.scheduler.model.IpamOptions;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.engine.NetworkRequest;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

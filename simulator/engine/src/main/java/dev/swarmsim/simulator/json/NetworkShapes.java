@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.IpamOptions;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /** JSON mapping of networks embedded in tasks, which differs from that of {@code GET /networks}. */

@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

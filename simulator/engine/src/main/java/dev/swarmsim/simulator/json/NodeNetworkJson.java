@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.engine.NetworkInfo;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.simulator.engine.PluginInfo;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 

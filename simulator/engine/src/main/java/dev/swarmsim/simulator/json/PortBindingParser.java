@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.engine.IpLiterals;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

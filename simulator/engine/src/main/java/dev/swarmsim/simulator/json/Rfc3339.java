@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.json;
 
+import dev.swarmsim.simulator.text.json.JsonException;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.time.Duration;
 import java.time.OffsetDateTime;

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.SecretSpec;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.Map;
 
 /** Converts secrets to and from JSON. */

@@ -7,6 +7,9 @@ import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /** Converts services to and from JSON. */

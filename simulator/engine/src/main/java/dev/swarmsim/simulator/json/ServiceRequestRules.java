@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Privileges;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

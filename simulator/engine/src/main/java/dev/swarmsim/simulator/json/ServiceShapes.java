@@ -8,6 +8,8 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.json;
 
 import com.google.protobuf.Message;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 

@@ -6,6 +6,8 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Locale;
 import java.util.Map;
 

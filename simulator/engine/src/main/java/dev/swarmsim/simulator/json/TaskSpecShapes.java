@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.json.Shape.Part;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

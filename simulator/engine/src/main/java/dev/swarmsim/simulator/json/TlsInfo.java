@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.json;
 import dev.swarmsim.scheduler.JoinToken;
 import dev.swarmsim.scheduler.RootCertificate;
 import dev.swarmsim.scheduler.model.Cluster;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.simulator.engine.VolumeInfo;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /** Volumes in the JSON of the Engine API. */

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.engine.ImageProgress;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.Layer;
 import dev.swarmsim.simulator.json.ImageManifest;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

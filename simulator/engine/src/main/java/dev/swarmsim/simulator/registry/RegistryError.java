@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.registry;
 
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.registry;
 
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -11,6 +11,7 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -1,8 +1,5 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -10,6 +7,9 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;

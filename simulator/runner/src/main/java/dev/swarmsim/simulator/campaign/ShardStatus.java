@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.json.Json;
-import dev.swarmsim.simulator.json.JsonException;
-import dev.swarmsim.simulator.json.JsonObject;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.TextException;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.TextException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.draw.Draw;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -50,7 +50,7 @@ public final class RunRecorder {
    * @param options the options of that run
    */
   public RunRecorder(Scenario scenario, RunOptions options, TraceLevel level) {
-    this.scenario = Draw.concrete(scenario, options.seed().orElse(scenario.seed()));
+    this.scenario = ScenarioGenerator.concrete(scenario, options.seed().orElse(scenario.seed()));
     this.options = options;
     this.level = level;
     this.trace = level.newBuffer();

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

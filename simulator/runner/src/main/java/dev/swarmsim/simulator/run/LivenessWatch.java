@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.Workspace;
-import dev.swarmsim.simulator.draw.Draw;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Action;
@@ -61,7 +61,7 @@ public final class ScenarioRunner {
   private boolean broken;
 
   private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> log) {
-    this.scenario = Draw.concrete(given, options.seed().orElse(given.seed()));
+    this.scenario = ScenarioGenerator.concrete(given, options.seed().orElse(given.seed()));
     this.seed = scenario.seed();
     this.services = new ServiceNames(scenario.cluster());
     this.budget = new EventBudget(scenario.limits());

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;

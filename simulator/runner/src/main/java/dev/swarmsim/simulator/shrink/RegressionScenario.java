@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.draw.Draw;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -29,7 +29,7 @@ public final class ResolvedScenarios {
    *     inlined files
    */
   public static List<Scenario> of(Scenario scenario, WorldTrial.Runs runs, RunOptions options) {
-    Scenario drawn = Draw.concrete(scenario, scenario.seed());
+    Scenario drawn = ScenarioGenerator.concrete(scenario, scenario.seed());
     Scenario holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
     var seen = new Seen();
     try {

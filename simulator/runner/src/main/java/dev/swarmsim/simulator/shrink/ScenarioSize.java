@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.why;
 
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

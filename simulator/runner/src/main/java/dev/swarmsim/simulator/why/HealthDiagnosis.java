@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.why;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

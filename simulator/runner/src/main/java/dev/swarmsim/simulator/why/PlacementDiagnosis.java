@@ -11,7 +11,7 @@ import dev.swarmsim.scheduler.placement.NodeVerdict;
 import dev.swarmsim.scheduler.placement.PlacementExplainer;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.scenario.text.ByteSizes;
+import dev.swarmsim.simulator.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.why;
 
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Collection;
 import java.util.stream.Collectors;
 

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.util.Optional;
 
 /** Names the setting that prevents or delays the replacement of a task. */

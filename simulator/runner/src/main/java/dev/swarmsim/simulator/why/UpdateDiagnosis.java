@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.why;
 
 import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.UpdateConfig;
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
 import dev.swarmsim.simulator.why.ObservedUpdate.TaskFailure;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.draw.Draw;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
@@ -42,7 +42,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   public List<String> apply(Long seed, Long patienceNanos) {
     ExecutorService pool = Executors.newFixedThreadPool(JOBS);
     long began = ProcessorTime.nanos();
-    ShrinkResult shrunk = shrunk(Draw.concrete(scenario, seed), patienceNanos, pool);
+    ShrinkResult shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), patienceNanos, pool);
     double seconds = (ProcessorTime.nanos() - began) / NANOS;
     pool.shutdownNow();
     String row =

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

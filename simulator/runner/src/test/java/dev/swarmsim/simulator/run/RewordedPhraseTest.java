@@ -21,8 +21,8 @@ class RewordedPhraseTest {
     String constant = phrase + "(\"";
     var change =
         new SourceBug(
-            "simulator/scenario",
-            "dev.swarmsim.simulator.phrase.Phrase",
+            "simulator/base",
+            "dev.swarmsim.simulator.wording.Phrase",
             constant + text,
             constant + reworded + "\", \"" + text);
 

@@ -5,11 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.check.Violation;
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
@@ -155,27 +150,5 @@ final class UncheckedExpectationTest {
 
     assertTrue(
         lines.toString().contains("sleep 3 failed: the output does not contain"), lines.toString());
-  }
-
-  @Test
-  void aCheckThatBreaksWhileTheLearnerReadsIsAProblem() throws ScenarioException {
-    Lesson lesson =
-        LessonReader.read(
-            "x",
-            "{lesson: 1, name: x, title: X, cluster: {managers: 1}, steps: [{title: A}]}",
-            ScenarioRunner.reader());
-    var planting =
-        new LessonRehearsal.Listener() {
-          @Override
-          public void decided(LessonPlay play) {
-            play.stage().breaches().add(new Violation("planted", 0, "late"));
-          }
-        };
-
-    var problems =
-        new LessonRehearsal(lesson, lesson.scenario().seed(), () -> false)
-            .play(List.of(0), TimeUnit.SECONDS.toNanos(30), planting);
-
-    assertTrue(problems.toString().contains("the check planted failed"), problems.toString());
   }
 }

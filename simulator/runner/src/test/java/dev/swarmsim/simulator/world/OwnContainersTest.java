@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
-import dev.swarmsim.simulator.json.Json;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.ByteSizes;
+import dev.swarmsim.simulator.text.ByteSizes;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;

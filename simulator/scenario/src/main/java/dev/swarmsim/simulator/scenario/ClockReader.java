@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.TextException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

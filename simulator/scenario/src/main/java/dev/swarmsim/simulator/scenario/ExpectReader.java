@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.TextException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

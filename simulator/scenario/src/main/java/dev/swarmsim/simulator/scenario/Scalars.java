@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.ByteSizes;
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.ByteSizes;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.TextException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

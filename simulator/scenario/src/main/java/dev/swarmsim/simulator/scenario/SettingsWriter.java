@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.scenario.text.ByteSizes;
+import dev.swarmsim.simulator.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

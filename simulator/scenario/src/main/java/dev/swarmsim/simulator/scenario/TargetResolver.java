@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.TextException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 
 /** Thrown if a target currently matches no node; the message gives the reason. No stack trace. */
 public final class UnresolvedTargetException extends RuntimeException {

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.text.ByteSizes;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.ByteSizes;
+import dev.swarmsim.simulator.text.Durations;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

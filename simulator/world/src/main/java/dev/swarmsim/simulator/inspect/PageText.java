@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.inspect;
 
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.VirtualTimes;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

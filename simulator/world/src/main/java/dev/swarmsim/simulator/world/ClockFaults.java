@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.text.ByteSizes;
+import dev.swarmsim.simulator.text.ByteSizes;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.node.DaemonProcess;
 import dev.swarmsim.simulator.world.node.Machine;

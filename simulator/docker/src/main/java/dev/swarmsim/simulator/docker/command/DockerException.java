@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 
 /** Failure of a docker command, with its message and exit code, and without a stack trace. */
 public final class DockerException extends RuntimeException {

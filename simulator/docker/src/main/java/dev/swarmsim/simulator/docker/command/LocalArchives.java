@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.archive.ArchiveBudget;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.archive.Tar;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.docker.command.LocalArchives;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.command.UserFiles;
 import dev.swarmsim.simulator.dockerd.ContainerArchives;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.docker.flag.ContainerValues;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

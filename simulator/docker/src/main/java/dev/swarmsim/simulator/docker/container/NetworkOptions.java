@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.flag.EndpointOptions;
 import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.json.ImageDocuments;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

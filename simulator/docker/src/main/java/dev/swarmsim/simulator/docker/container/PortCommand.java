@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.Ports;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

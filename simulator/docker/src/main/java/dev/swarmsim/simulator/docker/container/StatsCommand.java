@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.dockerd.ContainerFilter;
 import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.EndpointOptions;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.docker.flag.ListOptions;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.dockerd.NetworkFilter;
 import dev.swarmsim.simulator.engine.NetworkInfo;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.time.Instant;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.dockerd.NodeCertificates;
 import dev.swarmsim.simulator.dockerd.NodeFilter;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.dockerd.PayloadFilter;
 import dev.swarmsim.simulator.json.HumanDuration;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

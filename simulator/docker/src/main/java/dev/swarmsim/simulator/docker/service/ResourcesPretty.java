@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.math.BigDecimal;
 import java.util.Map;
 

@@ -7,7 +7,7 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.json.ServiceJson;
-import dev.swarmsim.simulator.scenario.text.GoDuration;
+import dev.swarmsim.simulator.text.GoDuration;
 import java.util.Map;
 import java.util.TreeMap;
 

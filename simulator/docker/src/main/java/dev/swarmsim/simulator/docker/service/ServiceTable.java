@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.docker.output.Ports;
 import dev.swarmsim.simulator.dockerd.ServiceBackend;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.scenario.text.NaturalOrder;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.ClusterSpec.ExternalCa;
-import dev.swarmsim.simulator.phrase.Phrase;
+import dev.swarmsim.simulator.wording.Phrase;
 import picocli.CommandLine.ITypeConverter;
 
 /** Parses {@code protocol=cfssl,url=https://ca.example.com,KEY=VALUE}. */

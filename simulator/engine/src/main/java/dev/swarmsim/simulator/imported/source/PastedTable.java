@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.imported.source;
 
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.JsonTree;
-import dev.swarmsim.simulator.json.JsonObject;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;

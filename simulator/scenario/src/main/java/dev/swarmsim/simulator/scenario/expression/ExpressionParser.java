@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.scenario.expression;
 
 import dev.swarmsim.simulator.scenario.expression.Expression.Junction;
 import dev.swarmsim.simulator.scenario.expression.Expression.Relation;
-import dev.swarmsim.simulator.scenario.text.Durations;
-import dev.swarmsim.simulator.scenario.text.Suggestions;
-import dev.swarmsim.simulator.scenario.text.TextException;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.text.TextException;
 import java.util.ArrayList;
 import java.util.List;
 

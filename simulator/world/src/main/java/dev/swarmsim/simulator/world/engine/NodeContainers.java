@@ -28,7 +28,7 @@ import dev.swarmsim.simulator.host.Terminal;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
 import dev.swarmsim.simulator.json.ContainerSettings;
-import dev.swarmsim.simulator.json.JsonView;
+import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

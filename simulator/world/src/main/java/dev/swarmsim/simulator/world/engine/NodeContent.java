@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.scenario.text.Durations;
+import dev.swarmsim.simulator.text.Durations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

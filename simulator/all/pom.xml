@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.swarmsim</groupId>
+    <artifactId>swarmsim-simulator</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>swarmsim-runner</artifactId>
+  <name>swarmsim-runner</name>
+  <description>The whole simulator as one dependency. It has no classes of its own.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.all</swarmsim.module.name>
+    <swarmsim.former.name>simulator</swarmsim.former.name>
+    <swarmsim.former.phase>install</swarmsim.former.phase>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-lessons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-operations</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,5 @@
+/**
+ * Text utilities: durations, sizes, natural sort order and spelling suggestions. The classes are
+ * independent of YAML and of the scenario model.
+ */
+package dev.swarmsim.simulator.text;

@@ -1,0 +1,81 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.container.shell.NetworkAccess;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.ScriptCommands;
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.wording.Phrase;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Decides what a standalone container does with a command that the shell cannot run.
+ *
+ * <p>An unknown program may be a server, so its container keeps running. A command that consists
+ * only of short-lived utilities fails as under {@code docker exec}, because its user waits for the
+ * exit. Both cases produce a warning, unless the scenario defines the container's exits.
+ */
+final class UnsupportedCommands {
+  private static final Pattern UTILITY =
+      Pattern.compile(
+          "(/usr)?(/s?bin/)?(apk|apt|apt-get|awk|base64|basename|chmod|chown|cp|curl|cut|df|diff"
+              + "|dig|dirname|du|find|free|getent|grep|groups|gzip|head|id|ifconfig|ip|ln|md5sum"
+              + "|mktemp|mount|mv|netstat|nproc|nslookup|printf|ps|readlink|rmdir|sed|seq|sha256sum"
+              + "|sort|stat|tar|tr|tty|uname|uniq|uptime|wc|wget|which|whoami)");
+
+  /** Implemented commands whose arguments can name any program, or make them run forever. */
+  private static final Pattern LAUNCHER =
+      Pattern.compile("(.*/)?(ash|bash|env|exec|nc|ping|sh|tail)");
+
+  /** Images whose real default command is a shell, which exits immediately without input. */
+  private static final Set<String> BASE_IMAGES = Set.of("alpine", "busybox", "debian", "ubuntu");
+
+  private UnsupportedCommands() {}
+
+  private static boolean applies(Container container, Behaviour behaviour) {
+    return container.isOwn() && behaviour.exits().isEmpty();
+  }
+
+  /** Returns whether unsupported commands fail in a container's main process. */
+  static boolean fail(Container container, Behaviour behaviour) {
+    return applies(container, behaviour)
+        && CommandModel.script(CommandModel.words(container.task().getSpec().getContainer()))
+            .filter(script -> ScriptCommands.of(script).noneMatch(UnsupportedCommands::mayBeServer))
+            .isPresent();
+  }
+
+  private static boolean mayBeServer(List<String> words) {
+    String name = words.getFirst();
+    return LAUNCHER.matcher(name).matches()
+        ? words.size() > 1
+        : !ScriptCommands.isImplemented(name) && !UTILITY.matcher(name).matches();
+  }
+
+  /** Returns the warning for a container that was just created, if it needs one. */
+  static Optional<String> warning(
+      Container container, Behaviour behaviour, ProcessContext context, NetworkAccess network) {
+    ContainerSpec spec = container.task().getSpec().getContainer();
+    if (!applies(container, behaviour) || CommandModel.isInteractive(spec)) {
+      return Optional.empty();
+    }
+    List<String> words = CommandModel.words(spec);
+    if (words.isEmpty()) {
+      return Optional.of(Phrase.DEFAULT_COMMAND.with(spec.getImage()))
+          .filter(text -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
+    }
+    boolean unsupported =
+        CommandModel.of(spec, context)
+            .with(network)
+            .evaluate(Long.MAX_VALUE)
+            .map(Shell::unknown)
+            .orElse(true);
+    Phrase phrase = fail(container, behaviour) ? Phrase.COMMAND_FAILS : Phrase.COMMAND_AS_SERVER;
+    return unsupported ? Optional.of(phrase.with(String.join(" ", words))) : Optional.empty();
+  }
+}

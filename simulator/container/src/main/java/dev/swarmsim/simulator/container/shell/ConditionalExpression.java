@@ -1,0 +1,66 @@
+package dev.swarmsim.simulator.container.shell;
+
+import dev.swarmsim.simulator.wording.Phrase;
+import java.util.List;
+
+/** Evaluates {@code test} and {@code [ … ]}. */
+final class ConditionalExpression {
+  private ConditionalExpression() {}
+
+  /**
+   * Returns whether the expression is true.
+   *
+   * @param files the files of the process
+   * @throws IllegalArgumentException if the expression is unsupported
+   */
+  static boolean holds(List<String> words, FileTree files) {
+    if (words.isEmpty()) {
+      return false;
+    }
+    if (words.size() > 1 && words.size() <= 4 && words.getFirst().equals("!")) {
+      return !holds(words.subList(1, words.size()), files);
+    }
+    return switch (words.size()) {
+      case 1 -> !words.getFirst().isEmpty();
+      case 2 -> one(words.get(0), words.get(1), files);
+      case 3 -> two(words.get(0), words.get(1), words.get(2));
+      default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(words));
+    };
+  }
+
+  private static boolean one(String operator, String operand, FileTree files) {
+    return switch (operator) {
+      case "-n" -> !operand.isEmpty();
+      case "-z" -> operand.isEmpty();
+      case "-e", "-r" -> files.exists(operand);
+      case "-f" -> files.isFile(operand);
+      case "-s" -> files.text(operand).map(text -> !text.isEmpty()).orElse(files.exists(operand));
+      case String test when test.equals("-d") && files.isKnown(operand) ->
+          files.isDirectory(operand);
+      default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(operator));
+    };
+  }
+
+  private static boolean two(String left, String operator, String right) {
+    return switch (operator) {
+      case "=", "==" -> left.equals(right);
+      case "!=" -> !left.equals(right);
+      case "-eq" -> number(left) == number(right);
+      case "-ne" -> number(left) != number(right);
+      case "-lt" -> number(left) < number(right);
+      case "-le" -> number(left) <= number(right);
+      case "-gt" -> number(left) > number(right);
+      case "-ge" -> number(left) >= number(right);
+      default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(operator));
+    };
+  }
+
+  private static long number(String word) {
+    String digits = word.strip();
+    try {
+      return Long.parseLong(digits);
+    } catch (NumberFormatException notANumber) {
+      throw new IllegalArgumentException(Phrase.SHELL_NUMBER.with(digits), notANumber);
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.swarmsim.simulator.container.shell;
+
+import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.tool.NetworkTool;
+import dev.swarmsim.simulator.container.tool.NetworkTools;
+import dev.swarmsim.simulator.container.tool.TextFilter;
+import dev.swarmsim.simulator.container.tool.TextFilters;
+import dev.swarmsim.simulator.container.tool.ToolStep;
+import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
+import dev.swarmsim.simulator.wording.Phrase;
+import java.util.List;
+
+/** Runs network tools and text filters with the shell's time, files and streams. */
+final class ToolCommands {
+  private final Shell shell;
+  private int steps;
+
+  ToolCommands(Shell shell) {
+    this.shell = shell;
+  }
+
+  static boolean has(String name) {
+    return NetworkTools.has(name) || TextFilters.has(name);
+  }
+
+  ControlFlow run(String name, List<String> arguments) {
+    try {
+      return NetworkTools.has(name)
+          ? steps(name, NetworkTools.parse(name, arguments))
+          : filter(name, TextFilters.parse(name, arguments));
+    } catch (UnsupportedArgumentsException unsupported) {
+      return ControlFlow.UNKNOWN;
+    }
+  }
+
+  private ControlFlow filter(String name, TextFilter filter) {
+    if (filter.file().isEmpty()) {
+      return shell.stdin().all(text -> print(filter.function().apply(text)));
+    }
+    String path = filter.file().get();
+    if (!shell.tree().isKnown(path)) {
+      return ControlFlow.UNKNOWN;
+    }
+    return print(
+        filter
+            .function()
+            .apply(
+                shell
+                    .tree()
+                    .text(path)
+                    .orElseThrow(
+                        () ->
+                            new FileAccessException(
+                                "%s: %s: No such file or directory".formatted(name, path)))));
+  }
+
+  private ControlFlow print(TextFilter.Output output) {
+    shell.print(shell.counted(output.text()));
+    return shell.ended(output.status());
+  }
+
+  private ControlFlow steps(String name, NetworkTool first) {
+    var process = new ToolProcess(name, first);
+    return shell.then(
+        shell.repeat(0, Integer.MAX_VALUE, i -> process.step()),
+        flow -> {
+          if (flow == ControlFlow.INTERRUPTED) {
+            shell.print(process.tool.interrupted());
+          }
+          return flow == ControlFlow.BREAK ? ControlFlow.NEXT : flow;
+        });
+  }
+
+  /** A running network tool. Its last step returns {@code BREAK}. */
+  private final class ToolProcess {
+    private final String name;
+    private NetworkTool tool;
+
+    ToolProcess(String name, NetworkTool tool) {
+      this.name = name;
+      this.tool = tool;
+    }
+
+    ControlFlow step() {
+      if (steps == Shell.MAX_STEPS) {
+        return ControlFlow.SUSPENDED;
+      }
+      return switch (shell.network().step(steps++, shell.nowNanos(), tool)) {
+        case NetworkAccess.Performed(ToolStep step) ->
+            shell.ifNext(shell.sleep(step.waitNanos()), () -> finish(step));
+        case NetworkAccess.Pending pending -> ControlFlow.SUSPENDED;
+        case NetworkAccess.NotSimulated external ->
+            shell.ifNext(
+                shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()), 1),
+                () -> ControlFlow.BREAK);
+      };
+    }
+
+    private ControlFlow finish(ToolStep step) {
+      shell.printError(step.stderr());
+      shell.ended(step.status());
+      try {
+        step.files().forEach((path, text) -> shell.tree().write(FileChange.Kind.WRITE, path, text));
+      } catch (FileAccessException denied) {
+        shell.fail(denied);
+      }
+      shell.print(step.stdout());
+      step.next().ifPresent(next -> tool = next);
+      return step.next().isPresent() ? shell.sleep(step.pauseNanos()) : ControlFlow.BREAK;
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package dev.swarmsim.simulator.lesson;
+
+import dev.swarmsim.simulator.lesson.experiment.CommitTimeExperiment;
+import dev.swarmsim.simulator.lesson.experiment.ElectionTimeoutExperiment;
+import dev.swarmsim.simulator.lesson.experiment.TimeoutRange;
+import dev.swarmsim.simulator.scenario.Distribution;
+import dev.swarmsim.simulator.scenario.DocumentValue;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.expression.Condition;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Suggestions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads the lists under {@code setup}, {@code do} and {@code then}. */
+final class LessonActionReader {
+  private static final List<String> OWN_ACTIONS =
+      List.of("wait", "until", "show", "file", "election-timeouts", "commit-times");
+  private static final List<String> VIEWS =
+      Stream.of(LessonAction.Show.values())
+          .map(view -> view.name().toLowerCase(Locale.ROOT))
+          .toList();
+  private static final int MAX_ACTIONS = 50;
+  private static final int MAX_SERIES = 6;
+  private static final int MAX_TRIALS = 1000;
+  private static final int MAX_MANAGERS = 15;
+
+  private LessonActionReader() {}
+
+  static List<LessonAction> actions(Optional<DocumentValue> list) {
+    return list.stream()
+        .flatMap(items -> items.items("an action", 1, MAX_ACTIONS).stream())
+        .flatMap(item -> action(item).stream())
+        .toList();
+  }
+
+  private static Optional<LessonAction> action(DocumentValue item) {
+    List<String> keys = item.keys();
+    Optional<String> own = keys.stream().filter(OWN_ACTIONS::contains).findFirst();
+    if (keys.isEmpty()
+        || ScenarioCatalogue.actions().stream().anyMatch(action -> keys.contains(action.name()))) {
+      return item.step().map(LessonAction.Run::new);
+    }
+    if (own.isEmpty()) {
+      Optional<String> meant = Suggestions.nearest(keys.getFirst(), OWN_ACTIONS);
+      if (meant.isEmpty()) {
+        return item.step().map(LessonAction.Run::new);
+      }
+      item.reject("unknown action \"" + keys.getFirst() + "\"", meant);
+      return Optional.empty();
+    }
+    return switch (own.get()) {
+      case "wait" -> pause(only(item, "wait"));
+      case "until" -> until(item);
+      case "file" ->
+          only(item, "file").text().map(path -> new LessonAction.PrintFile(item.line(), path));
+      case "show" ->
+          only(item, "show")
+              .oneOf(VIEWS)
+              .map(view -> LessonAction.Show.valueOf(view.toUpperCase(Locale.ROOT)));
+      case "election-timeouts" ->
+          Optional.of(
+              new LessonAction.Measure(
+                  new ElectionTimeoutExperiment(
+                      series(item, own.get(), LessonActionReader::range), trials(item))));
+      default ->
+          Optional.of(
+              new LessonAction.Measure(
+                  new CommitTimeExperiment(
+                      series(item, own.get(), count -> count.integer(1, MAX_MANAGERS)),
+                      trials(item))));
+    };
+  }
+
+  private static DocumentValue only(DocumentValue item, String key) {
+    item.checkKeys(key);
+    return item.get(key).orElseThrow();
+  }
+
+  private static Optional<LessonAction> until(DocumentValue item) {
+    item.checkKeys("until", "takes");
+    Optional<Condition> condition = item.get("until").flatMap(DocumentValue::condition);
+    Distribution takes =
+        item.get("takes")
+            .flatMap(DocumentValue::distribution)
+            .orElse(new Distribution.Uniform(0, LessonAction.MAX_NANOS));
+    if (takes instanceof Distribution.Uniform(long min, long max)) {
+      return condition.map(that -> new LessonAction.Until(item.line(), that, min, max));
+    }
+    item.get("takes").orElseThrow().reject("takes must be a range, as in 15s..25s");
+    return Optional.empty();
+  }
+
+  private static Optional<LessonAction> pause(DocumentValue value) {
+    Optional<Long> nanos = value.duration();
+    if (nanos.orElse(0L) > LessonAction.MAX_NANOS) {
+      value.reject("wait must be at most " + Durations.format(LessonAction.MAX_NANOS));
+    }
+    return nanos.map(LessonAction.Wait::new);
+  }
+
+  private static <T> List<T> series(
+      DocumentValue item, String key, Function<DocumentValue, Optional<T>> reader) {
+    item.checkKeys(key, "trials");
+    return item.get(key).orElseThrow().items("an entry of " + key, 1, MAX_SERIES).stream()
+        .flatMap(value -> reader.apply(value).stream())
+        .toList();
+  }
+
+  private static int trials(DocumentValue item) {
+    return item.get("trials").flatMap(value -> value.integer(1, MAX_TRIALS)).orElse(MAX_TRIALS);
+  }
+
+  private static Optional<TimeoutRange> range(DocumentValue value) {
+    try {
+      return value.distribution().map(TimeoutRange::of);
+    } catch (IllegalArgumentException unusable) {
+      value.reject(unusable.getMessage());
+      return Optional.empty();
+    }
+  }
+}

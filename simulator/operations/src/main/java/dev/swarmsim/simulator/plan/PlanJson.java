@@ -1,0 +1,103 @@
+package dev.swarmsim.simulator.plan;
+
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Prose;
+import dev.swarmsim.simulator.rehearsal.Impact;
+import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+
+/** The JSON fields of a plan. */
+final class PlanJson {
+  private PlanJson() {}
+
+  /** Returns the worst result for each object with the range, and the rollouts of each run. */
+  static Map<String, Object> of(Forecast forecast) {
+    DeploymentPlan plan = forecast.worst();
+    var json =
+        new JsonObject()
+            .put("blocked", forecast.isBlocked())
+            .put("exact", forecast.isExact())
+            .put("runCount", forecast.runs().total())
+            .put("error", plan.error().orElse(null))
+            .put(
+                "errors",
+                forecast.errors().stream()
+                    .map(
+                        same ->
+                            new JsonObject()
+                                .put("error", same.results().getFirst())
+                                .put("inRuns", same.results().size())
+                                .build())
+                    .toList())
+            .put("warnings", plan.warnings())
+            .put(
+                "changes",
+                forecast.changes().stream().map(change -> change(change, forecast)).toList())
+            .put("unchanged", forecast.unchanged())
+            .put("assumptions", Assumptions.ofUnchanged(plan, forecast.unchanged()))
+            .put("keptNetworks", forecast.keptNetworks())
+            .put("notInFile", plan.orphans());
+    if (forecast.runs().total() > 1) {
+      json.put(
+          "runs",
+          forecast.runs().results().stream()
+              .sorted(Forecast.BY_HARM.reversed())
+              .map(run -> run.rollouts().stream().map(rollout -> rollout(rollout).build()).toList())
+              .toList());
+    }
+    return json.build();
+  }
+
+  private static Map<String, Object> change(Runs<ObjectChange> runs, Forecast forecast) {
+    ObjectChange change = Forecast.shown(runs);
+    var json =
+        new JsonObject()
+            .put("kind", change.kind())
+            .put("name", change.name())
+            .put("operation", Prose.word(change.operation()))
+            .put("inRuns", runs.results().size())
+            .put("settings", change.settings().stream().map(PlanJson::setting).toList())
+            .put("assumptions", forecast.assumptions(runs))
+            .put("warnings", forecast.warnings(runs).stream().map(Block.Paragraph::text).toList());
+    runs.having(ObjectChange::rollout).ifPresent(rollouts -> json.put("tasks", rollouts(rollouts)));
+    forecast
+        .withoutNewImage(change)
+        .ifPresent(rollout -> json.put("tasksWithoutImage", rollout(rollout).build()));
+    return json.build();
+  }
+
+  private static Map<String, Object> setting(ObjectChange.Setting setting) {
+    return new JsonObject()
+        .put("name", setting.name())
+        .put("before", setting.before().orElse(null))
+        .put("after", setting.after().orElse(null))
+        .build();
+  }
+
+  private static Map<String, Object> rollouts(Runs<Rollout> runs) {
+    var endings = new JsonObject();
+    runs.grouped(List::of, Rollout::ending)
+        .forEach(
+            same ->
+                endings.put(Prose.word(same.results().getFirst().ending()), same.results().size()));
+    return rollout(runs.worst(Rollout.BY_HARM))
+        .put("endings", endings.build())
+        .put(
+            "range",
+            Impact.ranges(runs.map(Rollout::impact))
+                .put("pending", runs.range(Rollout::pending))
+                .build())
+        .build();
+  }
+
+  private static JsonObject rollout(Rollout rollout) {
+    var json = new JsonObject();
+    rollout.impact().json().forEach(json::put);
+    return json.put("desired", rollout.desired())
+        .put("pending", rollout.pending())
+        .put("ending", Prose.word(rollout.ending()))
+        .put("reason", rollout.reason());
+  }
+}

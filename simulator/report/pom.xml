@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.swarmsim</groupId>
+    <artifactId>swarmsim-simulator</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>swarmsim-report</artifactId>
+  <name>swarmsim-report</name>
+  <description>The recording of a run, and the pages that draw it.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.report</swarmsim.module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-runner-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,141 @@
+package dev.swarmsim.simulator.report;
+
+import dev.swarmsim.simulator.run.StageLook;
+import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.world.DirectedLink;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/** Writes the rows about machines, links and containers: the facts, whatever managers report. */
+final class DiagramMachines {
+  private static final long POLL_NANOS = 1_000_000_000;
+
+  /** Machines and containers polled per virtual second; a larger world is polled less often. */
+  private static final int POLLED_PER_SECOND = 500;
+
+  /** A machine with more containers is not read again for each task that it reports. */
+  private static final int FEW_CONTAINERS = 100;
+
+  private final DiagramRows rows;
+  private final StageLook look;
+  private final Map<String, List<String>> containers = new HashMap<>();
+  private List<DirectedLink> slow = List.of();
+  private WorldChange last = WorldChange.NONE;
+
+  /** Only links of managers are written, so they are written again if the managers change. */
+  private List<String> liveManagers = List.of();
+
+  private long nextPollNanos;
+
+  DiagramMachines(DiagramRows rows, StageLook look) {
+    this.rows = rows;
+    this.look = look;
+    rows.set("names", "", look.names());
+  }
+
+  void changed(WorldChange change) {
+    // A small world is read whole: containers of a stopped daemon end without a change of its
+    // state.
+    boolean few = change.machines().size() <= POLLED_PER_SECOND;
+    for (String name : few ? change.machines().keySet() : change.changedSince(last)) {
+      WorldChange.MachineState state = change.machines().get(name);
+      rows.set(
+          "machine",
+          name,
+          state == WorldChange.MachineState.WITHOUT_ENGINE
+              ? "killed"
+              : DiagramRecorder.word(state));
+      if (state != WorldChange.MachineState.UP) {
+        readContainers(name);
+      }
+    }
+    List<String> live = look.liveManagers();
+    boolean sameManagers = !few && live.equals(liveManagers);
+    if (!sameManagers || !change.cut().equals(last.cut())) {
+      writeLinks("cut", change.cut(), WorldChange.CutLink::new);
+    }
+    if (!sameManagers || !look.slowLinks().equals(slow)) {
+      writeSlowLinks();
+    }
+    liveManagers = live;
+    last = change;
+    pollSoon();
+  }
+
+  /** Called for each log line of a fault, because a delay causes no {@link WorldChange}. */
+  @SuppressWarnings("ReferenceEquality") // The world returns the same list until a link changes.
+  void readSlowLinks() {
+    if (look.slowLinks() != slow) {
+      writeSlowLinks();
+    }
+  }
+
+  private void writeSlowLinks() {
+    slow = look.slowLinks();
+    writeLinks("slow", slow, DirectedLink::new);
+  }
+
+  /** Omits links between workers: the diagram does not draw them, and their number is quadratic. */
+  private <L> void writeLinks(String kind, List<L> links, BiFunction<String, String, L> link) {
+    var targets = new TreeMap<String, List<String>>();
+    if (!links.isEmpty()) {
+      List<String> all = look.names().stream().sorted().toList();
+      List<String> managers = all.stream().filter(look::isManager).toList();
+      for (String from : all) {
+        for (String to : look.isManager(from) ? all : managers) {
+          if (links.contains(link.apply(from, to))) {
+            targets.computeIfAbsent(from, unused -> new ArrayList<>()).add(to);
+          }
+        }
+      }
+    }
+    rows.retain(kind, targets.keySet());
+    targets.forEach((from, to) -> rows.set(kind, from, to));
+  }
+
+  /** Called when a machine has reported the start or end of a task. */
+  void reported(String name) {
+    if (containers.containsKey(name) && containers.get(name).size() <= FEW_CONTAINERS) {
+      readContainers(name);
+    } else {
+      pollSoon();
+    }
+  }
+
+  private void pollSoon() {
+    nextPollNanos = Math.min(nextPollNanos, look.nowNanos() + POLL_NANOS / 5);
+  }
+
+  boolean isPollDue(long timeNanos) {
+    return timeNanos >= nextPollNanos;
+  }
+
+  /** Reads all containers, because without a quorum no commit reports their changes. */
+  void poll() {
+    long size = 0;
+    for (String name : look.names()) {
+      readContainers(name);
+      size += 1 + containers.get(name).size();
+    }
+    nextPollNanos = look.nowNanos() + POLL_NANOS * (1 + size / POLLED_PER_SECOND);
+  }
+
+  private void readContainers(String name) {
+    List<String> now = look.runningTasks(name);
+    List<String> before = Objects.requireNonNullElse(containers.put(name, now), List.of());
+    if (now.equals(before)) {
+      return;
+    }
+    var counts = new TreeMap<String, Integer>();
+    now.forEach(task -> counts.merge(task, 1, Integer::sum));
+    before.stream()
+        .filter(task -> !counts.containsKey(task))
+        .forEach(task -> rows.remove("containers", name + " " + task));
+    counts.forEach((task, count) -> rows.set("containers", name + " " + task, count));
+  }
+}

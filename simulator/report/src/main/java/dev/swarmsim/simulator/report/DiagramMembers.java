@@ -1,0 +1,182 @@
+package dev.swarmsim.simulator.report;
+
+import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.LogView;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.check.MemberStep;
+import dev.swarmsim.simulator.run.StageLook;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/** Writes the rows about Raft members: role, vote, log, election timer and messages. */
+final class DiagramMembers {
+  private static final int LOG_TAIL = 6;
+  private static final int MAX_IN_FLIGHT = 128;
+
+  private record Status(
+      String group,
+      Effect.Role role,
+      long term,
+      Optional<MemberId> vote,
+      Optional<MemberId> leader,
+      Configuration configuration) {}
+
+  private record Written(Status status, LogPosition last, long commit, long deadlineNanos) {}
+
+  private final DiagramRows rows;
+  private final Map<String, Written> written = new TreeMap<>();
+  private final Map<MemberId, String> hosts = new TreeMap<>();
+  private final MessageMatcher<Long> inFlight = new MessageMatcher<>(MAX_IN_FLIGHT);
+  private final Map<String, Long> groups = new TreeMap<>();
+  private long messages;
+
+  DiagramMembers(DiagramRows rows) {
+    this.rows = rows;
+  }
+
+  /** Writes what has changed in a member. Most steps change little, so it compares first. */
+  void update(long timeNanos, String node, String group, RaftNode raft) {
+    var now =
+        new Written(
+            new Status(
+                group,
+                raft.role(),
+                raft.term(),
+                raft.votedFor(),
+                raft.leader(),
+                raft.configuration()),
+            raft.log().last(),
+            raft.commitIndex(),
+            raft.deadlineNanos());
+    Written before = written.put(node, now);
+    if (before == null || !before.status().equals(now.status())) {
+      writeStatus(node, raft);
+    }
+    if (before == null || !before.last().equals(now.last()) || before.commit() != now.commit()) {
+      writeLog(node, raft.log());
+    }
+    boolean waits = raft.role() != Effect.Role.LEADER && now.deadlineNanos() != Long.MAX_VALUE;
+    if (waits && (before == null || before.deadlineNanos() != now.deadlineNanos())) {
+      rows.detail(
+          "timer", node, rows.micros(timeNanos + (now.deadlineNanos() - raft.clockNanos())));
+    }
+  }
+
+  private void writeStatus(String node, RaftNode raft) {
+    hosts.put(raft.id(), node);
+    raft.configuration()
+        .members()
+        .forEach(member -> hosts.putIfAbsent(member.id(), MemberRecorder.hostOf(member.address())));
+    List<String> voters =
+        raft.configuration().voters().stream().map(member -> host(member.id())).toList();
+    rows.set(
+        "raft",
+        node,
+        new JsonObject()
+            .put("role", DiagramRecorder.word(raft.role()))
+            .put("term", raft.term())
+            .put("vote", raft.votedFor().map(this::host).orElse(""))
+            .put("leader", raft.leader().map(this::host).orElse(""))
+            .put("group", group(node))
+            .put("voters", voters)
+            .put("need", raft.config().quorumRule().quorum(Math.max(1, voters.size())))
+            .build());
+    rows.set("member", node, true);
+    groups.put(node, group(node));
+  }
+
+  private void writeLog(String node, LogView log) {
+    List<Long> terms =
+        LongStream.rangeClosed(
+                Math.max(log.firstIndex(), log.lastIndex() - LOG_TAIL + 1), log.lastIndex())
+            .mapToObj(log::termAt)
+            .toList();
+    rows.set("log", node, List.of(log.commitIndex(), log.lastIndex(), terms));
+  }
+
+  /** Marks the members that no longer run. Their last status stays, as it does on their disks. */
+  void removeStopped(StageLook look) {
+    written.keySet().removeIf(node -> look.objects(node).isEmpty());
+    rows.retain("member", written.keySet());
+    groups.keySet().removeIf(node -> !written.containsKey(node) && !look.isManager(node));
+    rows.retain("raft", groups.keySet());
+  }
+
+  /** Returns the number of a member's Raft group; a forced new cluster has a higher one. */
+  long group(String node) {
+    String name = written.containsKey(node) ? written.get(node).status().group() : "";
+    return name.isEmpty() ? 0 : Long.parseLong(name.substring(name.lastIndexOf(' ') + 1));
+  }
+
+  /** Returns the running member with the newest state. */
+  Optional<String> newest() {
+    return written.keySet().stream()
+        .max(
+            Comparator.comparingLong(this::group)
+                .thenComparingLong(node -> written.get(node).commit()));
+  }
+
+  void writeMessages(MemberStep step) {
+    MemberId self = step.raft().id();
+    if (step.input() instanceof Input.Received(MemberId from, Message message)) {
+      inFlight
+          .arrived(from, self, message)
+          .ifPresent(id -> write(RaftMessageKind.Label.of(message), "arrived", id, 1));
+    }
+    for (Effect effect : step.effects()) {
+      if (effect instanceof Effect.Send send) {
+        var label = RaftMessageKind.Label.of(send.message());
+        inFlight.sent(self, send.to(), send.message(), ++messages);
+        write(
+            label,
+            "sent",
+            messages,
+            List.of(
+                step.node(), host(send.to()), label.kind().name(), label.first(), label.second()));
+      }
+    }
+  }
+
+  private void write(RaftMessageKind.Label label, String kind, long id, Object value) {
+    switch (label.kind()) {
+      case PRE_VOTE_REQUEST, PRE_VOTE_REPLY, VOTE_REQUEST, VOTE_REPLY ->
+          rows.event(kind, id, value);
+      default -> rows.detail(kind, id, value);
+    }
+  }
+
+  /** Returns the log line for a message, if it is a vote. */
+  Optional<String> vote(Effect.Send send) {
+    return switch (send.message()) {
+      case Message.VoteReply reply ->
+          Optional.of(
+              (reply.granted() ? "votes for " : "does not vote for ")
+                  + host(send.to())
+                  + " in term "
+                  + reply.term());
+      case Message.PreVoteReply reply ->
+          Optional.of(
+              (reply.granted() ? "would vote for " : "would not vote for ") + host(send.to()));
+      default -> Optional.empty();
+    };
+  }
+
+  private String host(MemberId id) {
+    return hosts.getOrDefault(id, "");
+  }
+
+  /** Returns whether a Raft group still has a manager, running or not. */
+  boolean exists(long group) {
+    return groups.containsValue(group);
+  }
+}

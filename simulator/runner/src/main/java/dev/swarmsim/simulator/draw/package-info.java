@@ -1,6 +1,0 @@
-/**
- * Random faults and commands for campaigns. Start at {@link dev.swarmsim.simulator.draw.Draw},
- * which expands a {@code swarm:} section into a concrete scenario within its fault budget. All
- * drawing happens before the run starts.
- */
-package dev.swarmsim.simulator.draw;

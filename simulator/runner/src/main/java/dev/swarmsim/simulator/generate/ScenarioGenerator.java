@@ -1,0 +1,199 @@
+package dev.swarmsim.simulator.generate;
+
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ActionTargets;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.SwarmPlan;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.Template;
+import dev.swarmsim.simulator.scenario.Variation;
+import dev.swarmsim.simulator.time.RandomStreams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+/**
+ * Expands a scenario's {@code swarm:} section into concrete steps, as a function of the seed.
+ *
+ * <p>A seed first enables each kind of fault with probability 1/2, because a run with all kinds
+ * rarely gets as deep as a run with a few (Groce et al., "Swarm Testing", 2012). It then draws
+ * faults f1, f2, ... and commands o1, o2, .... Each has its own random stream, so they are
+ * independent. A drawn step may fail: its target may match no node, or its command may be rejected.
+ *
+ * <p>A step is drawn by filling in a text template and parsing it with the normal step reader. A
+ * campaign can therefore draw anything that a scenario can express.
+ */
+public final class ScenarioGenerator {
+  private static final long GRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final int TRIES = 20;
+
+  private final ClusterPlan whole;
+  private final Scenario scenario;
+  private final SwarmPlan plan;
+  private final RandomStreams streams;
+
+  private ScenarioGenerator(
+      ClusterPlan whole, Scenario scenario, SwarmPlan plan, RandomStreams streams) {
+    this.whole = whole;
+    this.scenario = scenario;
+    this.plan = plan;
+    this.streams = streams;
+  }
+
+  /**
+   * Returns the scenario for a seed; without a {@code swarm:} section only its seed changes.
+   *
+   * @throws IllegalArgumentException if a drawn value is invalid
+   */
+  public static Scenario concrete(Scenario scenario, long seed) {
+    if (scenario.swarm().isEmpty()) {
+      return scenario.seed() == seed ? scenario : scenario.but().seed(seed).build();
+    }
+    SwarmPlan plan = scenario.swarm().get();
+    var streams = new RandomStreams(seed);
+    Scenario varied =
+        plan.vary()
+            .map(vary -> Variation.of(scenario, vary, streams.stream("swarm", "vary")))
+            .orElse(scenario);
+    return new ScenarioGenerator(scenario.cluster(), varied, plan, streams).concrete();
+  }
+
+  private Scenario concrete() {
+    var steps = new ArrayList<>(scenario.steps());
+    List<Step> commands = commands();
+    steps.addAll(commands);
+    steps.addAll(faults(commands));
+    // At equal times the file's steps come first, then commands, then faults.
+    steps.sort(Comparator.comparingLong(Step::atNanos));
+    return scenario.but().seed(streams.seed()).swarm(Optional.empty()).steps(steps).build();
+  }
+
+  private List<Step> commands() {
+    var drawn = new ArrayList<Step>();
+    if (plan.commands().isEmpty()) {
+      return drawn;
+    }
+    long count = plan.operations().drawWhole(streams.stream("swarm", "operations"));
+    for (long i = 1; i <= count; i++) {
+      String id = "o" + i;
+      RandomGenerator random = streams.stream("swarm", id);
+      long at = drawTime(random);
+      Template command = plan.commands().get(random.nextInt(plan.commands().size())).template();
+      drawn.add(read("{on: a-live-manager, docker: " + command.draw(random) + "}", id, at));
+    }
+    return drawn;
+  }
+
+  private List<Step> faults(List<Step> commands) {
+    var budget = new FaultBudget(plan.budget(), scenario.cluster(), commands);
+    List<SwarmPlan.Kind> kinds = enabled();
+    boolean onStreams = scenario.network().datagrams().isEmpty();
+    long count = plan.pick().drawWhole(streams.stream("swarm", "pick"));
+    var drawn = new ArrayList<Step>();
+    for (long i = 1; i <= count && !kinds.isEmpty(); i++) {
+      String id = "f" + i;
+      RandomGenerator random = streams.stream("swarm", id);
+      SwarmPlan.Kind kind = kinds.get(random.nextInt(kinds.size()));
+      Step fault = fault(kind, id, drawTime(random), random);
+      for (int tries = 1; !budget.allows(fault) && tries < TRIES; tries++) {
+        kind = kinds.get(random.nextInt(kinds.size()));
+        fault = fault(kind, id, drawTime(random), random);
+      }
+      var series = new ArrayList<>(List.of(fault));
+      if (kind.again().isPresent()) {
+        series.addAll(restOfSeries(kind, kind.again().get(), fault, random));
+      }
+      for (Step one : series) {
+        // The seed's network may have no datagrams.
+        boolean happens = !(onStreams && FaultCatalogue.has(one.action(), Trait.NEEDS_DATAGRAMS));
+        if (happens && budget.allows(one)) {
+          budget.take(one);
+          drawn.add(one);
+        }
+      }
+    }
+    return drawn;
+  }
+
+  /** Draws the rest of a series, each fault with its own values. */
+  private List<Step> restOfSeries(
+      SwarmPlan.Kind kind, SwarmPlan.Again again, Step first, RandomGenerator random) {
+    var drawn = new ArrayList<Step>();
+    long times = again.times().drawWhole(random);
+    long at = first.atNanos();
+    for (long i = 2; i <= times; i++) {
+      at += Math.max(GRAIN_NANOS, grain(again.every().drawWhole(random)));
+      if (at >= plan.toNanos()) {
+        break;
+      }
+      drawn.add(fault(kind, first.id().orElseThrow() + "-" + i, at, random));
+    }
+    return drawn;
+  }
+
+  private List<SwarmPlan.Kind> enabled() {
+    RandomGenerator random = streams.stream("swarm", "kinds");
+    List<SwarmPlan.Kind> enabled =
+        plan.from().stream().filter(kind -> random.nextBoolean()).toList();
+    return enabled.isEmpty() ? plan.from() : enabled;
+  }
+
+  private Step fault(SwarmPlan.Kind kind, String id, long at, RandomGenerator random) {
+    long lasts = Math.max(GRAIN_NANOS, grain(plan.lasts().drawWhole(random)));
+    Step read = read(kind.template().draw(random), id, at);
+    long left = plan.toNanos() - at;
+    Optional<Long> length =
+        read.action().endsByItself()
+            ? Optional.of(Math.min(left, read.forNanos().orElse(lasts)))
+            : Optional.empty();
+    return new Step(read.id(), at, read.action(), length, 0, true);
+  }
+
+  /** Restricts a target to existing machines; a seed may have fewer than the file. */
+  private Target present(Target target) {
+    return switch (target) {
+      case Target.Node node -> isThere(node) ? node : Target.Group.A_LIVE_MANAGER;
+      case Target.Several several -> {
+        List<Target> left = several.targets().stream().filter(this::isThere).toList();
+        yield left.isEmpty() ? Target.Group.A_LIVE_MANAGER : new Target.Several(left);
+      }
+      case Target.WorkerOf worker -> worker;
+      case Target.Labelled labelled -> labelled;
+      case Target.Group group -> group;
+    };
+  }
+
+  private boolean isThere(Target target) {
+    return !(target instanceof Target.Node node)
+        || scenario.cluster().names().contains(node.name());
+  }
+
+  private long drawTime(RandomGenerator random) {
+    return Math.min(
+        grain(random.nextLong(plan.fromNanos(), plan.toNanos())), plan.toNanos() - GRAIN_NANOS);
+  }
+
+  private static long grain(long nanos) {
+    return nanos / GRAIN_NANOS * GRAIN_NANOS;
+  }
+
+  private Step read(String text, String id, long atNanos) {
+    try {
+      Step step = StepCache.read(whole, text);
+      Action action = ActionTargets.mapped(step.action(), this::present);
+      return new Step(Optional.of(id), atNanos, action, step.forNanos(), 0, true);
+    } catch (ScenarioException invalid) {
+      throw new IllegalArgumentException(
+          "drawn from \"swarm\": " + text + ": " + invalid.problems().getFirst().message(),
+          invalid);
+    }
+  }
+}

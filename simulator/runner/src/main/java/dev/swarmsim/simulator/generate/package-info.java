@@ -1,0 +1,6 @@
+/**
+ * Random faults and commands for campaigns. Start at {@link
+ * dev.swarmsim.simulator.generate.ScenarioGenerator}, which expands a {@code swarm:} section into a
+ * concrete scenario within its fault budget. All drawing happens before the run starts.
+ */
+package dev.swarmsim.simulator.generate;

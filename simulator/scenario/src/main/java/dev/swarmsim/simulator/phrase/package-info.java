@@ -1,6 +1,0 @@
-/**
- * Keeps trace hashes stable when the simulator's messages are reworded. Start at {@link
- * dev.swarmsim.simulator.phrase.Phrase}. Docker's own messages never change and are not listed
- * here.
- */
-package dev.swarmsim.simulator.phrase;
