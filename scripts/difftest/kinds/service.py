@@ -141,11 +141,7 @@ def generate(draw):
         table, path = draw.choice([(SPEC, []), (TASK, ["TaskTemplate"]), (CONTAINER, ["TaskTemplate", "ContainerSpec"])])
         key = draw.choice([key for key in table if key not in ("TaskTemplate", "ContainerSpec")])
         updates.append({"set": [*path, key], "to": draw.with_one_wrong(table[key], 0.3), "from inspect": draw.chance(0.5)})
-    case = {"spec": spec, "updates": updates}
-    if re.search(r'\["(nosuch|/tmp)"\]', json.dumps(case)):
-        # With Init it is docker-init, a real program, that finds the command missing; docs/reference/differences.md says so.
-        case = json.loads(json.dumps(case).replace('"Init": true', '"Init": false').replace('"Init"], "to": true', '"Init"], "to": false'))
-    return case
+    return {"spec": spec, "updates": updates}
 
 
 def changed(spec, update):

@@ -29,6 +29,9 @@ final class ServiceControl {
   /** The last count of each service, by id. */
   private final Map<String, Counted> counts = new LinkedHashMap<>();
 
+  /** The version at creation of each service that this leader has created, by id. */
+  private final Map<String, Long> createdVersions = new LinkedHashMap<>();
+
   private record Counted(Service service, List<Task> tasks, ControlReply.ServiceCount count) {}
 
   ServiceControl(RandomGenerator random) {
@@ -56,7 +59,10 @@ final class ServiceControl {
           }
           tx.create(ObjectKind.SERVICE, service.build());
         },
-        view -> service(view, id));
+        view -> {
+          createdVersions.put(id, stored(view, id).getMeta().getVersion());
+          return service(view, id);
+        });
   }
 
   /**
@@ -78,7 +84,8 @@ final class ServiceControl {
                   : updated(tx, stored, request.getSpec(), request.getVersion());
           ReplicaLimit.check(tx, changed.getSpec(), id);
           runAgain(changed, tx.wallNanos());
-          tx.update(ObjectKind.SERVICE, withVersion(changed, request.getVersion()));
+          tx.update(
+              ObjectKind.SERVICE, withVersion(changed, current(stored, request.getVersion())));
         },
         view -> service(view, id));
   }
@@ -91,6 +98,7 @@ final class ServiceControl {
           stored(tx, request.getId());
           tx.delete(ObjectKind.SERVICE, request.getId());
           counts.remove(request.getId());
+          createdVersions.remove(request.getId());
         },
         view -> Write.DONE);
   }
@@ -163,6 +171,21 @@ final class ServiceControl {
           .setIteration(service.getJobStatus().getIteration() + 1)
           .setLastExecution(wallNanos);
     }
+  }
+
+  /**
+   * Returns the stored version in place of the requested one if only an empty allocation lies
+   * between them. Our allocator marks every new service as allocated. SwarmKit's writes only those
+   * with ports or networks, so the others can be updated with the version of their creation.
+   */
+  private long current(Service stored, long requested) {
+    boolean unchanged =
+        !stored.hasPreviousSpec()
+            && stored.getEndpoint().getPortsCount() == 0
+            && stored.getEndpoint().getVirtualIpsCount() == 0;
+    return unchanged && Long.valueOf(requested).equals(createdVersions.get(stored.getId()))
+        ? stored.getMeta().getVersion()
+        : requested;
   }
 
   /** Sets the version that the client read, so that the store rejects a stale update. */

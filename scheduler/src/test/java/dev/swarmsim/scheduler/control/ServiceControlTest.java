@@ -18,6 +18,8 @@ import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.ControlError.Code;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.Endpoint;
+import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -99,6 +101,24 @@ final class ServiceControlTest {
     var stale = error(Code.UNKNOWN, "update out of sequence");
     assertEquals(stale, refusal(updateService(service, spec("web"))));
     assertEquals(stale, refusal(rollBack(service)));
+  }
+
+  @Test
+  void emptyAllocationKeepsTheVersionOfCreationValid() {
+    var plain = created(spec("plain"));
+    var published = created(spec("published"));
+    allocate(plain, Endpoint.newBuilder());
+    allocate(published, Endpoint.newBuilder().addPorts(PortConfig.newBuilder().setTargetPort(80)));
+
+    assertTrue(host.ask(updateService(plain, spec("plain"))).getService().hasPreviousSpec());
+    assertEquals(
+        error(Code.UNKNOWN, "update out of sequence"),
+        refusal(updateService(published, spec("published"))));
+  }
+
+  private void allocate(Service service, Endpoint.Builder endpoint) {
+    host.write(
+        tx -> tx.update(ObjectKind.SERVICE, service.toBuilder().setEndpoint(endpoint).build()));
   }
 
   @Test

@@ -2,14 +2,17 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.registry.Htpasswd;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -82,6 +85,21 @@ public final class ImageProgram {
         now.task().toBuilder()
             .setSpec(now.task().getSpec().toBuilder().setContainer(modelled))
             .build());
+  }
+
+  /** Models the failure of docker-init instead of the command, if these files lack its program. */
+  void checkUnderInit(Map<String, String> files) {
+    if (given.getInit()) {
+      StartChecks.initFailure(created, image, () -> new TreeMap<>(files))
+          .ifPresent(
+              words ->
+                  modelled =
+                      configured().toBuilder()
+                          .clearCommand()
+                          .clearArgs()
+                          .addAllArgs(words)
+                          .build());
+    }
   }
 
   private boolean hasCommand() {

@@ -367,6 +367,7 @@ final class Processes {
     files.putAll(mounted);
     // Secrets and configs are mounted last.
     files.putAll(initialFiles);
+    program.checkUnderInit(files);
     if (mounts.sharesFiles() || mayUseNetwork()) {
       stepped = Optional.of(new SteppedProcess(this, host, mounts, onInputChanged));
       stepped.get().step();

@@ -188,7 +188,7 @@ final class Canonical {
     }
   }
 
-  private static ComposeException decodingError(ComposeValue value, String reason) {
+  static ComposeException decodingError(ComposeValue value, String reason) {
     return new ComposeException(
         value.place(), "decoding failed due to the following error(s):\n\n" + reason);
   }

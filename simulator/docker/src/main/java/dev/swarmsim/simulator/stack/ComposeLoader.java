@@ -77,7 +77,9 @@ public final class ComposeLoader {
       Properties.refuseForbidden(file);
       Mapping filled = interpolate ? new Interpolation(environment).apply(file) : file;
       FormatVersion version = FormatVersion.of(file);
+      UnusableScalars.rejectNonFinite(filled);
       SchemaCheck.check(filled, version);
+      UnusableScalars.rejectDates(filled);
       Mapping done = normalize(filled, version, directory);
       merged = merged == null ? done : Merge.files(merged, done);
     }

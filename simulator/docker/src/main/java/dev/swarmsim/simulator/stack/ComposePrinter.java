@@ -177,7 +177,7 @@ final class ComposePrinter {
   private static String scalar(Scalar scalar, int indent) {
     return switch (scalar.type()) {
       case NULL -> "null";
-      case STRING -> GoYamlStyle.value(scalar.text(), indent + 2);
+      case STRING, TIME -> GoYamlStyle.value(scalar.text(), indent + 2);
       case INTEGER, NUMBER, BOOLEAN -> scalar.text();
     };
   }

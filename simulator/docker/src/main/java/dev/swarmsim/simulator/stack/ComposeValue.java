@@ -18,6 +18,8 @@ sealed interface ComposeValue {
     INTEGER,
     NUMBER,
     BOOLEAN,
+    /** An unquoted date; see {@link UnusableScalars}. */
+    TIME,
     NULL
   }
 

@@ -69,7 +69,7 @@ final class Merge {
       case NULL -> false;
       case BOOLEAN -> scalar.text().equals("true");
       case STRING -> !scalar.text().matches("0+(ms|s|m|h)");
-      case INTEGER, NUMBER -> true;
+      case INTEGER, NUMBER, TIME -> true;
     };
   }
 

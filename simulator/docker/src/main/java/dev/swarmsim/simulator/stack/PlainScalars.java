@@ -41,8 +41,16 @@ final class PlainScalars {
       case "", "~", "null", "Null", "NULL" -> Scalar.nothing(place);
       case "true", "True", "TRUE" -> Scalar.flag(true, place);
       case "false", "False", "FALSE" -> Scalar.flag(false, place);
+      case ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF" ->
+          new Scalar("+Inf", ComposeValue.Type.NUMBER, place);
+      case "-.inf", "-.Inf", "-.INF" -> new Scalar("-Inf", ComposeValue.Type.NUMBER, place);
+      case ".nan", ".NaN", ".NAN" -> new Scalar("NaN", ComposeValue.Type.NUMBER, place);
       default ->
-          number(text, place).orElseGet(() -> Scalar.string(timestamp(text).orElse(text), place));
+          number(text, place)
+              .or(
+                  () ->
+                      timestamp(text).map(time -> new Scalar(time, ComposeValue.Type.TIME, place)))
+              .orElseGet(() -> Scalar.string(text, place));
     };
   }
 

@@ -227,7 +227,7 @@ final class SchemaCheck {
       case Sequence sequence -> type.equals("array");
       case Scalar scalar ->
           switch (scalar.type()) {
-            case STRING -> type.equals("string");
+            case STRING, TIME -> type.equals("string");
             case INTEGER -> type.equals("integer") || type.equals("number");
             case NUMBER -> type.equals("number");
             case BOOLEAN -> type.equals("boolean");

@@ -39,6 +39,7 @@ class ComposeRulesTest {
           !!str 2.50           | 2.50
           2031-05-06           | 2031-05-06 00:00:00 +0000 UTC
           2031-13-06           | 2031-13-06
+          !!str .inf           | .inf
           $TAG-slim            | v7
           $UNSET-slim          | slim
           "${TAG}-slim"        | v7-slim
@@ -66,6 +67,13 @@ class ComposeRulesTest {
           deploy: {replicas: $UNSET}   | strconv.Atoi: parsing ""
           dns: ["${UNSET?set it}"]     | dns.[]: "required variable UNSET is missing a value: set it"
           command: say "hi             | expecting closing quote
+          environment: {A: .inf}       | json: unsupported value: +Inf
+          x-a: [-.Inf]                 | json: unsupported value: -Inf
+          user: .NaN                   | json: unsupported value: NaN
+          hostname: 2031-05-06         | Hostname' expected type 'string', got unconvertible type 'time.Time'
+          dns: [a, 2031-05-06]         | DNS[1]' expected type 'string'
+          labels: {2031-05-06: a}      | unsupported type
+          labels: {"": a}              | labels Additional property  is not allowed
           """)
   void invalidServicesAreRejected(String keys, String message) {
     assertRejected(message, service(keys));

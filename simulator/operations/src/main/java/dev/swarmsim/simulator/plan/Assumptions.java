@@ -107,11 +107,7 @@ final class Assumptions {
     if (!tags.isEmpty()) {
       assumptions.add("the registry has no newer image for " + Prose.list(tags));
     }
-    if (Unknowns.of(plan.run()).has(ImportGap.STATED_DEFAULTS) && !services.isEmpty()) {
-      assumptions.add(
-          "the defaults that the file states or omits are stored that way; the import shows this"
-              + " only for tasks");
-    }
+
     if (!secrets.isEmpty()) {
       assumptions.add(
           "the data of secret "

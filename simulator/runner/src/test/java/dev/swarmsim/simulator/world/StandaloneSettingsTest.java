@@ -207,6 +207,8 @@ class StandaloneSettingsTest extends SingleEngineFixture {
 
     reports("run -u www bare", 125, "unable to find user www: no matching entries in passwd file");
     reports("run bare", 127, "stat /app: no such file or directory");
+    reports("run --init bare", 127, "[FATAL tini (7)] exec /app failed: No such file or directory");
+    reports("run --init bare /etc/hosts", 126, "exec /etc/hosts failed: Permission denied");
   }
 
   @Test

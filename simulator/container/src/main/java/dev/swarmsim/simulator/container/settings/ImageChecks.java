@@ -106,7 +106,7 @@ final class ImageChecks {
 
   /** Returns runc's error if the program does not exist. */
   Optional<String> programError() {
-    List<String> words = spec.getCommandCount() > 0 ? spec.getCommandList() : spec.getArgsList();
+    List<String> words = words();
     if (files.isEmpty() || words.isEmpty()) {
       return Optional.empty();
     }
@@ -123,6 +123,29 @@ final class ImageChecks {
       return Optional.of(programError(program, "permission denied"));
     }
     return mayBeFile(path) ? Optional.empty() : Optional.of(notFound(program));
+  }
+
+  /** Returns a command with the message and exit code of docker-init if the program is unusable. */
+  Optional<List<String>> initFailure() {
+    return programError()
+        .map(
+            error -> {
+              boolean denied = error.endsWith("permission denied");
+              String message =
+                  "[FATAL tini (7)] exec %s failed: %s"
+                      .formatted(
+                          words().getFirst(),
+                          denied ? "Permission denied" : "No such file or directory");
+              return List.of(
+                  "sh",
+                  "-c",
+                  "echo '%s' >&2; exit %s"
+                      .formatted(message.replace("'", "'\\''"), denied ? 126 : 127));
+            });
+  }
+
+  private List<String> words() {
+    return spec.getCommandCount() > 0 ? spec.getCommandList() : spec.getArgsList();
   }
 
   private static String programError(String program, String reason) {

@@ -87,6 +87,15 @@ public final class StartChecks {
         .isPresent();
   }
 
+  /**
+   * Returns the command that does what docker-init does if it cannot execute a container's program;
+   * empty if it can, or if the files of the image are not known.
+   */
+  public static Optional<List<String>> initFailure(
+      Container container, Image image, Supplier<SortedMap<String, String>> files) {
+    return new ImageChecks(container.task().getSpec().getContainer(), image, files).initFailure();
+  }
+
   /** Returns the exit code of a container whose start failed with this error. */
   public static int exitCode(EngineException error) {
     return Errors.exitCode(error.getMessage());
