@@ -132,6 +132,8 @@ class RefusalsTest {
             + " containerPort: b",
         "service create --env =x nginx | invalid argument \"=x\" for \"-e, --env\" flag: invalid"
             + " environment variable: =x",
+        "service create -l =x nginx | invalid argument \"=x\" for \"-l, --label\" flag: invalid"
+            + " label '=x': empty name",
         "service create --mode nosuch nginx | Unknown mode: nosuch, only replicated and global"
             + " supported",
         "service create --mode global --replicas 2 nginx | replicas can only be used with"

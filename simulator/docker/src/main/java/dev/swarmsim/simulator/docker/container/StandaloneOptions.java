@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.EnvironmentOptions;
 import dev.swarmsim.simulator.docker.flag.HealthOptions;
 import dev.swarmsim.simulator.docker.flag.MountSpec;
@@ -29,6 +30,7 @@ final class StandaloneOptions {
 
   @Option(
       names = {"-l", "--label"},
+      converter = Converters.Label.class,
       paramLabel = "KEY=VALUE",
       description = "Label.")
   private List<String> labels = new ArrayList<>();

@@ -136,4 +136,19 @@ public final class Converters {
       return text.substring(equals + 1);
     }
   }
+
+  /** A label, whose name must not be empty or contain white space (docker/cli, ValidateLabel). */
+  public static final class Label implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      String name = text.split("=", -1)[0].replaceFirst("^[ \t]+", "");
+      if (name.isEmpty()) {
+        throw new IllegalArgumentException("invalid label '" + text + "': empty name");
+      }
+      if (name.contains(" ") || name.contains("\t")) {
+        throw new IllegalArgumentException("label '" + name + "' contains whitespaces");
+      }
+      return text;
+    }
+  }
 }

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.engine.ImageNameValidator;
@@ -46,7 +47,11 @@ final class BuildCommand extends Subcommand {
   @Option(names = "--build-arg", paramLabel = "NAME=VALUE", description = "Value for an ARG.")
   private List<String> buildArguments = new ArrayList<>();
 
-  @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label of the image.")
+  @Option(
+      names = "--label",
+      converter = Converters.Label.class,
+      paramLabel = "KEY=VALUE",
+      description = "Label of the image.")
   private List<String> labels = new ArrayList<>();
 
   @Option(names = "--target", paramLabel = "STAGE", description = "The last stage to build.")

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.engine.NetworkRequest;
 import java.util.ArrayList;
@@ -53,7 +54,11 @@ final class NetworkCreateCommand extends Subcommand {
   @Option(names = "--internal", description = "Restricts external access.")
   private boolean internal;
 
-  @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label of the network.")
+  @Option(
+      names = "--label",
+      converter = Converters.Label.class,
+      paramLabel = "KEY=VALUE",
+      description = "Label of the network.")
   private List<String> labels = new ArrayList<>();
 
   @Option(

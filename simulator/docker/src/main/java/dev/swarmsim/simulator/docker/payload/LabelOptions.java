@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Annotations;
+import dev.swarmsim.simulator.docker.flag.Converters;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Option;
 final class LabelOptions {
   @Option(
       names = {"-l", "--label"},
+      converter = Converters.Label.class,
       paramLabel = "LABEL",
       description = "A label, KEY=VALUE or KEY.")
   private List<String> labels = new ArrayList<>();

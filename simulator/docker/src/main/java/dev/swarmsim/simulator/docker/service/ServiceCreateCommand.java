@@ -72,12 +72,14 @@ final class ServiceCreateCommand extends Subcommand {
 
   @Option(
       names = {"-l", "--label"},
+      converter = Converters.Label.class,
       paramLabel = "KEY=VALUE",
       description = "Label of the service.")
   private List<String> labels = new ArrayList<>();
 
   @Option(
       names = "--container-label",
+      converter = Converters.Label.class,
       paramLabel = "KEY=VALUE",
       description = "Label of containers.")
   private List<String> containerLabels = new ArrayList<>();

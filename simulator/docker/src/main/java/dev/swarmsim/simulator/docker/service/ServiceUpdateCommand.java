@@ -232,7 +232,11 @@ final class ServiceUpdateCommand extends Subcommand {
     @Option(names = "--env-rm", paramLabel = "NAME", description = "Removes one.")
     private List<String> envRm = new ArrayList<>();
 
-    @Option(names = "--label-add", paramLabel = "KEY=VALUE", description = "Adds a label.")
+    @Option(
+        names = "--label-add",
+        converter = Converters.Label.class,
+        paramLabel = "KEY=VALUE",
+        description = "Adds a label.")
     private List<String> labelAdd = new ArrayList<>();
 
     @Option(names = "--label-rm", paramLabel = "KEY", description = "Removes one.")
@@ -240,6 +244,7 @@ final class ServiceUpdateCommand extends Subcommand {
 
     @Option(
         names = "--container-label-add",
+        converter = Converters.Label.class,
         paramLabel = "KEY=VALUE",
         description = "Adds a label to containers.")
     private List<String> containerLabelAdd = new ArrayList<>();

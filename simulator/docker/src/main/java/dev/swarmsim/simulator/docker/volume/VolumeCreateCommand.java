@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,11 @@ final class VolumeCreateCommand extends Subcommand {
       description = "Only local (the default) is there.")
   private String driver = "local";
 
-  @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label of the volume.")
+  @Option(
+      names = "--label",
+      converter = Converters.Label.class,
+      paramLabel = "KEY=VALUE",
+      description = "Label of the volume.")
   private List<String> labels = new ArrayList<>();
 
   @Option(
