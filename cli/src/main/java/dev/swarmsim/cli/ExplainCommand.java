@@ -2,13 +2,13 @@ package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.why.Accounts;
-import dev.swarmsim.simulator.why.Chronicle;
-import dev.swarmsim.simulator.why.UnknownSubjectException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -53,30 +53,30 @@ final class ExplainCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.session(simulator, at);
-    Accounts accounts = session.isPresent() ? ofSession(session.get()) : ofRun();
+    Explanations explanations = session.isPresent() ? ofSession(session.get()) : ofRun();
     for (String subject : subjects) {
       try {
-        accounts.of(subject).forEach(this::print);
-      } catch (UnknownSubjectException unknown) {
+        explanations.of(subject).forEach(this::print);
+      } catch (NoSuchSubjectException unknown) {
         throw new UserErrorException(ExitCode.USAGE, unknown.getMessage());
       }
     }
     return ExitCode.HELD;
   }
 
-  private Accounts ofRun() throws ScenarioException {
-    var chronicle = new Chronicle();
+  private Explanations ofRun() throws ScenarioException {
+    var explainRecorder = new ExplainRecorder();
     Scenario scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
-    RunResult result = simulator.run(scenario, options(chronicle), line -> {});
+    RunResult result = simulator.run(scenario, options(explainRecorder), line -> {});
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
     }
-    return new Accounts(chronicle);
+    return new Explanations(explainRecorder);
   }
 
-  private Accounts ofSession(Session session) {
+  private Explanations ofSession(Session session) {
     return session
         .replay(
             RunOptions.DEFAULT,
@@ -85,11 +85,11 @@ final class ExplainCommand extends CliCommand {
             context.interrupted(),
             this::printError)
         .stage()
-        .accounts();
+        .explanations();
   }
 
-  private RunOptions options(Chronicle chronicle) {
-    RunOptions options = selection.options().withChronicle(chronicle);
+  private RunOptions options(ExplainRecorder explainRecorder) {
+    RunOptions options = selection.options().explainedBy(explainRecorder);
     return at.isPresent() ? options.until(at.get()) : options;
   }
 }

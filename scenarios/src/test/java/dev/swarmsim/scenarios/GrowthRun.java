@@ -1,12 +1,12 @@
 package dev.swarmsim.scenarios;
 
 import com.sun.management.ThreadMXBean;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.report.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.why.Chronicle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -75,7 +75,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     var scenario = ScenarioRunner.reader().read("growth", scenario(work, workers, tasks));
     RunOptions options =
         switch (work) {
-          case EXPLAINED -> RunOptions.DEFAULT.withChronicle(new Chronicle());
+          case EXPLAINED -> RunOptions.DEFAULT.explainedBy(new ExplainRecorder());
           case REPORTED, STOPPED -> new TimelineRecorder(scenario).on(RunOptions.DEFAULT);
           default -> RunOptions.DEFAULT;
         };

@@ -232,7 +232,7 @@ public final class SimulatedSwarm {
    * @param subject {@code elections}, a service, or a task such as {@code web.3}
    */
   public List<String> explain(String subject) {
-    return stage.accounts().of(subject);
+    return stage.explanations().of(subject);
   }
 
   private Condition read(String condition) {

@@ -6,10 +6,10 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.LiveState;
 import dev.swarmsim.server.page.PageFiles;
+import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.why.UnknownSubjectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,8 +127,8 @@ final class ControlViews implements HttpHandler {
 
   private static HttpResponse explain(WorldStage stage, String what) {
     try {
-      return text(200, String.join("\n", stage.accounts().of(what)));
-    } catch (UnknownSubjectException unknown) {
+      return text(200, String.join("\n", stage.explanations().of(what)));
+    } catch (NoSuchSubjectException unknown) {
       return text(404, unknown.getMessage());
     }
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.why.Moment;
+import dev.swarmsim.simulator.explain.HistoryEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -58,9 +58,9 @@ final class Numbering {
   }
 
   /** Flattens events into triples of time, text and reason. */
-  List<Object> events(List<Moment> events) {
+  List<Object> events(List<HistoryEvent> events) {
     var flat = new ArrayList<>();
-    for (Moment time : events) {
+    for (HistoryEvent time : events) {
       flat.addAll(row(time(time.timeNanos()), text(time.what()), text(time.why())));
     }
     return flat;

@@ -2,13 +2,13 @@ package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.simulator.explain.ElectionHistory;
+import dev.swarmsim.simulator.explain.HistoryEvent;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.why.Election;
-import dev.swarmsim.simulator.why.Moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,7 +43,7 @@ public record RunTimeline(
     List<RoleChange> roles,
     List<LogState> logs,
     List<Membership> memberships,
-    List<Election> elections,
+    List<ElectionHistory> elections,
     List<SentMessage> messages,
     OptionalLong messagesToNanos,
     List<Band> bands,
@@ -174,7 +174,7 @@ public record RunTimeline(
       String error) {}
 
   /** History of a service. */
-  public record ServiceStrip(String name, List<Moment> events) {
+  public record ServiceStrip(String name, List<HistoryEvent> events) {
     public ServiceStrip {
       events = List.copyOf(events);
     }
@@ -196,7 +196,7 @@ public record RunTimeline(
       String service,
       List<TaskStep> states,
       Optional<Long> goneNanos,
-      List<Moment> events) {
+      List<HistoryEvent> events) {
     public TaskStrip {
       states = List.copyOf(states);
       events = List.copyOf(events);

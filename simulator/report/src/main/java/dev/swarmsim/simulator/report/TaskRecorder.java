@@ -6,8 +6,8 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.why.Chronicle;
-import dev.swarmsim.simulator.why.TaskLife;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.explain.TaskHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +61,9 @@ final class TaskRecorder {
   }
 
   /** Returns the history of every task, oldest first. */
-  List<RunTimeline.TaskStrip> strips(Chronicle chronicle) {
+  List<RunTimeline.TaskStrip> strips(ExplainRecorder explainRecorder) {
     var strips = new ArrayList<RunTimeline.TaskStrip>();
-    for (TaskLife history : chronicle.tasks()) {
+    for (TaskHistory history : explainRecorder.tasks()) {
       Open open = byId.get(history.id());
       if (open != null) {
         strips.add(
@@ -73,7 +73,7 @@ final class TaskRecorder {
                 history.service(),
                 open.states,
                 open.gone,
-                history.moments()));
+                history.events()));
       }
     }
     return strips;

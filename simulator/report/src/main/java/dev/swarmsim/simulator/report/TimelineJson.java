@@ -5,6 +5,7 @@ import static dev.swarmsim.simulator.report.Numbering.orNull;
 import static dev.swarmsim.simulator.report.Numbering.row;
 
 import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.explain.ElectionHistory;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.Failure;
@@ -12,7 +13,6 @@ import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.why.Election;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -173,7 +173,7 @@ final class TimelineJson {
     return flat;
   }
 
-  private Object election(Election election) {
+  private Object election(ElectionHistory election) {
     return row(
         numbers.time(election.startedNanos()),
         numbers.node(election.candidate()),

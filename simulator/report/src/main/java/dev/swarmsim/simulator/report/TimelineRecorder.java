@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.report;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.kubernetes.KubernetesRecorder;
 import dev.swarmsim.simulator.run.DockerEnd;
@@ -15,7 +16,6 @@ import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.text.NaturalOrder;
-import dev.swarmsim.simulator.why.Chronicle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class TimelineRecorder implements Observer {
   private final KubernetesRecorder kubernetes = new KubernetesRecorder();
   private final List<RunTimeline.Machine> machines;
   private final long beganNanos;
-  private final Chronicle chronicle = new Chronicle();
+  private final ExplainRecorder explainRecorder = new ExplainRecorder();
   private final List<WorldChange> changes = new ArrayList<>();
   private final MemberRecorder members = new MemberRecorder();
   private final MessageRecorder messages = new MessageRecorder();
@@ -67,7 +67,7 @@ public final class TimelineRecorder implements Observer {
   /** Returns the options with this recorder attached. */
   public RunOptions on(RunOptions options) {
     return options
-        .withChronicle(chronicle)
+        .explainedBy(explainRecorder)
         .watchedBy(this)
         .watchedBy(diagram)
         .watchedBy(kubernetes);
@@ -82,18 +82,18 @@ public final class TimelineRecorder implements Observer {
         members.roles(),
         members.logs(),
         members.memberships(),
-        chronicle.elections(),
+        explainRecorder.elections(),
         messages.messages(members::host),
         messages.keptToNanos(),
         bands.bands(),
         commands,
         requests,
         operations,
-        chronicle.services().stream()
-            .map(name -> new RunTimeline.ServiceStrip(name, chronicle.service(name)))
+        explainRecorder.services().stream()
+            .map(name -> new RunTimeline.ServiceStrip(name, explainRecorder.service(name)))
             .sorted(Comparator.comparingLong(strip -> strip.events().getFirst().timeNanos()))
             .toList(),
-        tasks.strips(chronicle),
+        tasks.strips(explainRecorder),
         log,
         diagram.json(),
         kubernetes.comparison());

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.check.CustomChecks;
 import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.MemberFactory;
@@ -23,12 +24,13 @@ import java.util.function.Supplier;
  * @param members creates the Raft members; a test may supply one with a planted bug
  * @param loops the leader's control loops besides the dispatcher; empty for all of them
  * @param trace receives each trace record as a line, if present
- * @param chronicle collects explanations, if present
+ * @param chronicle the deprecated form of {@link #explainRecorder}
  * @param observers receive the events of the run
  * @param untilNanos virtual time at which to stop early, in nanoseconds
  * @param marks whether to count coverage marks even if the scenario expects none
  * @param reroll when to reseed the random streams; empty for never
  */
+@SuppressWarnings("deprecation")
 public record RunOptions(
     OptionalLong seed,
     Optional<NetworkModel.Wire> wire,
@@ -84,9 +86,25 @@ public record RunOptions(
     return but().trace(lines).build();
   }
 
-  /** Returns a copy that collects explanations in a chronicle. */
-  public RunOptions withChronicle(Chronicle book) {
-    return but().chronicle(book).build();
+  /** Returns a copy that records the reasons that {@code explain} shows. */
+  public RunOptions explainedBy(ExplainRecorder recorder) {
+    return withChronicle(new Chronicle(recorder));
+  }
+
+  /** Returns the recorder from {@link #explainedBy}. */
+  public Optional<ExplainRecorder> explainRecorder() {
+    return chronicle.map(Chronicle::recorder);
+  }
+
+  /**
+   * Returns a copy that collects explanations in a chronicle.
+   *
+   * @deprecated use {@link #explainedBy}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public RunOptions withChronicle(Chronicle value) {
+    return but().chronicle(value).build();
   }
 
   /** Returns a copy with an additional observer. */

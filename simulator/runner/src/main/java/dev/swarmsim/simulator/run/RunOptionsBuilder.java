@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Builder for {@link RunOptions}, which describes each option. */
+@SuppressWarnings("deprecation")
 public final class RunOptionsBuilder {
   private OptionalLong seed;
   private Optional<NetworkModel.Wire> wire;

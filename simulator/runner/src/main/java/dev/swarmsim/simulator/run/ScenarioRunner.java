@@ -83,7 +83,7 @@ public final class ScenarioRunner {
             scenario.cluster().nodes(),
             options,
             log,
-            options.chronicle().isPresent() || hasExplainStep(scenario),
+            options.explainRecorder().isPresent() || hasExplainStep(scenario),
             new Checks(named.keySet(), custom, this::onViolation),
             new BreachDesk());
     this.world = stage.world();
@@ -178,7 +178,7 @@ public final class ScenarioRunner {
             world,
             stage.observers(),
             ledger,
-            stage.accounts(),
+            stage.explanations(),
             new ScenarioWorkspace(scenario.files(), stage.observers()::fileRead));
     steps.schedule(scenario.steps());
     scenario
@@ -247,7 +247,7 @@ public final class ScenarioRunner {
    * @param files the files that its docker command can read
    */
   public void add(Step step, Workspace files) {
-    added.add(new StepRunner(world, stage.observers(), ledger, stage.accounts(), files));
+    added.add(new StepRunner(world, stage.observers(), ledger, stage.explanations(), files));
     added.getLast().schedule(List.of(step));
   }
 

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.docker.Workspace;
+import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.why.Accounts;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class StageSteps {
   private final SimWorld world;
   private final Observers observers;
-  private final Accounts accounts;
+  private final Explanations explanations;
   private final Workspace files;
 
-  StageSteps(SimWorld world, Observers observers, Accounts accounts, Workspace files) {
+  StageSteps(SimWorld world, Observers observers, Explanations explanations, Workspace files) {
     this.world = world;
     this.observers = observers;
-    this.accounts = accounts;
+    this.explanations = explanations;
     this.files = files;
   }
 
@@ -33,7 +33,7 @@ final class StageSteps {
   Optional<String> now(Step step, Runnable settle) {
     var ledger = new Ledger();
     var settled = new AtomicBoolean();
-    new StepRunner(world, observers, ledger, accounts, files)
+    new StepRunner(world, observers, ledger, explanations, files)
         .schedule(
             List.of(step),
             (failed, error) -> {
@@ -56,7 +56,7 @@ final class StageSteps {
     for (Step step : steps) {
       shifted.add(step.at(Math.max(originNanos + step.atNanos(), world.nowNanos())));
     }
-    new StepRunner(world, observers, new Ledger(), accounts, files)
+    new StepRunner(world, observers, new Ledger(), explanations, files)
         .schedule(shifted, this::logFailure);
   }
 

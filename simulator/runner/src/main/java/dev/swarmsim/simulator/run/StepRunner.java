@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.docker.Workspace;
+import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -11,8 +13,6 @@ import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.TargetResolver;
 import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.UnresolvedTargetException;
-import dev.swarmsim.simulator.why.Accounts;
-import dev.swarmsim.simulator.why.UnknownSubjectException;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldFacts;
 import java.util.ArrayList;
@@ -28,15 +28,19 @@ final class StepRunner {
   private final FaultRunner faults;
   private final DockerSteps docker;
   private final Ledger ledger;
-  private final Accounts accounts;
+  private final Explanations explanations;
   private final MeshSteps mesh;
   private final List<Runnable> waiting = new ArrayList<>();
   private final List<StepVerdict> verdicts = new ArrayList<>();
   private boolean frozen;
 
   StepRunner(
-      SimWorld world, Observers observers, Ledger ledger, Accounts accounts, Workspace files) {
-    this.accounts = accounts;
+      SimWorld world,
+      Observers observers,
+      Ledger ledger,
+      Explanations explanations,
+      Workspace files) {
+    this.explanations = explanations;
     this.world = world;
     this.observers = observers;
     this.mesh = new MeshSteps(world, observers);
@@ -145,8 +149,8 @@ final class StepRunner {
   private void explain(Action.Explain question, StepVerdict verdict) {
     List<String> lines;
     try {
-      lines = accounts.of(question.subject());
-    } catch (UnknownSubjectException unknown) {
+      lines = explanations.of(question.subject());
+    } catch (NoSuchSubjectException unknown) {
       verdict.failed(unknown.getMessage());
       return;
     }

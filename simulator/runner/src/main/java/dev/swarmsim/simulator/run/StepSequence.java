@@ -27,7 +27,7 @@ public final class StepSequence {
             world,
             stage.observers(),
             ledger,
-            stage.accounts(),
+            stage.explanations(),
             new ScenarioWorkspace(files, (path, text) -> {}));
   }
 

@@ -11,6 +11,8 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
@@ -18,8 +20,6 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Facts;
-import dev.swarmsim.simulator.why.Accounts;
-import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.Obstacles;
@@ -54,7 +54,7 @@ public final class WorldStage implements Stage {
   private final DockerLauncher launcher;
   private final Facts facts;
   private final BreachDesk breaches;
-  private final Chronicle chronicle;
+  private final ExplainRecorder explainRecorder;
   private long beganNanos;
 
   /** Creates a stage with all checks enabled and all machines off. */
@@ -68,7 +68,7 @@ public final class WorldStage implements Stage {
   /**
    * Creates a stage with all machines off.
    *
-   * @param explains whether to keep a chronicle
+   * @param explains whether to record explanations
    * @param checks the invariants to check
    * @param breaches handler for their violations
    */
@@ -82,7 +82,7 @@ public final class WorldStage implements Stage {
       Checks checks,
       BreachDesk breaches) {
     this.breaches = breaches;
-    this.chronicle = options.chronicle().orElseGet(Chronicle::new);
+    this.explainRecorder = options.explainRecorder().orElseGet(ExplainRecorder::new);
     World created =
         World.create(
             WorldPlan.of(
@@ -99,8 +99,8 @@ public final class WorldStage implements Stage {
     this.observers = created.observers();
     options.trace().ifPresent(world.trace()::listen);
     if (explains) {
-      chronicle.explainSilenceWith(new Obstacles(world)::between);
-      observers.add(chronicle);
+      explainRecorder.explainSilenceWith(new Obstacles(world)::between);
+      observers.add(explainRecorder);
     }
     options.observers().stream()
         .filter(one -> !(one instanceof AddedCheck))
@@ -110,11 +110,9 @@ public final class WorldStage implements Stage {
     this.launcher = new DockerLauncher(world, files);
   }
 
-  /**
-   * Returns all control loops. They report placement decisions to the chronicle, if one is kept.
-   */
+  /** Returns all control loops. They report placement decisions to the recorder, if one is kept. */
   private List<LoopFactory> loops(boolean explains) {
-    return explains ? OrchestratorLoops.all(chronicle::placed) : OrchestratorLoops.all();
+    return explains ? OrchestratorLoops.all(explainRecorder::placed) : OrchestratorLoops.all();
   }
 
   /**
@@ -347,8 +345,19 @@ public final class WorldStage implements Stage {
   }
 
   /** Returns the explanations, with times relative to the start of this world. */
-  public Accounts accounts() {
-    return new Accounts(chronicle, beganNanos);
+  public Explanations explanations() {
+    return new Explanations(explainRecorder, beganNanos);
+  }
+
+  /**
+   * Returns the explanations under their old name.
+   *
+   * @deprecated use {@link #explanations}
+   */
+  @Deprecated
+  public dev.swarmsim.simulator.why.Accounts accounts() {
+    return new dev.swarmsim.simulator.why.Accounts(
+        new dev.swarmsim.simulator.why.Chronicle(explainRecorder), beganNanos);
   }
 
   /**
@@ -358,7 +367,8 @@ public final class WorldStage implements Stage {
    * @return the error, such as a target that matches no machine; empty if the step ran
    */
   public Optional<String> act(Step step) {
-    return new StageSteps(world, observers, accounts(), files).now(step, () -> runTo(nowNanos()));
+    return new StageSteps(world, observers, explanations(), files)
+        .now(step, () -> runTo(nowNanos()));
   }
 
   /**
@@ -367,7 +377,7 @@ public final class WorldStage implements Stage {
    * @param steps a step whose target matches no node is reported in the log
    */
   public void schedule(List<Step> steps) {
-    new StageSteps(world, observers, accounts(), files).later(steps, beganNanos);
+    new StageSteps(world, observers, explanations(), files).later(steps, beganNanos);
   }
 
   /** Returns a future that completes after a virtual delay. */

@@ -5,140 +5,72 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.run.Observer;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BiFunction;
 
 /**
- * Observer that records elections, tasks and services with their reasons. May be queried at any
- * time.
+ * Observer that records the reasons for elections, tasks and services.
+ *
+ * @deprecated use {@link ExplainRecorder}
  */
-@SuppressWarnings("deprecation")
-public final class Chronicle implements SwarmObserver, ObserverShim {
-  private final Map<String, Elections> elections = new TreeMap<>();
-  private final TaskHistories tasks = new TaskHistories();
-  private final ServiceHistories services = new ServiceHistories();
-  private final Placements placements = new Placements();
-  private final UpdateHistories updates = new UpdateHistories();
-  private Optional<StoreCommit> latest = Optional.empty();
+@Deprecated
+public final class Chronicle implements SwarmObserver, Observer {
+  private final ExplainRecorder recorder;
 
-  private BiFunction<String, String, Optional<String>> obstacles =
-      (candidate, voter) -> Optional.empty();
-
-  /** Creates an empty chronicle. */
-  public Chronicle() {}
-
-  /**
-   * Sets what explains a missing vote.
-   *
-   * @param obstacles returns, for a candidate and a voter, what keeps the voter from replying now
-   */
-  public void explainSilenceWith(BiFunction<String, String, Optional<String>> obstacles) {
-    this.obstacles = obstacles;
+  public Chronicle() {
+    this(new ExplainRecorder());
   }
 
-  /** Returns what kept a voter from replying when an election started, as a clause. */
-  Optional<String> obstacle(Election election, String voter) {
-    return elections.values().stream()
-        .flatMap(group -> group.obstacle(election, voter).stream())
-        .findFirst();
+  public Chronicle(ExplainRecorder recorder) {
+    this.recorder = recorder;
+  }
+
+  /** Returns the recorder to which all methods delegate. */
+  public ExplainRecorder recorder() {
+    return recorder;
   }
 
   @Override
   public void started(MemberStart start) {
-    elections.forEach(
-        (group, recorded) -> {
-          if (group.equals(start.group())) {
-            recorded.started(start);
-          } else {
-            recorded.startedElsewhere(start);
-          }
-        });
+    recorder.started(start);
   }
 
   @Override
   public void stepped(MemberStep step) {
-    elections(step.group()).stepped(step);
+    recorder.stepped(step);
   }
 
   @Override
   public void committed(StoreCommit commit) {
-    services.committed(commit);
-    updates.committed(commit);
-    tasks.committed(commit, placements);
-    latest = Optional.of(commit);
+    recorder.committed(commit);
   }
 
-  /** Records the scheduler's placement decision for a task, before it is committed. */
   public void placed(Placed placed) {
-    placements.placed(placed);
+    recorder.placed(placed);
   }
 
-  /**
-   * Returns why a task is currently pending, one line per node or missing resource; empty if it is
-   * not pending.
-   */
   public List<String> waiting(String taskId) {
-    return latest
-        .map(commit -> Placements.whyWaiting(commit.store(), taskId, commit.timeNanos()))
-        .orElse(List.of());
+    return recorder.waiting(taskId);
   }
 
-  /** Returns the elections of all Raft groups, ordered by start time. */
   public List<Election> elections() {
-    var all = new ArrayList<Election>();
-    elections.values().forEach(group -> all.addAll(group.all()));
-    all.sort(Comparator.comparingLong(Election::startedNanos));
-    return List.copyOf(all);
+    return recorder.elections().stream().map(Election::of).toList();
   }
 
-  /** Returns the sorted names of all services, including removed ones. */
   public List<String> services() {
-    return services.names();
+    return recorder.services();
   }
 
-  /** Returns the history of a service; empty if it never existed. */
   public List<Moment> service(String name) {
-    return services.of(name);
+    return Moment.of(recorder.service(name));
   }
 
-  /** Returns the history of every task, oldest first. */
   public List<TaskLife> tasks() {
-    return tasks.all();
+    return recorder.tasks().stream().map(TaskLife::of).toList();
   }
 
-  /** Returns the tasks with a name such as {@code web.3}, or with an id prefix; oldest first. */
   public List<TaskLife> tasks(String nameOrId) {
-    return tasks().stream()
-        .filter(
-            history ->
-                history.name().equals(nameOrId)
-                    || (nameOrId.length() >= 6 && history.id().startsWith(nameOrId)))
-        .toList();
-  }
-
-  /** Returns the policies that decided the current state of a service and its tasks. */
-  List<Conclusion> serviceConclusions(String name) {
-    List<TaskLife> own = tasks().stream().filter(task -> task.service().equals(name)).toList();
-    return diagnosis().map(diagnosis -> diagnosis.ofService(name, own)).orElse(List.of());
-  }
-
-  /** Returns the policies that decided the current state of the slots of these tasks. */
-  List<Conclusion> taskConclusions(List<TaskLife> selected) {
-    List<String> names = selected.stream().map(TaskLife::name).distinct().toList();
-    List<TaskLife> slots = tasks().stream().filter(task -> names.contains(task.name())).toList();
-    return diagnosis().map(diagnosis -> diagnosis.ofSlots(slots)).orElse(List.of());
-  }
-
-  private Optional<PolicyDiagnosis> diagnosis() {
-    return latest.map(commit -> new PolicyDiagnosis(commit, updates));
-  }
-
-  private Elections elections(String group) {
-    return elections.computeIfAbsent(group, name -> new Elections(obstacles));
+    return recorder.tasks(nameOrId).stream().map(TaskLife::of).toList();
   }
 }

@@ -1,10 +1,16 @@
 package dev.swarmsim.simulator.why;
 
+import dev.swarmsim.simulator.explain.HistoryEvent;
+import java.util.List;
+
 /**
- * An event in the history of a task or service, with its reason.
+ * An event in the history of a task or service.
  *
- * @param timeNanos when it was committed, in virtual nanoseconds
- * @param what what happened, e.g. {@code assigned to w2}
- * @param why the reason, as a clause; empty if none is needed
+ * @deprecated use {@link HistoryEvent}
  */
-public record Moment(long timeNanos, String what, String why) {}
+@Deprecated
+public record Moment(long timeNanos, String what, String why) {
+  static List<Moment> of(List<HistoryEvent> events) {
+    return events.stream().map(e -> new Moment(e.timeNanos(), e.what(), e.why())).toList();
+  }
+}

@@ -1,19 +1,15 @@
 package dev.swarmsim.simulator.why;
 
-import java.util.Optional;
-
-/** Thrown when the subject of an explanation never existed. */
-public final class UnknownSubjectException extends RuntimeException {
+/**
+ * Superclass of the exception for an unknown subject, so that programs still catch it.
+ *
+ * @deprecated catch {@link dev.swarmsim.simulator.explain.NoSuchSubjectException}
+ */
+@Deprecated
+public class UnknownSubjectException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * @param nearest the closest known name
-   */
-  UnknownSubjectException(String subject, Optional<String> nearest) {
-    super(
-        "unknown service or task \"%s\"%s a service, a task such as web.3, or elections"
-            .formatted(
-                subject,
-                nearest.map(word -> "; did you mean \"" + word + "\"? Name").orElse("; name")));
+  protected UnknownSubjectException(String message) {
+    super(message);
   }
 }

@@ -8,11 +8,11 @@ import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
-import dev.swarmsim.simulator.why.Accounts;
-import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.MemberFactory;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
@@ -90,7 +90,7 @@ final class ChaosRun {
             world,
             new Observers(world, line -> {}),
             new Ledger(),
-            new Accounts(new Chronicle()),
+            new Explanations(new ExplainRecorder()),
             Workspace.EMPTY)
         .schedule(plan.steps());
     runTo(plan.faultsEndNanos());

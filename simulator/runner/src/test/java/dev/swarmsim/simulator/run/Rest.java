@@ -98,7 +98,8 @@ final class Rest {
           task.getStatus().getState().getNumber() <= TaskState.PENDING.getNumber()
               && stage.nowNanos() - task.getMeta().getCreatedAt() > TURN_NANOS;
       String last = lines.getLast();
-      boolean dropped = stage.accounts().of(task.getId()).toString().contains("scheduler drops");
+      boolean dropped =
+          stage.explanations().of(task.getId()).toString().contains("scheduler drops");
       if (waits && !dropped && (last.endsWith("suitable for this task") || lines.size() < 3)) {
         return told(name + ": a task waits and nobody says why", lines);
       }
@@ -118,7 +119,7 @@ final class Rest {
     boolean nobodyFollows =
         view.all(ObjectKind.TASK).stream()
             .filter(task -> task.getServiceId().equals(service.getId()))
-            .flatMap(task -> stage.accounts().of(task.getId()).stream())
+            .flatMap(task -> stage.explanations().of(task.getId()).stream())
             .anyMatch(line -> line.contains("so it is not replaced"));
     return fails || paused || nobodyFollows || (ended && whole.contains("complete"))
         ? List.of()
@@ -127,7 +128,7 @@ final class Rest {
 
   /** Leaves out the conclusions, whose advice mentions failures that need not have happened. */
   private List<String> history(String subject) {
-    return stage.accounts().of(subject).stream()
+    return stage.explanations().of(subject).stream()
         .takeWhile(line -> !line.startsWith("conclusion:"))
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
@@ -8,7 +9,6 @@ import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.why.Accounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +117,7 @@ final class EvidenceRecorder implements Observer {
   private List<String> newElections() {
     var fresh = new RecentLines();
     int number = 0;
-    for (String line : stage.accounts().of(Accounts.ELECTIONS)) {
+    for (String line : stage.explanations().of(Explanations.ELECTIONS)) {
       number += ELECTION.matcher(line).matches() ? 1 : 0;
       if (number > electionsSeen) {
         fresh.add(line);

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
@@ -20,10 +20,10 @@ final class ServiceHistories {
       "there was no task to replace, so the rollback is not marked as completed until the service"
           + " is changed again";
 
-  private final Map<String, List<Moment>> byName = new TreeMap<>();
+  private final Map<String, List<HistoryEvent>> byName = new TreeMap<>();
 
   /** Returns the history of a service; empty if it never existed. */
-  List<Moment> of(String name) {
+  List<HistoryEvent> of(String name) {
     return List.copyOf(byName.getOrDefault(name, List.of()));
   }
 
@@ -40,23 +40,24 @@ final class ServiceHistories {
 
   private void changed(StoreCommit commit, StoreEvent<Service> event) {
     Service service = event.object();
-    List<Moment> events =
+    List<HistoryEvent> events =
         byName.computeIfAbsent(
             service.getSpec().getAnnotations().getName(), name -> new ArrayList<>());
     long now = commit.timeNanos();
     if (event.after().isEmpty()) {
-      events.add(new Moment(now, "removed", ""));
+      events.add(new HistoryEvent(now, "removed", ""));
       return;
     }
     if (event.before().isEmpty()) {
       events.add(
-          new Moment(now, commit.isImport() ? "imported" : "created", scale(service.getSpec())));
+          new HistoryEvent(
+              now, commit.isImport() ? "imported" : "created", scale(service.getSpec())));
       status(commit, service).ifPresent(events::add);
       return;
     }
     Service before = event.before().get();
     if (!before.getSpec().equals(service.getSpec())) {
-      events.add(new Moment(now, "updated", difference(before.getSpec(), service.getSpec())));
+      events.add(new HistoryEvent(now, "updated", difference(before.getSpec(), service.getSpec())));
     }
     if (before.getUpdateStatus().getState() != service.getUpdateStatus().getState()) {
       status(commit, service).ifPresent(events::add);
@@ -96,13 +97,13 @@ final class ServiceHistories {
     return changes.isEmpty() ? "no change that replaces tasks" : String.join("; ", changes);
   }
 
-  private static Optional<Moment> status(StoreCommit commit, Service service) {
+  private static Optional<HistoryEvent> status(StoreCommit commit, Service service) {
     String message = service.getUpdateStatus().getMessage();
     if (message.isEmpty()) {
       return Optional.empty();
     }
     String why = isNeverCompleted(commit, service) ? NEVER_COMPLETED : culprit(commit, message);
-    return Optional.of(new Moment(commit.timeNanos(), message, why));
+    return Optional.of(new HistoryEvent(commit.timeNanos(), message, why));
   }
 
   /**

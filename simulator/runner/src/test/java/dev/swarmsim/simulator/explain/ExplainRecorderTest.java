@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ChronicleTest {
+class ExplainRecorderTest {
   private static final String THREE_AND_THREE = "managers: 3, workers: 3";
 
-  private final Chronicle chronicle = new Chronicle();
+  private final ExplainRecorder recorder = new ExplainRecorder();
 
   @Test
   void aCandidateStandsBecauseItHeardNothingFromTheLeader() {
     run(THREE_AND_THREE, "  - {at: 30s, crash: m1}\n");
 
-    Election second = wonBy(election -> election.term() > 2);
+    ElectionHistory second = wonBy(election -> election.term() > 2);
     assertTrue(
         second.cause().startsWith("it received no heartbeat from leader m1 for "), second.cause());
     assertEquals(List.of("m1"), second.silent());
@@ -39,7 +39,7 @@ class ChronicleTest {
   void votesAreCountedOfAllManagers() {
     run(THREE_AND_THREE, "  - {at: 30s, crash: m1}\n");
 
-    String last = new Accounts(chronicle).of(Accounts.ELECTIONS).getLast();
+    String last = new Explanations(recorder).of(Explanations.ELECTIONS).getLast();
     assertTrue(last.contains(" with 2 votes of 3 managers, 2 needed: leads term "), last);
   }
 
@@ -52,7 +52,7 @@ class ChronicleTest {
           - {at: 30s, crash: m1}
         """);
 
-    List<Long> times = chronicle.elections().stream().map(Election::startedNanos).toList();
+    List<Long> times = recorder.elections().stream().map(ElectionHistory::startedNanos).toList();
     assertTrue(times.size() >= 3, times.toString());
     assertEquals(times.stream().sorted().toList(), times);
   }
@@ -70,10 +70,10 @@ class ChronicleTest {
         """);
 
     List<String> refusals =
-        chronicle.elections().stream()
+        recorder.elections().stream()
             .flatMap(election -> election.votes().stream())
             .filter(vote -> !vote.granted())
-            .map(Election.Vote::reason)
+            .map(ElectionHistory.Vote::reason)
             .toList();
     assertTrue(
         refusals.stream()
@@ -92,7 +92,7 @@ class ChronicleTest {
           - {at: 20s, on: m1, docker: node update --label-rm a w1}
         """);
 
-    List<String> account = new Accounts(chronicle).of("one.1");
+    List<String> account = new Explanations(recorder).of("one.1");
     assertTrue(
         account.stream().anyMatch(line -> line.contains("so it is not replaced")),
         account.toString());
@@ -110,7 +110,7 @@ class ChronicleTest {
              shows: [rollback_started]}
         """);
 
-    List<String> account = new Accounts(chronicle).of("all");
+    List<String> account = new Explanations(recorder).of("all");
     assertTrue(
         account.stream().anyMatch(line -> line.contains("there was no task to replace")),
         account.toString());
@@ -120,7 +120,7 @@ class ChronicleTest {
   void theOnlyManagerStandsBecauseItIsTheOnlyOne() {
     run("managers: 1", "");
 
-    Election first = chronicle.elections().getFirst();
+    ElectionHistory first = recorder.elections().getFirst();
     assertEquals("it is the only manager", first.cause());
     assertTrue(first.outcome().orElseThrow().won());
   }
@@ -142,7 +142,7 @@ class ChronicleTest {
           - {at: 40s, crash: worker-of web.1}
         """);
 
-    List<TaskLife> lives = chronicle.tasks("web.1");
+    List<TaskHistory> lives = recorder.tasks("web.1");
     assertEquals(2, lives.size());
     assertTrue(says(lives.get(0), "is marked for shutdown", "node w"), lives.toString());
     assertTrue(
@@ -165,11 +165,11 @@ class ChronicleTest {
           - {at: 40s, on: m1, docker: service scale -d web=1}
         """);
 
-    TaskLife removed = chronicle.tasks("web.2").getFirst();
+    TaskHistory removed = recorder.tasks("web.2").getFirst();
     assertTrue(
         says(removed, "is marked for removal", "the service specifies a single replica"),
         removed + "");
-    assertTrue(removed.forgotten());
+    assertTrue(removed.deleted());
   }
 
   @Test
@@ -181,8 +181,8 @@ class ChronicleTest {
           - {at: 40s, on: m1, docker: service update -d --image nginx:bad web}
         """);
 
-    Moment paused =
-        chronicle.service("web").stream()
+    HistoryEvent paused =
+        recorder.service("web").stream()
             .filter(moment -> moment.what().startsWith("update paused due to failure"))
             .findFirst()
             .orElseThrow();
@@ -200,7 +200,7 @@ class ChronicleTest {
         "  - {at: 20s, on: m1, docker: service create -d --name web --replicas 2 nginx}\n");
 
     var unknown =
-        assertThrows(UnknownSubjectException.class, () -> new Accounts(chronicle).of("wbe"));
+        assertThrows(NoSuchSubjectException.class, () -> new Explanations(recorder).of("wbe"));
 
     assertTrue(unknown.getMessage().contains("did you mean \"web\"?"), unknown.getMessage());
   }
@@ -229,30 +229,30 @@ class ChronicleTest {
         read(THREE_AND_THREE, "  - {at: 30s, crash: m1}\n"),
         RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
-            .withChronicle(chronicle)
+            .explainedBy(recorder)
             .until(25_000_000_000L),
         line -> {});
 
-    assertFalse(chronicle.elections().stream().anyMatch(election -> election.term() > 2));
+    assertFalse(recorder.elections().stream().anyMatch(election -> election.term() > 2));
   }
 
   private RunResult run(String cluster, String steps) {
     return ScenarioRunner.run(
         read(cluster, steps),
-        RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).withChronicle(chronicle),
+        RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).explainedBy(recorder),
         line -> {});
   }
 
-  private Election wonBy(java.util.function.Predicate<Election> which) {
-    return chronicle.elections().stream()
+  private ElectionHistory wonBy(java.util.function.Predicate<ElectionHistory> which) {
+    return recorder.elections().stream()
         .filter(which)
-        .filter(election -> election.outcome().filter(Election.Outcome::won).isPresent())
+        .filter(election -> election.outcome().filter(ElectionHistory.Outcome::won).isPresent())
         .findFirst()
         .orElseThrow();
   }
 
-  private static boolean says(TaskLife life, String what, String why) {
-    return life.moments().stream()
+  private static boolean says(TaskHistory life, String what, String why) {
+    return life.events().stream()
         .anyMatch(moment -> moment.what().equals(what) && moment.why().contains(why));
   }
 

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Input;
@@ -46,13 +46,13 @@ final class Elections {
   }
 
   /** Returns what kept a voter from replying when an election started. */
-  Optional<String> obstacle(Election election, String voter) {
+  Optional<String> obstacle(ElectionHistory election, String voter) {
     return Optional.ofNullable(
         blocked.get(new Request(election.startedNanos(), election.candidate(), voter)));
   }
 
   /** Returns all elections, ordered by start time. */
-  List<Election> all() {
+  List<ElectionHistory> all() {
     return candidacies.stream().map(candidacy -> candidacy.snapshot(this::name)).toList();
   }
 
@@ -150,7 +150,8 @@ final class Elections {
         boolean granted = granted(step, from);
         String reason =
             granted ? grantedBecause(step, ballot) : rejectedBecause(step, self, ballot);
-        candidacy.vote(self, new Election.Vote(step.timeNanos(), step.node(), granted, reason));
+        candidacy.vote(
+            self, new ElectionHistory.Vote(step.timeNanos(), step.node(), granted, reason));
         return;
       }
     }

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.RestartPolicy;

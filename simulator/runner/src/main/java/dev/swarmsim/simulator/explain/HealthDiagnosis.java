@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,7 +18,7 @@ class ConclusionsTest {
   private static final String PAIR = "managers: 1, workers: 1";
   private static final String CREATE = "service create -d --name api ";
 
-  private final Chronicle chronicle = new Chronicle();
+  private final ExplainRecorder recorder = new ExplainRecorder();
 
   @ParameterizedTest
   @CsvSource(
@@ -144,8 +144,8 @@ class ConclusionsTest {
   void electionUsesTheQuorumRuleOfTheScenario() throws ScenarioException {
     run("managers: 4, quorum-rule: half", "{at: 5s, crash: m1}");
 
-    assertEquals(4, chronicle.elections().getLast().managers());
-    assertEquals(2, chronicle.elections().getLast().quorum());
+    assertEquals(4, recorder.elections().getLast().managers());
+    assertEquals(2, recorder.elections().getLast().quorum());
   }
 
   private void runPending(String change, String between, String last) throws ScenarioException {
@@ -167,7 +167,7 @@ class ConclusionsTest {
   }
 
   private String explain(String subject) {
-    return String.join("\n", new Accounts(chronicle).of(subject));
+    return String.join("\n", new Explanations(recorder).of(subject));
   }
 
   private static String docker(int seconds, String command) {
@@ -192,7 +192,7 @@ class ConclusionsTest {
         ScenarioRunner.reader().read("conclusions.yaml", text),
         RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
-            .withChronicle(chronicle)
+            .explainedBy(recorder)
             .until(130_000_000_000L),
         line -> {});
   }

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
 import dev.swarmsim.scheduler.allocator.AllocationReason;

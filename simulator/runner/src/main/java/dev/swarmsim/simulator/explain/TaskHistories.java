@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -18,16 +18,16 @@ final class TaskHistories {
   private static final class Open {
     private String name = "";
     private String service = "";
-    private final List<Moment> events = new ArrayList<>();
+    private final List<HistoryEvent> events = new ArrayList<>();
   }
 
   private final Map<String, Open> byId = new LinkedHashMap<>();
 
   /** Returns all tasks, including deleted ones, oldest first. */
-  List<TaskLife> all() {
-    var histories = new ArrayList<TaskLife>();
+  List<TaskHistory> all() {
+    var histories = new ArrayList<TaskHistory>();
     byId.forEach(
-        (id, open) -> histories.add(new TaskLife(id, open.name, open.service, open.events)));
+        (id, open) -> histories.add(new TaskHistory(id, open.name, open.service, open.events)));
     return histories;
   }
 
@@ -46,16 +46,16 @@ final class TaskHistories {
     history.name = causes.name(task);
     history.service = task.getServiceAnnotations().getName();
     if (event.after().isEmpty()) {
-      history.events.add(new Moment(timeNanos, TaskLife.FORGOTTEN, ofRemoval(task)));
+      history.events.add(new HistoryEvent(timeNanos, TaskHistory.DELETED, ofRemoval(task)));
     } else if (commit.isImport()) {
       String where = task.getNodeId().isEmpty() ? "" : " on " + causes.nodeName(task.getNodeId());
       history.events.add(
-          new Moment(
+          new HistoryEvent(
               timeNanos,
               "imported as " + word(task.getStatus().getState()) + where,
               error(task.getStatus())));
     } else if (event.before().isEmpty()) {
-      history.events.add(new Moment(timeNanos, created(task), causes.ofCreation(task)));
+      history.events.add(new HistoryEvent(timeNanos, created(task), causes.ofCreation(task)));
     } else {
       assigned(timeNanos, history.events, event.before().get(), task, causes, placements);
       updated(timeNanos, history.events, event.before().get(), task, causes);
@@ -76,14 +76,14 @@ final class TaskHistories {
 
   private static void assigned(
       long timeNanos,
-      List<Moment> events,
+      List<HistoryEvent> events,
       Task before,
       Task after,
       TaskReasons causes,
       Placements placements) {
     if (before.getNodeId().isEmpty() && !after.getNodeId().isEmpty()) {
       events.add(
-          new Moment(
+          new HistoryEvent(
               timeNanos,
               "assigned to " + causes.nodeName(after.getNodeId()),
               placements.whyThere(after, causes)));
@@ -91,13 +91,14 @@ final class TaskHistories {
   }
 
   private static void updated(
-      long timeNanos, List<Moment> events, Task before, Task after, TaskReasons causes) {
+      long timeNanos, List<HistoryEvent> events, Task before, Task after, TaskReasons causes) {
     if (before.getDesiredState() != after.getDesiredState()) {
       events.add(
-          new Moment(timeNanos, desired(after), isGivenUp(after) ? causes.ofStop(after) : ""));
+          new HistoryEvent(
+              timeNanos, desired(after), isGivenUp(after) ? causes.ofStop(after) : ""));
     }
     reported(before.getStatus(), after.getStatus())
-        .ifPresent(what -> events.add(new Moment(timeNanos, what, error(after.getStatus()))));
+        .ifPresent(what -> events.add(new HistoryEvent(timeNanos, what, error(after.getStatus()))));
   }
 
   private static boolean isGivenUp(Task task) {

@@ -1,9 +1,9 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.UpdateConfig;
+import dev.swarmsim.simulator.explain.ObservedUpdate.TaskFailure;
 import dev.swarmsim.simulator.text.GoDuration;
-import dev.swarmsim.simulator.why.ObservedUpdate.TaskFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

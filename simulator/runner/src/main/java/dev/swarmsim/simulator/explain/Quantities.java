@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.NaturalOrder;

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Mutable state of an {@link Election} in progress. */
+/** Mutable state of an {@link ElectionHistory} in progress. */
 final class Candidacy {
   private final long startedNanos;
   private final String candidate;
@@ -19,10 +19,10 @@ final class Candidacy {
   private final String cause;
   private final Configuration configuration;
   private final QuorumRule rule;
-  private final List<Election.Vote> votes = new ArrayList<>();
+  private final List<ElectionHistory.Vote> votes = new ArrayList<>();
   private final List<MemberId> replied = new ArrayList<>();
   private final List<MemberId> delivered = new ArrayList<>();
-  private Optional<Election.Outcome> outcome = Optional.empty();
+  private Optional<ElectionHistory.Outcome> outcome = Optional.empty();
 
   Candidacy(
       long startedNanos,
@@ -65,7 +65,7 @@ final class Candidacy {
   }
 
   /** Records a vote. Only the first reply of each voter counts. */
-  void vote(MemberId voter, Election.Vote vote) {
+  void vote(MemberId voter, ElectionHistory.Vote vote) {
     if (!replied.contains(voter)) {
       replied.add(voter);
       votes.add(vote);
@@ -78,24 +78,24 @@ final class Candidacy {
   }
 
   /** Returns the votes. Unless the candidate won, those that did not reach it are marked. */
-  private List<Election.Vote> votesAsReceived() {
-    if (outcome.filter(Election.Outcome::won).isPresent()) {
+  private List<ElectionHistory.Vote> votesAsReceived() {
+    if (outcome.filter(ElectionHistory.Outcome::won).isPresent()) {
       return votes;
     }
-    var marked = new ArrayList<Election.Vote>();
+    var marked = new ArrayList<ElectionHistory.Vote>();
     for (int i = 0; i < votes.size(); i++) {
-      Election.Vote vote = votes.get(i);
+      ElectionHistory.Vote vote = votes.get(i);
       marked.add(vote.granted() && !delivered.contains(replied.get(i)) ? vote.undelivered() : vote);
     }
     return marked;
   }
 
   void end(long timeNanos, boolean won, String how) {
-    outcome = Optional.of(new Election.Outcome(timeNanos, won, how));
+    outcome = Optional.of(new ElectionHistory.Outcome(timeNanos, won, how));
   }
 
   /** Returns a snapshot of the election. */
-  Election snapshot(Function<MemberId, String> names) {
+  ElectionHistory snapshot(Function<MemberId, String> names) {
     List<String> silent =
         configuration.voters().stream()
             .map(Member::id)
@@ -104,7 +104,7 @@ final class Candidacy {
             .sorted()
             .toList();
     int managers = configuration.voters().size();
-    return new Election(
+    return new ElectionHistory(
         startedNanos,
         candidate,
         term,

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.why;
+package dev.swarmsim.simulator.explain;
 
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
 import dev.swarmsim.scheduler.model.Service;
@@ -33,7 +33,7 @@ final class PolicyDiagnosis {
   /**
    * Returns the conclusions for a service, given its tasks, oldest first; empty if it was removed.
    */
-  List<Conclusion> ofService(String name, List<TaskLife> tasks) {
+  List<Conclusion> ofService(String name, List<TaskHistory> tasks) {
     var conclusions = new ArrayList<Conclusion>();
     for (Service service : store.all(ObjectKind.SERVICE)) {
       if (ObjectKind.SERVICE.name(service).equals(name)) {
@@ -50,7 +50,7 @@ final class PolicyDiagnosis {
   /**
    * Returns the conclusions for the newest task of each slot, given all their tasks, oldest first.
    */
-  List<Conclusion> ofSlots(List<TaskLife> tasks) {
+  List<Conclusion> ofSlots(List<TaskHistory> tasks) {
     var newest = new LinkedHashMap<String, String>();
     tasks.forEach(task -> newest.put(task.name(), task.id()));
     var affected = new LinkedHashMap<Conclusion, List<String>>();
