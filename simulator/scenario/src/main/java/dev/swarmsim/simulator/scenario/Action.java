@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 /**
  * The action of a step: a command, a query or a {@link Fault}. {@code toString} appears in the log
  * and in stored failure signatures, so it must not change.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
  */
 public sealed interface Action
     permits Action.Docker, Action.Explain, Action.Request, Action.Resolve, Action.Shuffle, Fault {

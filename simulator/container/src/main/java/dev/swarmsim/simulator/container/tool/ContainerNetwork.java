@@ -25,11 +25,13 @@ public interface ContainerNetwork {
 
   /**
    * Returns this network as a health check uses it: servers that are not modelled respond with
-   * success.
+   * success. A network that models all its servers returns itself.
    *
    * @param assumed receives a description of each such server
    */
-  ContainerNetwork assuming(Consumer<String> assumed);
+  default ContainerNetwork assuming(Consumer<String> assumed) {
+    return this;
+  }
 
   /** The result of a connection attempt. */
   sealed interface Attempt {}

@@ -1,0 +1,90 @@
+package dev.swarmsim.api;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** The modules of a checkout and their dependencies on each other, from its poms. */
+record MavenModules(List<MavenModules.Module> all) {
+  /**
+   * A module that builds a jar.
+   *
+   * @param formerNames old artifact ids that are relocated to this one
+   * @param dependencies the artifacts that it passes on to its users at compile time
+   */
+  record Module(
+      Path directory, String artifact, List<String> formerNames, List<String> dependencies) {
+    Path classes() {
+      return directory.resolve("target/classes");
+    }
+  }
+
+  static MavenModules of(Path checkout) throws IOException {
+    String pom =
+        Files.readString(checkout.resolve("pom.xml"))
+            .replaceAll("(?s)<parent>.*?</parent>|<build>.*?</build>|<!--.*?-->", "");
+    var all = new ArrayList<Module>();
+    for (String child : elements(pom, "module")) {
+      all.addAll(of(checkout.resolve(child)).all());
+    }
+    if (all.isEmpty()) {
+      List<String> dependencies =
+          elements(pom, "dependency").stream()
+              .filter(
+                  dependency -> elements(dependency, "scope").stream().allMatch("compile"::equals))
+              .filter(dependency -> !elements(dependency, "optional").contains("true"))
+              .map(dependency -> elements(dependency, "artifactId").getFirst())
+              .toList();
+      all.add(
+          new Module(
+              checkout,
+              elements(pom, "artifactId").getFirst(),
+              elements(pom, "swarmsim.former.name"),
+              dependencies));
+    }
+    return new MavenModules(all);
+  }
+
+  /**
+   * Returns our artifacts that a user of an artifact receives; none if there is no such artifact.
+   */
+  SortedSet<String> deliveredBy(String artifact) {
+    var delivered = new TreeSet<String>();
+    for (Module module : all) {
+      if (module.artifact().equals(artifact) || module.formerNames().contains(artifact)) {
+        delivered.add(module.artifact());
+        module.dependencies().forEach(dependency -> delivered.addAll(deliveredBy(dependency)));
+      }
+    }
+    return delivered;
+  }
+
+  /** Returns the module that has compiled a type, named as by {@link SignatureReader}. */
+  Optional<Module> containing(String type) {
+    String file = SignatureReader.topLevelPath(type) + ".class";
+    return all.stream().filter(module -> Files.exists(module.classes().resolve(file))).findFirst();
+  }
+
+  /** Returns the source of the top-level type around a type; empty if it is generated. */
+  Optional<Path> source(String type) {
+    String file = "src/main/java/" + SignatureReader.topLevelPath(type) + ".java";
+    return all.stream()
+        .map(module -> module.directory().resolve(file))
+        .filter(Files::exists)
+        .findFirst();
+  }
+
+  private static List<String> elements(String xml, String name) {
+    return Pattern.compile("(?s)<%1$s>(.*?)</%1$s>".formatted(name))
+        .matcher(xml)
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+}
