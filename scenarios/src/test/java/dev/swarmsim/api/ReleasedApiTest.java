@@ -16,6 +16,16 @@ import org.junit.jupiter.api.Test;
 class ReleasedApiTest {
   private static final Path ROOT = Path.of("..");
 
+  /**
+   * Records that gained components between the first two releases. Neither shape can be restored
+   * without breaking the other, so the second holds. The old constructors and accessors still
+   * exist.
+   */
+  private static final Pattern GREW_BEFORE_THE_RULE =
+      Pattern.compile(
+          "70f2199: \\S+\\.(RaftConfig|http\\.Limits|NodeGroup|NodePlan) lost or changed:"
+              + " record\\(.*");
+
   @Test
   void everyReleasedSignatureStillHolds() throws IOException {
     MavenModules modules = MavenModules.of(ROOT);
@@ -28,6 +38,7 @@ class ReleasedApiTest {
       compatibility.breaks(release).forEach(problem -> breaks.add(release.name() + ": " + problem));
     }
 
+    breaks.removeIf(GREW_BEFORE_THE_RULE.asMatchPredicate());
     assertFalse(releases.isEmpty());
     assertTrue(
         breaks.isEmpty(),

@@ -35,6 +35,8 @@ import java.util.TreeMap;
  * forwards even reads to the leader), actions on the control port, and requests to published ports.
  * The page, {@code /nodes}, {@code /explain} and {@code /metrics} on the control port are not
  * recorded.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
  */
 public sealed interface SessionLine {
 

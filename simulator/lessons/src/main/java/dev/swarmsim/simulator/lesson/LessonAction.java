@@ -5,7 +5,11 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.concurrent.TimeUnit;
 
-/** Something that a lesson does or shows. Each action starts when the one before it has ended. */
+/**
+ * Something that a lesson does or shows. Each action starts when the one before it has ended.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface LessonAction {
   /** The longest virtual time that one action may take. */
   long MAX_NANOS = TimeUnit.MINUTES.toNanos(10);

@@ -7,7 +7,11 @@ import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 import java.util.Optional;
 
-/** Faults of a machine's clocks. Drift affects timers and dates; a jump affects only dates. */
+/**
+ * Faults of a machine's clocks. Drift affects timers and dates; a jump affects only dates.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface ClockFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */

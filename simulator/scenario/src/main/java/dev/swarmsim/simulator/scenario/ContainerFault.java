@@ -4,7 +4,11 @@ import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 
 import java.util.List;
 
-/** Faults of containers and image pulls. */
+/**
+ * Faults of containers and image pulls.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface ContainerFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */

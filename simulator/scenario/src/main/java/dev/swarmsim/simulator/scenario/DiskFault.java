@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Faults of disks. */
+/**
+ * Faults of disks.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface DiskFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */

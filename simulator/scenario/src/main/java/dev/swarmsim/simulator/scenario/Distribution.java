@@ -3,7 +3,11 @@ package dev.swarmsim.simulator.scenario;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.random.RandomGenerator;
 
-/** A fixed or random duration. */
+/**
+ * A fixed or random duration.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface Distribution {
 
   /**

@@ -1,6 +1,10 @@
 package dev.swarmsim.simulator.scenario;
 
-/** The outcome that counts as success for a scenario. */
+/**
+ * The outcome that counts as success for a scenario.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface ExpectedVerdict {
   /** The name of the history check in {@link Breaks}. */
   String HISTORY = "history";

@@ -15,7 +15,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Faults of the links between machines. */
+/**
+ * Faults of the links between machines.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface LinkFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */

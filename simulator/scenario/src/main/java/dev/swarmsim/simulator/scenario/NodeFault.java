@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Faults of whole machines and their daemons. */
+/**
+ * Faults of whole machines and their daemons.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface NodeFault extends Fault {
 
   /** Returns this family's rows of the {@link FaultCatalogue}. */

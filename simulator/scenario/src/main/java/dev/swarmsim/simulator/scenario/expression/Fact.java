@@ -3,7 +3,11 @@ package dev.swarmsim.simulator.scenario.expression;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A value that a condition reads from the world. {@code toString} returns the scenario syntax. */
+/**
+ * A value that a condition reads from the world. {@code toString} returns the scenario syntax.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
 public sealed interface Fact {
   /** Returns the service that this fact is about, if any. */
   default Optional<String> serviceName() {
