@@ -55,6 +55,7 @@
 
     <!-- Plugins. -->
     <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
+    <jacoco-maven-plugin.version>0.8.16</jacoco-maven-plugin.version>
     <maven-clean-plugin.version>3.4.1</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
@@ -69,10 +70,14 @@
     <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
 
-    <!-- The profile "quick" changes these. -->
-    <swarmsim.single.jar.skip>false</swarmsim.single.jar.skip>
+    <!-- The profiles change these. -->
+    <excludedGroups>slow</excludedGroups>
+    <forkCount>2</forkCount>
+    <swarmsim.single.jar.skip>true</swarmsim.single.jar.skip>
     <swarmsim.warnings.fail>true</swarmsim.warnings.fail>
-    <swarmsim.compiler.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</swarmsim.compiler.plugin>
+    <swarmsim.coverage.agent/>
+    <!-- The quick tests end before the optimising JIT pays off. -->
+    <swarmsim.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</swarmsim.test.jit>
 
     <!-- Modules that need more (the formatter's window into javac) append to this. -->
     <swarmsim.test.jvm.args/>
@@ -372,13 +377,17 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
-            <argLine>-Xshare:auto -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${swarmsim.test.jvm.args}</argLine>
+            <argLine>
+              -Xshare:auto -XX:+UseSerialGC -Xms256m --enable-native-access=ALL-UNNAMED
+              ${swarmsim.test.jit} ${swarmsim.test.jvm.args} @{swarmsim.coverage.agent}
+            </argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
             </includes>
             <systemPropertyVariables>
               <jqwik.database/>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -410,39 +419,17 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
-            <!-- Its own process, because Error Prone needs the compiler's packages opened. -->
-            <fork>true</fork>
+            <proc>none</proc>
             <showWarnings>true</showWarnings>
             <failOnWarning>${swarmsim.warnings.fail}</failOnWarning>
             <compilerArgs>
-              <!-- Each compiler process ends before the optimising JIT pays off. -->
+              <arg>-parameters</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
+              <!-- For a compiler in its own process, as when Maven runs on an older JDK. It ends before the optimising JIT pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms512m</arg>
-              <arg>-parameters</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
-              <arg>${swarmsim.compiler.plugin}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
       </plugins>
@@ -531,13 +518,94 @@
 
   <profiles>
     <profile>
-      <!-- For users: compiles no tests, skips Error Prone, and tolerates the warnings of a newer compiler. -->
+      <!-- For users: compiles no tests, and tolerates the warnings of a newer compiler. -->
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <swarmsim.single.jar.skip>true</swarmsim.single.jar.skip>
         <swarmsim.warnings.fail>false</swarmsim.warnings.fail>
-        <swarmsim.compiler.plugin>-XDnone</swarmsim.compiler.plugin>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds the tests with the tag "slow", Error Prone, and the single jar. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+        <forkCount>1</forkCount>
+        <swarmsim.single.jar.skip>false</swarmsim.single.jar.skip>
+        <swarmsim.test.jit/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Classes of an earlier build count as up to date, and Error Prone would not see their sources. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recompile</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**/*.class</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Its own process, because Error Prone needs the compiler's packages opened. -->
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A class that -Dtest names runs with its slow tests. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <forkCount>1</forkCount>
       </properties>
     </profile>
     <profile>

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +182,7 @@ class AdviceCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void pageDrawsTheRunAndKeepsLabelsAsText() {
     type(
         "plan --on ~/s.yaml -o ~/plan.html -- node update --availability drain --label-add"

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A campaign in a process of its own that dies as by {@code kill -9}. */
+@Tag("slow")
 class FuzzKilledTest {
   private static final int SEEDS = 60;
   private static final int ENOUGH = 8;

@@ -7,10 +7,12 @@ import dev.swarmsim.cli.browser.Browser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page draws itself in a real browser; left out where there is none. */
+@Tag("slow")
 class PageInBrowserTest {
   @Test
   void thePageDrawsTheMomentItIsAskedFor(@TempDir Path folder) throws Exception {

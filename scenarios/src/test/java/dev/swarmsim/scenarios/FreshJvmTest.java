@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.TestFactory;
  * A run depends on its scenario and its seed, and on nothing that a machine, a JVM or a user's
  * settings bring along. Each case runs in a JVM of its own.
  */
+@Tag("slow")
 class FreshJvmTest {
   private static final long SEED = 42;
   private static final List<String> TWO_STORIES =

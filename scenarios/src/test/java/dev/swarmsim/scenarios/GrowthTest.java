@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Large worlds. Cost is measured in allocated bytes, which do not depend on the machine's speed.
  */
+@Tag("slow")
 class GrowthTest {
   /** The hashes also cover work that takes many transactions, which no shipped scenario has. */
   @ParameterizedTest

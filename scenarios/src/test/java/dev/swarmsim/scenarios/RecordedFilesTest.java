@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The commands of a build that behaves otherwise open runs, campaigns and Raft logs that commit
  * 70f2199 stored.
  */
+@Tag("slow")
 class RecordedFilesTest {
   private static final Path STORED = Path.of("../cli/src/test/resources/stored/70f2199");
   private static final Path RAFT = Path.of("../raft/src/test/resources/recorded/swl1-ssn1-70f2199");

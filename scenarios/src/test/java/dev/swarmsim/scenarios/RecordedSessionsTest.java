@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -59,6 +60,7 @@ class RecordedSessionsTest {
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> aSwarmComesBackWholeInAnotherBuild() {
     return BUILDS.entrySet().stream()
         .flatMap(
@@ -85,6 +87,7 @@ class RecordedSessionsTest {
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> aRenamedClassChangesNoEvent() {
     Function<String, List<String>> there =
         summary(new ChangedBuild(new Change("(?<!\")\\bWoken\\b", "Awakened")));

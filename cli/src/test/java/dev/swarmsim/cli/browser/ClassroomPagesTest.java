@@ -13,9 +13,11 @@ import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A class as a teacher and a student with a phone use it. */
+@Tag("slow")
 class ClassroomPagesTest {
   private static final long SEED = Long.getLong("swarmsim.seed", 42);
   private static final String CARD = "[data-seat='1']";

@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The served swarm is paused and playback is skipped, so the real clock decides nothing. */
+@Tag("slow")
 class LessonInBrowserTest {
   private static final int LESSON_BRANCH = 2;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The live page as people use it. */
+@Tag("slow")
 class LiveDiagramTest {
   private static final long SEED = Long.getLong("swarmsim.seed", 42);
   private static final String THREE = "managers: 3, workers: 2";

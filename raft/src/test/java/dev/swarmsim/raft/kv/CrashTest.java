@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dcrash.seconds=180 -Dcrash.seed=7}. The seed decides who is hit and when; what runs meanwhile is
  * the machine's business, so that it repeats the schedule, not the run.
  */
+@Tag("slow")
 class CrashTest {
   private static final Duration DURATION =
       Duration.ofSeconds(Integer.getInteger("crash.seconds", 6));

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * image digests, because the in-process command asks no registry. Commands for a daemon that is
  * down are skipped, and a read that a case polls with is sent once.
  */
+@Tag("slow")
 class FrontEndParityTest {
   private static final int MIN_COMMANDS = 15;
 

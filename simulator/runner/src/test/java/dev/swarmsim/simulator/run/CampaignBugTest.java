@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The bugs that the default campaign finds are found again by the seeds that its table names.
  * {@code scripts/planted-bugs campaign} writes both.
  */
+@Tag("slow")
 class CampaignBugTest {
   @Test
   void aSeedThatFoundABugFindsItAgain() throws IOException {

@@ -21,9 +21,11 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the election times of simulated managers with {@link EtcdElectionModel}. */
+@Tag("slow")
 class ElectionTimesTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.election-seeds", 20);
   private static final int PAGE_SEEDS = 200;

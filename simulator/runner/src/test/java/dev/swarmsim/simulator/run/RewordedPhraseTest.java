@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares a run with one of a simulator in which a sentence for people has other words. */
+@Tag("slow")
 class RewordedPhraseTest {
   @ParameterizedTest
   @CsvSource({

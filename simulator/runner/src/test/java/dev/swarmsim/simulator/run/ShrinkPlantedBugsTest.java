@@ -23,12 +23,14 @@ import dev.swarmsim.simulator.shrink.Trial;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs that fail because of a planted bug come down to a handful of faults. The budget is a number
  * of runs, so that no machine is too slow for it.
  */
+@Tag("slow")
 class ShrinkPlantedBugsTest {
   private static final int BUDGET = 100;
   private static final int A_HANDFUL = 3;
